@@ -123,9 +123,11 @@ final class LaunchersIT {
         "explore --seeds 1000 --node-memory 1GiB, true",
         "hunt --seeds=999, false",
         "hunt --node 3=./mine, false",
+        "run gossip-glomers --node ./mine, true",
+        "run gossip-glomers --only 3a, false",
         "run, false"
     })
-    void onlyALongHuntGetsTheOptimizingCompiler(String arguments, boolean isOptimized)
+    void onlyLongWorkGetsTheOptimizingCompiler(String arguments, boolean isOptimized)
             throws IOException, InterruptedException {
         Path java = Files.createDirectories(folder.resolve("jdk/bin")).resolve("java");
         assertTrue(Files.writeString(java, "#!/bin/sh\necho \"$@\"\n").toFile().setExecutable(true));
