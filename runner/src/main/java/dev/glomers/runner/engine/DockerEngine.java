@@ -221,6 +221,8 @@ public final class DockerEngine implements Engine {
         if (task.restartsNodes()) {
             container.addEnv(Maelstrom.STORAGE, "/tmp/storage");
         }
+        Optional.ofNullable(System.getenv(Maelstrom.PLOTS))
+                .ifPresent(plots -> container.addEnv(Maelstrom.PLOTS, plots));
         if (isTraced()) {
             container.addEnv("JAVA_TOOL_OPTIONS", Tracer.JAVA_OPTIONS);
             container.addEnv("MAELSTROM_OPTIONS", String.join(" ", Tracer.HARNESS_OPTIONS));

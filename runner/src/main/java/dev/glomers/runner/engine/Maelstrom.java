@@ -17,6 +17,9 @@ public final class Maelstrom {
     /** The environment variable with the folder in which nodes keep what survives a kill. They share it. */
     static final String STORAGE = "GLOMERS_STORAGE";
 
+    /** The user's environment variable that has Maelstrom draw all plots, see {@code docker/shortcuts/user.clj}. */
+    static final String PLOTS = "MAELSTROM_PLOTS";
+
     /** The exit code of a program that SIGKILL ended. The tracer has that of the program that it runs. */
     static final int EXIT_KILLED = 137;
 

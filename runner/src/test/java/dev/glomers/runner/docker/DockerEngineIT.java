@@ -76,6 +76,25 @@ final class DockerEngineIT {
     }
 
     @Test
+    void theWishForAllPlotsReachesTheContainer() throws Exception {
+        Path nodes = Files.createDirectory(folder.resolve("nodes"));
+        Files.copy(NODES.resolve("node.sh"), nodes.resolve("node.sh"));
+        String script = Files.readString(NODES.resolve("echo.sh"))
+                .replace("# A right echo.", "echo \"plots: $MAELSTROM_PLOTS\" >&2");
+        Path node = Files.writeString(nodes.resolve("echo.sh"), script);
+        assertTrue(node.toFile().setExecutable(true, false));
+
+        glomers(SHORT_ECHO, "--node", node.toString())
+                .with("MAELSTROM_PLOTS", "all")
+                .run()
+                .expect(0);
+
+        Run run = run();
+        Path files = run.directory().resolve("cells").resolve(run.cells().get(0).id());
+        assertTrue(Files.readString(files.resolve("store/node-logs/n0.log")).contains("plots: all"));
+    }
+
+    @Test
     void wrongNodesInAnotherLanguageAreCaughtAndTheRightOneIsNot() throws Exception {
         String experiment = """
                 question: Are wrong nodes caught in Docker, too?
