@@ -238,7 +238,8 @@ record Summary(Terminal terminal, Run run) {
         if (graded == 0) {
             text.append(notRun == cells.size() ? "No cell was run" : "No cell has expectations");
         } else {
-            text.append(graded == met && graded > 1 ? "All " + graded : met + " of " + graded)
+            String all = graded == 2 ? "Both" : "All " + graded;
+            text.append(graded == met && graded > 1 ? all : met + " of " + graded)
                     .append(graded == 1 ? " cell" : " cells")
                     .append(notRun == 0 ? "" : " that ran")
                     .append(graded == 1 ? " meets its expectations" : " meet their expectations");

@@ -86,7 +86,7 @@ public record RunAnswer(
         } else if (missed == 0) {
             headline = all == 1
                     ? "The one expectation is met."
-                    : "All " + UnitFormat.count(all) + " expectations are met.";
+                    : (all == 2 ? "Both" : "All " + UnitFormat.count(all)) + " expectations are met.";
         }
         String verb = without == 1 ? " has" : " have";
         return headline + (without == 0 ? "" : " " + Plural.of(without, "cell") + verb + " no results.");

@@ -78,7 +78,7 @@ final class NodeOptionIT {
                 said.text().contains("1a-echo: msgs-per-op is 0, expected < 2: 100 % to spare")
                         || said.text().contains("1a-echo: ok-count is "),
                 said.text());
-        assertTrue(said.text().contains("All 2 cells meet their expectations."), said.text());
+        assertTrue(said.text().contains("Both cells meet their expectations."), said.text());
     }
 
     @Test

@@ -227,7 +227,7 @@ final class ReportsIT {
 
         String page = Files.readString(run.resolve("report.html"));
         assertTrue(page.contains("This run is incomplete: it was interrupted, or is still running."), "it says so");
-        assertTrue(page.contains("All 2 expectations are met. 1 cell has no results."), "what counts");
+        assertTrue(page.contains("Both expectations are met. 1 cell has no results."), "what counts");
         assertTrue(page.contains("3 cells: 2 valid, 1 not run."), "what there is");
         assertTrue(page.contains("href=\"cells/b/cell.html\"") && page.contains("href=\"#c2\""), "where to look");
         assertFalse(Files.exists(run.resolve("cells/c/cell.html")), "a page of nothing");
