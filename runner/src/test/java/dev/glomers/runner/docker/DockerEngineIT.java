@@ -76,7 +76,7 @@ final class DockerEngineIT {
     }
 
     @Test
-    void theWishForAllPlotsReachesTheContainer() throws Exception {
+    void theVariableForPlotsReachesTheContainer() throws Exception {
         Path nodes = Files.createDirectory(folder.resolve("nodes"));
         Files.copy(NODES.resolve("node.sh"), nodes.resolve("node.sh"));
         String script = Files.readString(NODES.resolve("echo.sh"))
