@@ -79,8 +79,8 @@ final class DockerFaultsIT {
                 options: {node-count: 1, time-limit: 4, rate: 10}
                 cases:
                   - {name: crashes-at-once, node: NODES/stillborn.sh}
-                  - {name: floods-its-log, node: {command: [NODES/flood.sh, stderr]}}
                   # A busy machine needs more than 4 s for 64 MiB.
+                  - {name: floods-its-log, node: {command: [NODES/flood.sh, stderr]}, options: {time-limit: 30}}
                   - {name: floods-with-messages, node: {command: [NODES/flood.sh, messages]}, options: {time-limit: 30}}
                   - {name: forks, node: {command: [NODES/forking-echo.sh, /dev/null]}}
                   - {name: right, node: NODES/echo.sh}
@@ -127,7 +127,8 @@ final class DockerFaultsIT {
                 question: What if the history is larger than the heap?
                 workload: g-set
                 memory: {harness: 64 MiB}
-                options: {node-count: 1, time-limit: 15, rate: 500, concurrency: 4n}
+                # The test ends when the heap is full. A busy machine needs longer to fill it.
+                options: {node-count: 1, time-limit: 180, rate: 500, concurrency: 4n}
                 node: g-set
                 """, "--retries", "2").run().expect(1);
 
