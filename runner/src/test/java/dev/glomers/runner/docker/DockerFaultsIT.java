@@ -79,9 +79,8 @@ final class DockerFaultsIT {
                 options: {node-count: 1, time-limit: 4, rate: 10}
                 cases:
                   - {name: crashes-at-once, node: NODES/stillborn.sh}
-                  # A busy machine needs more than 4 s for 64 MiB.
-                  - {name: floods-its-log, node: {command: [NODES/flood.sh, stderr]}, options: {time-limit: 30}}
-                  - {name: floods-with-messages, node: {command: [NODES/flood.sh, messages]}, options: {time-limit: 30}}
+                  # The test ends with the node. A busy machine needs long for 64 MiB.
+                  - {name: floods-with-messages, node: {command: [NODES/flood.sh, messages]}, options: {time-limit: 300}}
                   - {name: forks, node: {command: [NODES/forking-echo.sh, /dev/null]}}
                   - {name: right, node: NODES/echo.sh}
                 """).run();
@@ -89,12 +88,29 @@ final class DockerFaultsIT {
         Map<String, String> endings = endings();
         Map<String, String> expected = new TreeMap<>(Map.of(
                 "crashes-at-once", "crashed: Node n0 crashed with exit status 7. It said: can't",
-                "floods-its-log", "valid:  [Node n0 filled its log",
                 "floods-with-messages", "crashed: Node n0 crashed with exit status 137. The bench ended it, since",
                 "forks", "valid: ",
                 "right", "valid: "));
         expected.forEach((name, words) ->
                 assertTrue(String.valueOf(endings.get(name)).startsWith(words), () -> endings + "\n" + ended.output()));
+    }
+
+    /** Only the time limit ends this test, so it is short at first. On a busy machine, the node also answers late. */
+    @Test
+    void aNodeThatFloodsItsLogIsValidWithAWarning() throws Exception {
+        String warning = "Node n0 filled its log";
+        String ending = "";
+        for (int seconds = 5; seconds < 300 && !ending.contains(warning); seconds *= 5) {
+            glomers("""
+                    question: Is a flood in the log as harmless in a container?
+                    workload: echo
+                    options: {node-count: 1, time-limit: %d, rate: 10}
+                    cases: [{name: flood, node: {command: [NODES/flood.sh, stderr]}}]
+                    """.formatted(seconds)).run();
+            ending = ending("flood");
+        }
+
+        assertTrue(ending.startsWith("valid: ") && ending.contains(warning), ending);
     }
 
     @Test
@@ -105,8 +121,8 @@ final class DockerFaultsIT {
                 memory: {harness: 128 MiB, nodes: 64 MiB}
                 options: {node-count: 1, time-limit: 3, rate: 10}
                 cases:
-                  # Some machines need seconds to hand out that much.
-                  - {name: greedy, node: NODES/greedy.sh, options: {time-limit: 20}}
+                  # The test ends with the node. Some machines need many seconds to hand out that much.
+                  - {name: greedy, node: NODES/greedy.sh, options: {time-limit: 300}}
                   - {name: right, node: NODES/echo.sh}
                 """).run().expect(1);
 
