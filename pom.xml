@@ -89,8 +89,10 @@
       junit.jupiter.execution.parallel.config.fixed.max-pool-size = 10
       junit.jupiter.execution.timeout.default = 15 m
     </junit.settings>
-    <!-- For the JVMs of tests. Most code in them runs only a few times, so the optimizing compiler costs more time than it saves. -->
+    <!-- For the JVMs of quick tests. Most code in them runs only a few times, so the optimizing compiler costs more time than it saves. -->
     <quick.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</quick.jvm>
+    <!-- Integration tests simulate for minutes. This optimizes only hot code, with little inlining, as node/bin/launch does for a hunt. -->
+    <integration.jvm>-XX:+UseSerialGC -Xmn512m -XX:Tier4InvocationThreshold=30000 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=300000 -XX:MaxInlineLevel=3 -XX:FreqInlineSize=70 -XX:InlineSmallCode=600 -XX:LoopUnrollLimit=0</integration.jvm>
     <!-- Tests with this tag take long, and seldom find what the others don't. Only the profile long runs them. -->
     <skipped.tests>long</skipped.tests>
     <!-- Whether the tests of the node programs try more seeds. -->
@@ -574,7 +576,7 @@
           <forkCount>${integration.forks}</forkCount>
           <!-- Begins with each module's top package, whose tests take longest. One that began last would run alone. -->
           <runOrder>alphabetical</runOrder>
-          <argLine>${quick.jvm}</argLine>
+          <argLine>${integration.jvm}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <properties>
             <configurationParameters>${junit.settings}</configurationParameters>
@@ -840,6 +842,7 @@
       <properties>
         <docker.it>true</docker.it>
         <runner.forks>1</runner.forks>
+        <integration.jvm>${quick.jvm}</integration.jvm>
       </properties>
       <build>
         <plugins>
