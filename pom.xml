@@ -663,7 +663,7 @@
       </activation>
       <properties>
         <classes>unchecked-classes</classes>
-        <make-archive>[ -z "$GLOMERS_ARCHIVES" ] || [ "$1.jsa" -nt "$1.jar" ] || ../node/bin/make-archive "$1.jar" "$2" &lt;/dev/null >/dev/null 2>&amp;1 &amp;</make-archive>
+        <make-archive>[ -z "$GLOMERS_ARCHIVES" ] || [ "$1.jsa" -nt "$1.jar" ] || ../node/bin/make-archive --nice "$1.jar" "$2" &lt;/dev/null >/dev/null 2>&amp;1 &amp;</make-archive>
         <compiler.warnings>-nowarn</compiler.warnings>
         <compiler.plugin>-proc:none</compiler.plugin>
       </properties>
