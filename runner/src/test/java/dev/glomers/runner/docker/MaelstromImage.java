@@ -1,14 +1,16 @@
 package dev.glomers.runner.docker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.commons.codec.digest.MessageDigestAlgorithms;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -57,7 +59,7 @@ final class MaelstromImage {
                 PathUtils.deleteDirectory(CONTEXT);
             }
             copyBuildContext(Files.createDirectories(CONTEXT));
-            writeRelease(Files.createDirectories(release().getParent()));
+            writeRelease();
             isWritten = true;
         }
         return CONTEXT;
@@ -85,30 +87,35 @@ final class MaelstromImage {
                 .expect(0);
     }
 
-    private static void writeRelease(Path folder) throws IOException {
-        Path jar = folder.resolve("maelstrom.jar");
-        Files.copy(Command.project().resolve("bench/target/bench.jar"), jar, StandardCopyOption.REPLACE_EXISTING);
-        try (FileSystem files = FileSystems.newFileSystem(jar)) {
-            String main = MaelstromStandIn.class.getName();
-            Path manifest = files.getPath("META-INF/MANIFEST.MF");
-            write(manifest, Files.readString(manifest).replaceFirst("(?m)^Main-Class: .*$", "Main-Class: " + main));
-            write(files.getPath("META-INF/maven/maelstrom/maelstrom/pom.properties"), "version=0.2.4\n");
-            Path code = files.getPath(main.replace('.', '/') + ".class");
-            Files.createDirectories(code.getParent());
-            Files.copy(Command.project().resolve("runner/target/test-classes" + "/" + code), code);
-        }
+    private static void writeRelease() throws IOException {
+        Files.createDirectories(release().getParent());
         try (OutputStream file = Files.newOutputStream(release());
                 TarArchiveOutputStream tar = new TarArchiveOutputStream(new BZip2CompressorOutputStream(file, 1))) {
             // The Dockerfile replaces this script by docker/maelstrom.
             add(tar, "maelstrom/maelstrom", new byte[0]);
-            add(tar, "maelstrom/lib/maelstrom.jar", Files.readAllBytes(jar));
+            add(tar, "maelstrom/lib/maelstrom.jar", jar());
         }
-        Files.delete(jar);
     }
 
-    private static void write(Path file, String text) throws IOException {
-        Files.createDirectories(file.getParent());
-        Files.writeString(file, text);
+    /** Takes the bench from the image, since bzip2 would need many seconds for it. */
+    private static byte[] jar() throws IOException {
+        String main = MaelstromStandIn.class.getName();
+        String code = main.replace('.', '/') + ".class";
+        String manifest = "Main-Class: " + main + "\nClass-Path: /opt/glomers/bench/target/bench.jar\n";
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream jar = new ZipOutputStream(bytes)) {
+            add(jar, "META-INF/MANIFEST.MF", manifest.getBytes(UTF_8));
+            add(jar, "META-INF/maven/maelstrom/maelstrom/pom.properties", "version=0.2.4\n".getBytes(UTF_8));
+            add(jar, code, Files.readAllBytes(Command.project().resolve("runner/target/test-classes/" + code)));
+        }
+        return bytes.toByteArray();
+    }
+
+    private static void add(ZipOutputStream jar, String name, byte[] content) throws IOException {
+        ZipEntry entry = new ZipEntry(name);
+        entry.setTime(0);
+        jar.putNextEntry(entry);
+        jar.write(content);
     }
 
     private static void add(TarArchiveOutputStream tar, String name, byte[] content) throws IOException {
