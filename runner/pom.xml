@@ -19,6 +19,8 @@
     <training.class>dev.glomers.runner.cli.ArchiveTraining</training.class>
     <!-- The runner has no API for other programs. -->
     <japicmp.skip>true</japicmp.skip>
+    <!-- For bin/summary. -->
+    <maven.build.timestamp.format>yyyyMMddHHmm.ss</maven.build.timestamp.format>
   </properties>
 
   <dependencies>
@@ -283,6 +285,9 @@
             </goals>
             <configuration>
               <executable>${project.basedir}/bin/summary</executable>
+              <arguments>
+                <argument>${maven.build.timestamp}</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>
