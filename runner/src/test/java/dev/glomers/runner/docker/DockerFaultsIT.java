@@ -79,7 +79,7 @@ final class DockerFaultsIT {
                 options: {node-count: 1, time-limit: 4, rate: 10}
                 cases:
                   - {name: crashes-at-once, node: NODES/stillborn.sh}
-                  # The test ends with the node. A busy machine needs long for 64 MiB.
+                  # The test ends with the node. On a busy machine, 64 MiB take a while.
                   - {name: floods-with-messages, node: {command: [NODES/flood.sh, messages]}, options: {time-limit: 300}}
                   - {name: forks, node: {command: [NODES/forking-echo.sh, /dev/null]}}
                   - {name: right, node: NODES/echo.sh}
