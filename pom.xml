@@ -321,6 +321,14 @@
               </manifest>
             </archive>
           </configuration>
+          <executions>
+            <execution>
+              <!-- Before the tests, so that "test" and "verify" give the next module the same class path. If that changed between
+                   a folder and a jar, the module would be compiled again. -->
+              <id>default-jar</id>
+              <phase>process-test-classes</phase>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>

@@ -22,6 +22,7 @@
           <execution>
             <!-- Shared with the tests of other modules: the notation for histories, the reference runs, the house rules. -->
             <id>shared-test-classes</id>
+            <phase>process-test-classes</phase>
             <goals>
               <goal>test-jar</goal>
             </goals>
