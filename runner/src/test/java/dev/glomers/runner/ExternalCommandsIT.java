@@ -5,7 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,6 +71,18 @@ final class ExternalCommandsIT {
         assertEquals(List.of(), findings("A.java", List.of("run(\"push\", \"-C\", \"echo.sh\", \"nodes/x.sh\")")));
     }
 
+    /** A class file names each class whose methods it calls. Importing all others is slow. */
+    private static boolean usesRuntime(Location classFile) {
+        if (!classFile.contains(".class")) {
+            return true;
+        }
+        try (InputStream bytes = classFile.asURI().toURL().openStream()) {
+            return new String(bytes.readAllBytes(), StandardCharsets.ISO_8859_1).contains("java/lang/Runtime");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     @Test
     void noProgramIsStartedFromALineOfText() {
         noClasses()
@@ -78,6 +94,7 @@ final class ExternalCommandsIT {
                 .callMethod(Runtime.class, "exec", String[].class)
                 .check(new ClassFileImporter()
                         .withImportOption(new ImportOption.DoNotIncludeTests())
+                        .withImportOption(ExternalCommandsIT::usesRuntime)
                         .importPackages("dev.glomers"));
     }
 }
