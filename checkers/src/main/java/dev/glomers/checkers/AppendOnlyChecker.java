@@ -93,7 +93,7 @@ public final class AppendOnlyChecker implements Checker {
                 same++;
             }
             if (reader != null && same < least) {
-                String here = "Process %s read %s at place %d at %s, where process "
+                String here = "Process %s read %s at place %s at %s, where process "
                         .formatted(op.shownProcess(), Edn.write(read.get(same)), same, time(op));
                 String before = "%s had read %s at %s."
                         .formatted(reader.shownProcess(), Edn.write(log.get(same)), time(reader));

@@ -51,7 +51,7 @@ public record Costs(Scene scene, List<Message> messages) {
     /** {@code 62 % of the messages between nodes are gossip, and n0 sends 48 % of all.} */
     private String commonest(Map.Entry<String, Integer> type) {
         Map.Entry<String, Integer> sender = most(Packet::src);
-        return "%d %% of the messages between nodes are %s, and %s sends %d %% of all."
+        return "%s %% of the messages between nodes are %s, and %s sends %s %% of all."
                 .formatted(percent(type.getValue()), type.getKey(), sender.getKey(), percent(sender.getValue()));
     }
 

@@ -65,7 +65,7 @@ public final class Timeline {
         int width = columns() <= FEW_COLUMNS ? 190 : columns() <= MORE_COLUMNS ? 150 : 112;
         StringBuilder css = new StringBuilder(":root{--w:" + width + "px}");
         for (int i = 1; i < columns(); i++) {
-            css.append(".c%d,.r%d{left:calc(%d*var(--w))}".formatted(i, i, i));
+            css.append(".c%s,.r%s{left:calc(%s*var(--w))}".formatted(i, i, i));
         }
         return css.append(".ops .o{margin-left:3px}\n").toString();
     }

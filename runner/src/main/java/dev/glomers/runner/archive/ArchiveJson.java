@@ -114,7 +114,7 @@ final class ArchiveJson {
             throw new ArchiveException(file, problem, fix, null);
         }
         if (isVersion && schema.bigIntegerValue().compareTo(BigInteger.valueOf(SCHEMA)) > 0) {
-            String problem = "is of schema %s, and this Glomers reads up to %d".formatted(schema, SCHEMA);
+            String problem = "is of schema %s, and this Glomers reads up to %s".formatted(schema, SCHEMA);
             throw new ArchiveException(file, problem, "Use a newer Glomers for it", null);
         }
     }

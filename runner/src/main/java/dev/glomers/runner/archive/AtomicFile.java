@@ -31,7 +31,7 @@ public final class AtomicFile {
     private static void write(Path file, String text, boolean isDurable) {
 
         // Each writer needs its own temporary file. Files.createTempFile makes files that only their owner may read.
-        Path aside = file.resolveSibling(".%s.%d-%d.tmp"
+        Path aside = file.resolveSibling(".%s.%s-%s.tmp"
                 .formatted(file.getFileName(), ProcessHandle.current().pid(), COUNT.incrementAndGet()));
         try {
             if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)

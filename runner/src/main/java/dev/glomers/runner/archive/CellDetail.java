@@ -59,7 +59,7 @@ public record CellDetail(
                 completed = List.copyOf(completed);
                 if (at.size() != latencyMs.size()) {
                     throw new IllegalArgumentException(
-                            "%s %s has %d times and %d latencies".formatted(f, outcome, at.size(), latencyMs.size()));
+                            "%s %s has %s times and %s latencies".formatted(f, outcome, at.size(), latencyMs.size()));
                 }
             }
         }

@@ -55,7 +55,7 @@ public record Find(
 
     public record Again(int fails, int plays) {
         public String describe() {
-            return "fails in %d of %d plays".formatted(fails, plays);
+            return "fails in %s of %s plays".formatted(fails, plays);
         }
     }
 

@@ -23,7 +23,7 @@ public final class FolderName {
     /** Checks a name, and returns it. The message says what it names: {@code cell id}. */
     static String check(String what, String name) {
         if (name.length() > MAX_LENGTH) {
-            throw new IllegalArgumentException("%s of %d characters, at most %d fit a folder's name: %s..."
+            throw new IllegalArgumentException("%s of %s characters, at most %s fit a folder's name: %s..."
                     .formatted(what, name.length(), MAX_LENGTH, name.substring(0, 60)));
         }
         if (!isAllowed(name)) {

@@ -44,7 +44,7 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
             long owed = run.cells().stream()
                     .filter(cell -> cell.status() == CellStatus.NOT_RUN || cell.status() == CellStatus.UNREADABLE)
                     .count();
-            String lack = "without %d of its %d cells\n    expected all of them"
+            String lack = "without %s of its %s cells\n    expected all of them"
                     .formatted(owed, run.cells().size());
             List<String> cells = run.cells().stream().map(CellRecord::id).toList();
             return new Divided(run.directory(), run.manifest(), shard, null, owed == 0 ? "" : lack, cells);
@@ -97,7 +97,7 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
         Shard there = first.shard();
         Shard here = other.shard();
         if (there.count() != here.count()) {
-            differences.add("shards: there %d, here %d".formatted(there.count(), here.count()));
+            differences.add("shards: there %s, here %s".formatted(there.count(), here.count()));
         } else if (!there.whole().equals(here.whole())) {
             differences.add("which cells were divided");
         }
@@ -161,7 +161,7 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
             List<String> absent = new ArrayList<>(first.labels());
             shards.forEach(shard -> absent.remove(shard.shard().label()));
             String parts = kind.equals("hunt") ? "parts of the seeds" : "cells";
-            String gap = "found no %s of shard %s, so %d of %d %s are missing, such as %s"
+            String gap = "found no %s of shard %s, so %s of %s %s are missing, such as %s"
                     .formatted(kind, String.join(", ", absent), missing.size(), allParts.size(), parts, missing.get(0));
             String them = absent.size() == 1 ? "it, or name its folder too" : "them, or name their folders too";
             problems.add(gap + "\n    expected all shards: run " + them);
@@ -210,7 +210,7 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
                 first.question(),
                 first.source(),
                 first.engine(),
-                "merged from %d shards".formatted(shards.size()),
+                "merged from %s shards".formatted(shards.size()),
                 first.harness(),
                 provenance(shards),
                 first.seed(),

@@ -140,7 +140,7 @@ public record RunManifest(
         List<String> differences = differences(here);
         if (!plan.equals(here.plan)) {
             String others = plan.size() == here.plan.size() ? " others" : "";
-            differences.add("cells: there %d, here %d%s".formatted(plan.size(), here.plan.size(), others));
+            differences.add("cells: there %s, here %s%s".formatted(plan.size(), here.plan.size(), others));
         }
         return differences;
     }
@@ -157,7 +157,7 @@ public record RunManifest(
         public Shard {
             if (index < 1 || index > count) {
                 throw new IllegalArgumentException(
-                        "shard %d of %d: expected one from 1 to %d".formatted(index, count, count));
+                        "shard %s of %s: expected one from 1 to %s".formatted(index, count, count));
             }
             whole = List.copyOf(whole);
         }

@@ -247,7 +247,7 @@ final class ImageCommand extends GlomersCommand {
             @Override
             public void step(int number, int of, String instruction) {
                 String line = Terminal.printable(instruction).replaceAll("\\s+", " ");
-                begin("%2d/%d  %s".formatted(number, of, line));
+                begin("%2s/%s  %s".formatted(number, of, line));
             }
 
             @Override

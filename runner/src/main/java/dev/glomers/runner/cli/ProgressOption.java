@@ -66,7 +66,7 @@ final class ProgressOption {
 
     /** {@code 3d: trying again after try 1 because other programs used 2.3 of 4 cores} */
     static String retry(CellEnded cell) {
-        return "%s: trying again after try %d because %s".formatted(cell.shown(), cell.tries(), cell.retryReason());
+        return "%s: trying again after try %s because %s".formatted(cell.shown(), cell.tries(), cell.retryReason());
     }
 
     private record PlainProgress(PrintWriter out, int total, boolean isVerbose, AtomicInteger done)
@@ -99,7 +99,7 @@ final class ProgressOption {
                 case DISTURBED -> ", not judged because the machine was busy";
                 case MET, NONE -> "";
             };
-            return "[%d/%d] %s: %s in %s%s"
+            return "[%s/%s] %s: %s in %s%s"
                     .formatted(
                             done.incrementAndGet(),
                             total,

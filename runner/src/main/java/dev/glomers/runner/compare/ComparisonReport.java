@@ -288,7 +288,7 @@ public record ComparisonReport(Run baseRun, String baseName, List<RunComparison>
             double low = delta.interval().map(it -> multiple(delta, it.low())).orElse(Math.min(1, multiple));
             double high = delta.interval().map(it -> multiple(delta, it.high())).orElse(Math.max(1, multiple));
             Metric metric = delta.metric();
-            String words = "%s: %s %s, %s, n=%d"
+            String words = "%s: %s %s, %s, n=%s"
                     .formatted(
                             metric.label(),
                             figures(delta),
@@ -307,10 +307,10 @@ public record ComparisonReport(Run baseRun, String baseName, List<RunComparison>
                             "%s, %s: %s".formatted(delta.cell(), delta.metric().label(), figures(delta)))
                     .toList();
             int shown = Math.min(MOST_IN_WORDS, rest.size());
-            String more = rest.size() > shown ? " and %d more".formatted(rest.size() - shown) : "";
+            String more = rest.size() > shown ? " and %s more".formatted(rest.size() - shown) : "";
             return Figure.sentences(
                     byMetric.values().stream().anyMatch(deltas -> deltas.size() > MOST_ROWS)
-                            ? "Only the %d cells with the largest changes; the table has all.".formatted(MOST_ROWS)
+                            ? "Only the %s cells with the largest changes; the table has all.".formatted(MOST_ROWS)
                             : "",
                     all.stream().anyMatch(delta -> delta.interval().isPresent()) ? "Lines are 95 % intervals." : "",
                     rest.isEmpty()

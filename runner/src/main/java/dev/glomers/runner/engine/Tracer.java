@@ -71,7 +71,7 @@ public final class Tracer {
         static Optional<String> lastSeen(Path directory) {
             return report(directory)
                     .filter(report -> report.has("lastSeen"))
-                    .map(report -> "%s at %d s of virtual time, and nothing else had happened for %d s"
+                    .map(report -> "%s at %s s of virtual time, and nothing else had happened for %s s"
                             .formatted(
                                     report.path("lastSeen").asString(),
                                     report.path("virtualSeconds").asLong(),

@@ -123,7 +123,7 @@ public record HuntReport(
     public Map<String, String> provenance() {
         Map<String, String> facts = new LinkedHashMap<>();
         HuntManifest manifest = hunt.manifest();
-        facts.put("seeds", "%d to %d of each cell".formatted(manifest.run().seed(), manifest.lastSeed()));
+        facts.put("seeds", "%s to %s of each cell".formatted(manifest.run().seed(), manifest.lastSeed()));
         facts.put("each play is drawn by", manifest.method());
         facts.put("played for", Numbers.duration(Duration.ofMillis(hunt.spentMs())));
         ProvenanceLines.of(manifest.run()).forEach((fact, value) -> {

@@ -260,7 +260,7 @@ public record Page(
             List<String> shown = new ArrayList<>();
             all.stream().limit(WARNINGS_SHOWN).forEach(warning -> shown.add(SafeText.at(warning.text(), longestText)));
             if (all.size() > WARNINGS_SHOWN) {
-                shown.add("and %d more in cell.json".formatted(all.size() - WARNINGS_SHOWN));
+                shown.add("and %s more in cell.json".formatted(all.size() - WARNINGS_SHOWN));
             }
             return shown;
         }

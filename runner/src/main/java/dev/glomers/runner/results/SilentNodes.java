@@ -56,7 +56,7 @@ final class SilentNodes {
             }
             if (kind.isPresent()) {
                 sentences.add(new Advice(
-                                "Node %s never answers %s: %d requests timed out"
+                                "Node %s never answers %s: %s requests timed out"
                                         .formatted(node, kind.get(), unanswered),
                                 kinds.containsValue(kind.get())
                                         ? "answer each request, also if there is nothing to report"
@@ -110,7 +110,7 @@ final class SilentNodes {
         }
         int last = ops.size() - heard;
         if (last < unanswered) {
-            return "Node %s did not answer %d of %d requests in time, but answered others in between. It was slow, or it lost"
+            return "Node %s did not answer %s of %s requests in time, but answered others in between. It was slow, or it lost"
                             .formatted(node, unanswered, ops.size())
                     + " them, or it printed two messages on one line: then Maelstrom ignores the second one, and does"
                     + " not log that.";
@@ -124,10 +124,10 @@ final class SilentNodes {
     private static String since(String node, List<Op> ops, int heard) {
         int last = ops.size() - heard;
         return heard == 0
-                ? "Node %s answered none of %d requests in time".formatted(node, last)
+                ? "Node %s answered none of %s requests in time".formatted(node, last)
                 : String.format(
                         Locale.ROOT,
-                        "Node %s stopped answering after %.1f s: the last %d requests to it got no answer in time",
+                        "Node %s stopped answering after %.1f s: the last %s requests to it got no answer in time",
                         node,
                         ops.get(heard - 1).timeNanos() / 1e9,
                         last);

@@ -303,8 +303,8 @@ record CellRun(
             return best.cell();
         }
         String remark = number == tries
-                ? "This is try %d. Earlier ones crashed or were disturbed; tries/ has them.".formatted(tries)
-                : "This is try %d of %d, which says more about the nodes than the later ones; tries/ has them all."
+                ? "This is try %s. Earlier ones crashed or were disturbed; tries/ has them.".formatted(tries)
+                : "This is try %s of %s, which says more about the nodes than the later ones; tries/ has them all."
                         .formatted(number, tries);
         return record(best.ended(), tries, List.of(remark));
     }

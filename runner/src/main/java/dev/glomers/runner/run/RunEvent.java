@@ -121,7 +121,7 @@ public sealed interface RunEvent {
                 boolean isResumed = !resumptions.isEmpty();
                 List<String> argv =
                         isResumed ? resumptions.get(resumptions.size() - 1).argv() : manifest.argv();
-                return "run %s: %s of %d cells, on %s (%s; %s); seed %d; %s"
+                return "run %s: %s of %s cells, on %s (%s; %s); seed %s; %s"
                         .formatted(
                                 isResumed ? "resumes" : "begins",
                                 isResumed ? run.planned() - run.there() + " left" : "all",
@@ -160,7 +160,7 @@ public sealed interface RunEvent {
                         : "try " + cell.tries() + " failed: " + outcome + read(cell.read());
             }
             RunEvent.RunEnded run = (RunEvent.RunEnded) event;
-            return "run %s: %d met, %d missed%s, %d not run"
+            return "run %s: %s met, %s missed%s, %s not run"
                     .formatted(
                             run.stopped() ? "was stopped" : "ends",
                             run.met(),

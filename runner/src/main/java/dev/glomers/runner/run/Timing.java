@@ -190,7 +190,7 @@ public final class Timing {
                         + " cores.";
             }
             int least = cores / shares.getMax();
-            return "On the real clock, %s cells run at a time, because each needs %s of the %d cores."
+            return "On the real clock, %s cells run at a time, because each needs %s of the %s cores."
                     .formatted(range(least, most), range(shares.getMin(), shares.getMax()), cores);
         }
 

@@ -24,7 +24,7 @@ public final class MedianDifference {
     public static Interval interval(Collection<Double> first, Collection<Double> second, Seed seed) {
         if (Math.min(first.size(), second.size()) < FEWEST) {
             throw new IllegalArgumentException(
-                    "expected %d figures a side, found %d and %d".formatted(FEWEST, first.size(), second.size()));
+                    "expected %s figures a side, found %s and %s".formatted(FEWEST, first.size(), second.size()));
         }
         double[] from = first.stream().mapToDouble(Double::doubleValue).toArray();
         double[] to = second.stream().mapToDouble(Double::doubleValue).toArray();

@@ -253,7 +253,7 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
         }
         return closed.isEmpty()
                 ? Optional.empty()
-                : Optional.of("%d files or folders of the store can't be read, and are missing here, such as %s."
+                : Optional.of("%s files or folders of the store can't be read, and are missing here, such as %s."
                         .formatted(closed.size(), from.relativize(closed.get(0))));
     }
 
