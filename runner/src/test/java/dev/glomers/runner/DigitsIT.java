@@ -3,46 +3,49 @@ package dev.glomers.runner;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code %d} writes the digits of the user's locale, such as Arabic ones, which break file names, style sheets and archives. */
+/**
+ * {@code %d} and {@code %f} write the digits and the decimal separator of the user's locale, which break file names, style sheets and
+ * archives.
+ */
 final class DigitsIT {
-    private static final Pattern LOCAL_DIGITS = Pattern.compile("%[-+,0-9]*d");
+    private static final Pattern INTEGER = Pattern.compile("%[-+,0-9]*d");
+    private static final Pattern FRACTION = Pattern.compile("%[-+,0-9.]*f");
+    private static final Pattern FORMAT_CALL = Pattern.compile("\\.formatted\\(|String\\.format\\(|\\.printf\\(");
 
-    private static boolean writesLocalDigits(String line) {
-        return LOCAL_DIGITS.matcher(line).find() && !line.contains("Locale.ROOT");
+    /** {@code %s} can replace {@code %d} everywhere. A format with {@code %f} may be passed on to a call that has the locale. */
+    private static boolean dependsOnLocale(String statement) {
+        return !statement.contains("Locale.ROOT")
+                && (INTEGER.matcher(statement).find()
+                        || FRACTION.matcher(statement).find()
+                                && FORMAT_CALL.matcher(statement).find());
+    }
+
+    private static List<String> findings(String source) {
+        return Stream.of(source.split(";\n", -1))
+                .filter(DigitsIT::dependsOnLocale)
+                .map(String::strip)
+                .toList();
     }
 
     @Test
-    void noNumberIsWrittenInTheDigitsOfALocale() throws IOException {
-        List<String> findings = new ArrayList<>();
-        for (String module : List.of("checkers", "node", "bench", "runner")) {
-            try (Stream<Path> files = Files.walk(Path.of("..", module, "src", "main", "java"))) {
-                for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                    Files.readAllLines(file).stream()
-                            .filter(DigitsIT::writesLocalDigits)
-                            .forEach(line -> findings.add(file + ": " + line.strip()));
-                }
-            }
-        }
-        assertEquals("", String.join("\n", findings), "use %s, or Locale.ROOT on the same line");
+    void noNumberIsWrittenInTheFormatOfALocale() throws IOException {
+        assertEquals("", MainSources.findings(DigitsIT::findings), "use %s, or Locale.ROOT in the same statement");
     }
 
     @Test
     void suchAFormatWouldBeFound() {
-        List<String> wrong = List.of("\"%d ops\".formatted(n)", "String.format(\"%03d\", n)", "\"%,d\".formatted(n)");
-        List<String> right = List.of("\"%s ops\".formatted(n)", "String.format(Locale.ROOT, \"%03d\", n)", "n % d");
+        List<String> wrong = List.of(
+                "\"%d ops\".formatted(n)",
+                "String.format(\"%03d\", n)", "words = \"%,d\"", "\"%.1f s\"\n    .formatted(x)");
+        List<String> right = List.of(
+                "\"%s ops\".formatted(n)",
+                "String.format(\n    Locale.ROOT,\n    \"%03d %.1f\", n, x)", "format = \"%.1f\"", "n % d");
 
-        assertEquals(
-                wrong,
-                Stream.concat(wrong.stream(), right.stream())
-                        .filter(DigitsIT::writesLocalDigits)
-                        .toList());
+        assertEquals(wrong, findings(String.join(";\n", right) + ";\n" + String.join(";\n", wrong)));
     }
 }

@@ -10,20 +10,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every program that we start gets a list of arguments, and no shell takes them apart: of all three modules. */
+/** In all modules, every program that we start gets a list of arguments, and no shell parses them. */
 final class ExternalCommandsIT {
-    private static final List<Path> SOURCES = Stream.of("checkers", "node", "bench", "runner")
-            .map(module -> Path.of("..", module, "src", "main", "java"))
-            .toList();
-
     /** A shell by name, or what tells one to run a text. */
     private static final Pattern SHELL =
             Pattern.compile("\"-l?c\"|\"(?:/\\S*/)?(?:ba|da|z|k)?sh(?: [^\"]*)?\"|\"cmd(?:\\.exe)?\"|powershell");
@@ -31,12 +24,13 @@ final class ExternalCommandsIT {
     /** A comment that begins with this, and goes on with a reason, excuses the next line. */
     private static final String MARKER = "// shell: ";
 
-    private static List<String> findings(String name, List<String> lines) {
+    private static List<String> findings(String source) {
+        List<String> lines = source.lines().toList();
         List<String> findings = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
             boolean isExcused = i > 0 && lines.get(i - 1).contains(MARKER);
             if (!isExcused && SHELL.matcher(lines.get(i)).find()) {
-                findings.add(name + ":" + (i + 1) + ": " + lines.get(i).strip());
+                findings.add("line " + (i + 1) + ": " + lines.get(i).strip());
             }
         }
         return findings;
@@ -44,17 +38,8 @@ final class ExternalCommandsIT {
 
     @Test
     void noShellIsStarted() throws IOException {
-        List<String> findings = new ArrayList<>();
-        for (Path folder : SOURCES) {
-            try (Stream<Path> files = Files.walk(folder)) {
-                for (Path file : files.filter(each -> each.toString().endsWith(".java"))
-                        .sorted()
-                        .toList()) {
-                    findings.addAll(findings(file.toString(), Files.readAllLines(file)));
-                }
-            }
-        }
-        assertEquals("", String.join("\n", findings), "give the program a list of arguments instead");
+        assertEquals(
+                "", MainSources.findings(ExternalCommandsIT::findings), "give the program a list of arguments instead");
     }
 
     @Test
@@ -64,11 +49,10 @@ final class ExternalCommandsIT {
                 "List.of(\"/bin/bash\", script)",
                 "start(\"bash -c \" + text)",
                 "x(\"-lc\")")) {
-            assertEquals(1, findings("A.java", List.of(code)).size(), code);
-            assertEquals(
-                    0, findings("A.java", List.of("// shell: a reason", code)).size(), code);
+            assertEquals(1, findings(code).size(), code);
+            assertEquals(0, findings("// shell: a reason\n" + code).size(), code);
         }
-        assertEquals(List.of(), findings("A.java", List.of("run(\"push\", \"-C\", \"echo.sh\", \"nodes/x.sh\")")));
+        assertEquals(List.of(), findings("run(\"push\", \"-C\", \"echo.sh\", \"nodes/x.sh\")"));
     }
 
     /** A class file names each class whose methods it calls. Importing all others is slow. */
