@@ -90,7 +90,7 @@ final class OrdersCommand implements BenchCommand {
         if (left == 0 && orders.undecided() == 0) {
             return passed == 1
                     ? "The only order" + messages + "passes."
-                    : "All " + passed + " orders" + messages + "pass.";
+                    : (passed == 2 ? "Both" : "All " + passed) + " orders" + messages + "pass.";
         }
         return "Orders" + messages + "that pass: " + passed + "."
                 + (orders.undecided() == 0

@@ -110,12 +110,13 @@ final class ArchiveJson {
         boolean isVersion =
                 schema.isIntegralNumber() && schema.bigIntegerValue().signum() > 0;
         if (!isVersion && !schema.isMissingNode()) {
-            String problem = "has the schema %s, which is no version: expected a whole number from 1".formatted(schema);
+            String problem = "has the invalid schema version %s: expected a positive integer".formatted(schema);
             throw new ArchiveException(file, problem, fix, null);
         }
         if (isVersion && schema.bigIntegerValue().compareTo(BigInteger.valueOf(SCHEMA)) > 0) {
-            String problem = "is of schema %s, and this Glomers reads up to %s".formatted(schema, SCHEMA);
-            throw new ArchiveException(file, problem, "Use a newer Glomers for it", null);
+            String problem =
+                    "has schema version %s, but this Glomers only reads versions up to %s".formatted(schema, SCHEMA);
+            throw new ArchiveException(file, problem, "Upgrade Glomers to read it", null);
         }
     }
 

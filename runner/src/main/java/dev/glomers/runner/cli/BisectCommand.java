@@ -130,7 +130,9 @@ final class BisectCommand extends SearchCommand {
         Set<String> ids = experiment.cells().stream().map(Cell::id).collect(Collectors.toSet());
         String found = lastGood(experiment.name(), ids, first, badCommit)
                 .orElseThrow(() -> new UserError("--good: found no run in " + archive.folder() + " in which "
-                        + (ids.size() == 1 ? "this cell" : "all " + ids.size() + " cells")
+                        + (ids.size() == 1
+                                ? "this cell"
+                                : ids.size() == 2 ? "both cells" : "all " + ids.size() + " cells")
                         + " passed, from an earlier commit of " + first.folder()
                         + "\n    name a revision that passed: --good v1.0"));
         return new Revisions("the last run that passed", found, bad, badCommit);

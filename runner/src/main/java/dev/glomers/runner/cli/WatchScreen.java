@@ -183,8 +183,8 @@ final class WatchScreen {
             parts.add(terminal.styled(failed + " failed", Style.BAD));
         }
         if (passed > 0) {
-            parts.add(terminal.styled(
-                    (passed > 1 && passed == states.size() ? "all " : "") + passed + " passed", Style.GOOD));
+            String all = passed == 2 ? "both" : "all " + passed;
+            parts.add(terminal.styled((passed > 1 && passed == states.size() ? all : passed) + " passed", Style.GOOD));
         }
         if (!doing.isEmpty()) {
             long left = states.size() - passed - failed;

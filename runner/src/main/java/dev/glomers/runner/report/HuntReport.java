@@ -124,8 +124,8 @@ public record HuntReport(
         Map<String, String> facts = new LinkedHashMap<>();
         HuntManifest manifest = hunt.manifest();
         facts.put("seeds", "%s to %s of each cell".formatted(manifest.run().seed(), manifest.lastSeed()));
-        facts.put("each play is drawn by", manifest.method());
-        facts.put("played for", Numbers.duration(Duration.ofMillis(hunt.spentMs())));
+        facts.put("method", manifest.method());
+        facts.put("time spent testing", Numbers.duration(Duration.ofMillis(hunt.spentMs())));
         ProvenanceLines.of(manifest.run()).forEach((fact, value) -> {
             if (!fact.equals("seed")) {
                 facts.put(fact.equals("run") ? "hunt" : fact, value);

@@ -7,11 +7,11 @@ import java.util.random.RandomGenerator;
 import org.apache.commons.statistics.descriptive.Median;
 
 /**
- * Estimates the difference of two medians from few figures with any distribution, with the percentile bootstrap (B. Efron and R.
+ * Estimates the difference of two medians from small samples with any distribution, with the percentile bootstrap (B. Efron and R.
  * Tibshirani, <em>An Introduction to the Bootstrap</em>, 1993, chapter 13).
  */
 public final class MedianDifference {
-    /** The fewest figures a side. By chance, all 3 of a side are above the others one time in 10; all 4, one in 35. */
+    /** The smallest size of a sample. Two samples of 3 values fail to overlap by chance one time in 10; of 4 values, one in 35. */
     public static final int FEWEST = 4;
 
     private static final int RESAMPLES = 2_000;
@@ -23,8 +23,8 @@ public final class MedianDifference {
     /** The 95 % confidence interval of the second median minus the first. The same seed gives the same interval. */
     public static Interval interval(Collection<Double> first, Collection<Double> second, Seed seed) {
         if (Math.min(first.size(), second.size()) < FEWEST) {
-            throw new IllegalArgumentException(
-                    "expected %s figures a side, found %s and %s".formatted(FEWEST, first.size(), second.size()));
+            throw new IllegalArgumentException("expected at least %s values in each sample, found %s and %s"
+                    .formatted(FEWEST, first.size(), second.size()));
         }
         double[] from = first.stream().mapToDouble(Double::doubleValue).toArray();
         double[] to = second.stream().mapToDouble(Double::doubleValue).toArray();

@@ -157,7 +157,8 @@ final class SchemaTest {
         ArchiveException error = assertThrows(ArchiveException.class, () -> Archive.read(run));
 
         assertEquals(
-                file + ": is of schema 2, and this Glomers reads up to 1. Use a newer Glomers for it",
+                file
+                        + ": has schema version 2, but this Glomers only reads versions up to 1. Upgrade Glomers to read it",
                 error.getMessage());
     }
 
@@ -170,19 +171,19 @@ final class SchemaTest {
 
         assertEquals(CellStatus.UNREADABLE, cells.get(0).status());
         assertEquals(
-                "cells/a/cell.json is of schema 7, and this Glomers reads up to 1",
+                "cells/a/cell.json has schema version 7, but this Glomers only reads versions up to 1",
                 cells.get(0).explanation());
         assertEquals(CellStatus.VALID, cells.get(1).status());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"0", "-1", "1.5", "\"1\"", "null", "{}", "99999999999999999999"})
-    void aSchemaThatIsNoVersionWeKnowIsTold(String schema) throws IOException {
+    void anUnknownSchemaVersionIsReported(String schema) throws IOException {
         Path run = runOf(SampleCells.cell("a"));
         edit(run.resolve("run.json"), "\"schema\" : 1", "\"schema\" : " + schema);
 
         ArchiveException error = assertThrows(ArchiveException.class, () -> Archive.read(run));
 
-        assertTrue(String.valueOf(error.getMessage()).contains("schema " + schema), error.getMessage());
+        assertTrue(String.valueOf(error.getMessage()).contains("schema version " + schema), error.getMessage());
     }
 }

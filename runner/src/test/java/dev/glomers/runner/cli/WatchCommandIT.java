@@ -88,7 +88,7 @@ final class WatchCommandIT {
         assertTrue(Files.exists(Path.of(page)), "and stays in later rounds, unlike the page of this one");
         save("node.sh", echo(RIGHT));
         await(watch, "node.sh saved at ");
-        await(watch, "all 2 passed");
+        await(watch, "both passed");
         List<Path> runs = Archive.open(results).runs();
         watch.process().destroy();
         watch.expect(ExitCode.TERMINATED.code());
@@ -120,7 +120,7 @@ final class WatchCommandIT {
         await(watch, "  source.txt:1: not fine");
         assertFalse(Files.exists(folder.resolve("results")), "nothing ran");
         save("source.txt", "fine");
-        await(watch, "all 2 passed");
+        await(watch, "both passed");
         watch.process().destroy();
         watch.expect(ExitCode.TERMINATED.code());
     }
