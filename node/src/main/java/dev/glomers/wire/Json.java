@@ -7,6 +7,7 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.util.ByteArrayBuilder;
+import tools.jackson.core.util.JsonRecyclerPools;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.IntNode;
@@ -17,7 +18,9 @@ import tools.jackson.databind.node.ObjectNode;
 /** Converts messages to JSON and back. A message is one line of UTF-8. */
 public final class Json {
     private static final int MAX_SHOWN = 60;
-    private static final JsonFactory FACTORY = new JsonFactory();
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .recyclerPool(JsonRecyclerPools.threadLocalPool())
+            .build();
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private Json() {}
@@ -153,7 +156,9 @@ public final class Json {
     }
 
     private static void write(JsonNode value, JsonGenerator generator) {
-        if (value instanceof ObjectNode object) {
+        if (value instanceof IntNode number) {
+            generator.writeNumber(number.intValue());
+        } else if (value instanceof ObjectNode object) {
             generator.writeStartObject();
             for (Map.Entry<String, JsonNode> property : object.properties()) {
                 generator.writeName(property.getKey());
@@ -162,8 +167,8 @@ public final class Json {
             generator.writeEndObject();
         } else if (value instanceof ArrayNode array) {
             generator.writeStartArray();
-            for (JsonNode element : array) {
-                write(element, generator);
+            for (int i = 0; i < array.size(); i++) {
+                write(array.get(i), generator);
             }
             generator.writeEndArray();
         } else if (value.isNull()) {

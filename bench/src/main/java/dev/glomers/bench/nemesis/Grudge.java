@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
@@ -94,7 +93,7 @@ public record Grudge(Map<String, Set<String>> drops) implements FaultTarget {
 
     /** Links the node with the fewest links to another one until each has a majority, and drops all other messages. */
     private static Grudge grownRing(List<String> nodes, RandomGenerator random) {
-        Map<String, Set<String>> linked = new TreeMap<>();
+        Map<String, Set<String>> linked = new LinkedHashMap<>();
         for (String node : nodes) {
             linked.put(node, new TreeSet<>(List.of(node)));
         }

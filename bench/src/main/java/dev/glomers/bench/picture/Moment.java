@@ -1,6 +1,5 @@
 package dev.glomers.bench.picture;
 
-import java.util.Comparator;
 import java.util.List;
 
 /** An event at a time, with its position among all events. At the same time, causes come before their effects. */
@@ -32,7 +31,8 @@ final class Moment {
     }
 
     static void number(List<Moment> all) {
-        all.sort(Comparator.comparing(Moment::timeNanos).thenComparing(Moment::kind));
+        all.sort((a, b) ->
+                a.timeNanos == b.timeNanos ? a.kind.compareTo(b.kind) : Long.compare(a.timeNanos, b.timeNanos));
         for (int place = 0; place < all.size(); place++) {
             all.get(place).place = place;
         }

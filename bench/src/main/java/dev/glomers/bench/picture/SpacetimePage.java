@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -54,15 +55,23 @@ final class SpacetimePage {
         Markup html = new Markup()
                 .page(name + ": space and time", WordTable.text(SpacetimePage.class, "spacetime.css"))
                 .add(head, name, run.scene.details());
+        // The messages are text already. They come first, since they name the parties.
+        String messages = messages();
+        String data = Json.text(data());
         return List.of(
                 html.toString(),
-                // Escape this, so that no text in the data can close the element.
-                data().replace("<", "\\u003c"),
-                "</script>\n<script>" + script() + "</script></body></html>\n");
+                escaped(data.substring(0, data.length() - 1)),
+                ",\"messages\":[",
+                escaped(messages),
+                "]}</script>\n<script>" + script() + "</script></body></html>\n");
     }
 
-    private String data() {
-        StringBuilder messages = messages();
+    /** So that no text in the data can close the element. */
+    private static String escaped(String json) {
+        return json.replace("<", "\\u003c");
+    }
+
+    private ObjectNode data() {
         ObjectNode data = Json.object();
         ArrayNode times = data.putArray("times");
         long before = 0;
@@ -99,9 +108,7 @@ final class SpacetimePage {
         run.findings.forEach(finding -> add(finding, found));
         ArrayNode notes = data.putArray("notes");
         run.leftOut.forEach(notes::add);
-        String rest = Json.text(data);
-        // The messages are text already.
-        return rest.substring(0, rest.length() - 1) + ",\"messages\":[" + messages + "]}";
+        return data;
     }
 
     /** Adds a record as an array of texts and whole numbers. A moment is the number of its event. */
@@ -140,12 +147,15 @@ final class SpacetimePage {
     }
 
     /** Copies bodies as JSON text: parsing them would take longer than everything else here. */
-    private StringBuilder messages() {
+    private String messages() {
+        int[] lengths = run.arrows.stream()
+                .mapToInt(arrow -> arrow.message().packet().json().length)
+                .toArray();
         int most = LONGEST;
-        while (letters(most) > MOST_LETTERS) {
+        while (letters(lengths, most) > MOST_LETTERS) {
             most /= 2;
         }
-        StringBuilder messages = new StringBuilder((int) Math.min(MOST_LETTERS, letters(most)));
+        StringBuilder messages = new StringBuilder((int) Math.min(MOST_LETTERS, letters(lengths, most)));
         int place = 0;
         for (Arrow arrow : run.arrows) {
             Packet packet = arrow.message().packet();
@@ -159,20 +169,18 @@ final class SpacetimePage {
             int begin = json.indexOf(BODY) + BODY.length();
             int end = json.length() - 1;
             if (end - begin <= most) {
-                messages.append(json, begin, end).append(']');
+                messages.append(json.substring(begin, end)).append(']');
             } else {
                 String type = EventText.decoded(packet).map(Message::type).orElse("");
                 ObjectNode cut = Json.body(type).put(CUT, Cut.at(json.substring(begin, end), most));
                 messages.append(Json.text(cut)).append(']');
             }
         }
-        return messages;
+        return messages.toString();
     }
 
-    private long letters(int most) {
-        return run.arrows.stream()
-                .mapToLong(arrow -> Math.min(most, arrow.message().packet().json().length))
-                .sum();
+    private static long letters(int[] lengths, int most) {
+        return IntStream.of(lengths).mapToLong(length -> Math.min(most, length)).sum();
     }
 
     private int party(String id) {

@@ -105,7 +105,10 @@ final class ValueMessages {
 
     /** A number if the text is one, as in the keys of an object. */
     private static Object plain(String text) {
-        return NUMBER.matcher(text).matches() ? (Object) Long.valueOf(text) : text;
+        boolean isNumber = !text.isEmpty()
+                && Character.isDigit(text.charAt(0))
+                && NUMBER.matcher(text).matches();
+        return isNumber ? (Object) Long.valueOf(text) : text;
     }
 
     private static @Nullable Object plain(JsonNode scalar) {

@@ -61,6 +61,7 @@ public enum TestOption {
     private static final Map<String, String> HELP = WordTable.read(TestOption.class, "options.txt");
     private static final List<String> DISTRIBUTIONS_OF_MAELSTROM = List.of("constant", "uniform", "exponential");
 
+    private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
     private final OptionType type;
     private final String defaultValue;
 
@@ -71,7 +72,7 @@ public enum TestOption {
 
     /** The flag without its dashes: {@code node-count}. */
     public String label() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return label;
     }
 
     /** The placeholder for the value in the help: {@code SECONDS}. */
