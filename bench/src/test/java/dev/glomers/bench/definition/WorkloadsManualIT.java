@@ -1,0 +1,96 @@
+package dev.glomers.bench.definition;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.glomers.bench.check.CheckerOption;
+import dev.glomers.bench.check.LibraryChecker;
+import dev.glomers.bench.cli.Bench;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What docs/workloads.md says of checks. */
+final class WorkloadsManualIT {
+    private static final Path MANUAL = Path.of("../docs/workloads.md");
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    @Test
+    void eachCheckHasARowWithItsRequestsAndOptions() throws IOException {
+        String manual = Files.readString(MANUAL);
+        for (LibraryChecker checker : LibraryChecker.values()) {
+            String requests = checker.roles(Map.of()).isEmpty() ? "any" : code(checker.roles(Map.of()));
+            String options =
+                    code(checker.options().stream().map(CheckerOption::label).toList());
+            String row = "| `" + checker.label() + "`" + (options.isEmpty() ? "" : ": " + options) + " | "
+                    + (checker == LibraryChecker.LINEARIZABLE ? "those of its `model`" : requests + " |");
+            assertTrue(
+                    manual.lines().anyMatch(line -> line.startsWith(row)),
+                    () -> "docs/workloads.md lacks the row " + row);
+        }
+    }
+
+    private static String code(Collection<String> names) {
+        return names.stream().map(name -> "`" + name + "`").collect(Collectors.joining(", "));
+    }
+
+    /** Does what the page says, with the class path of this test instead of the jar. */
+    @Test
+    void theCheckInJavaCompilesAndItsOwnSentenceComesFirst() throws IOException {
+        Matcher example = Pattern.compile("(?s)```java\n(.*?)```.*?```sh\n(javac .*?)\n(jar .*?)\n```")
+                .matcher(Files.readString(MANUAL));
+        assertTrue(example.find());
+        Files.writeString(folder.resolve("SoldOnce.java"), example.group(1));
+        run(example.group(2).replace("bench/target/bench.jar", System.getProperty("java.class.path")));
+        run(example.group(3));
+        Files.writeString(folder.resolve("tickets.yaml"), """
+                workload:
+                  requests:
+                    buy: {send: {type: generate}, reply: {id: any}, result: 7}
+                  check: sold.jar:SoldOnce
+                """);
+
+        ByteArrayOutputStream console = new ByteArrayOutputStream();
+        int exitCode = Bench.run(
+                List.of("test", "-w", "tickets.yaml", "--program", "unique-ids", "--time-limit", "2"),
+                folder,
+                new PrintStream(console, true, StandardCharsets.UTF_8));
+
+        String said = console.toString(StandardCharsets.UTF_8);
+        assertEquals(1, exitCode, said);
+        assertTrue(said.lines().skip(1).findFirst().orElse("").equals("Ticket 7 was sold twice."), said);
+        assertTrue(said.contains("sold twice. See spacetime.html"), said);
+        // The store's copy of the workload finds the jar, too.
+        Path stored = folder.resolve("store/latest/tickets.yaml");
+        assertTrue(AnyWorkload.find(stored.toString(), Path.of("")).definition().isPresent());
+    }
+
+    /** Runs a tool of the JDK in the folder. */
+    private void run(String command) {
+        List<String> words = new ArrayList<>();
+        for (String word : command.split(" ", -1)) {
+            boolean isFile = word.matches("classes|.*[.]jar|.*[.]java") && !word.contains(":");
+            words.add(isFile ? folder.resolve(word).toString() : word);
+        }
+        ToolProvider tool = ToolProvider.findFirst(words.get(0)).orElseThrow();
+        assertEquals(
+                0,
+                tool.run(System.out, System.err, words.subList(1, words.size()).toArray(String[]::new)),
+                command);
+    }
+}

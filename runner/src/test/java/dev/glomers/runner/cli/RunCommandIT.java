@@ -1,0 +1,93 @@
+package dev.glomers.runner.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+/** The options of {@code run}, also with {@code --dry-run}. */
+final class RunCommandIT {
+    @TempDir
+    private Path folder = Path.of("");
+
+    private String file() throws IOException {
+        return Files.writeString(
+                        folder.resolve("x.yaml"),
+                        "question: q?\nworkload: echo\nnode: echo\noptions: {time-limit: 20, rate: 50}\nseeds: 1..8\n")
+                .toString();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--from 24 --seeds 1, seeds", "--seeds 1 --hunt swarm, swarm", "--from 24 --seeds 2, swarm"})
+    void aSingleSeedRepeatsTheCellAsItIs(String line, String method) {
+        HuntCommand hunt = CommandLine.populateCommand(new HuntCommand(), line.split(" "));
+        assertEquals(method, hunt.method(true));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "-j 2",
+                "--jobs=2",
+                "--resume",
+                "--fresh",
+                "--retries 3",
+                "--fail-disturbed",
+                "--judge-disturbed",
+                "--no-pack",
+                "--log-format json",
+                "--verbose",
+                "--seed 5",
+                "--only seed=3"
+            })
+    void aDryRunTakesEachOfThem(String flags) throws IOException {
+        for (boolean isInFront : new boolean[] {true, false}) {
+            String line = isInFront ? flags + " " + file() : file() + " " + flags;
+            Printed plan = Printed.by(("run --dry-run --engine embedded " + line).split(" ", -1));
+            assertEquals(ExitCode.MET.code(), plan.exitCode(), plan::toString);
+            assertTrue(plan.out().contains(" on embedded ("), plan::toString);
+        }
+    }
+
+    @Test
+    void theManualHasTheRuleForTheEngineAsTheHelpDoes() throws IOException {
+        String manual = Files.readString(Path.of("../docs/engines.md"));
+        assertTrue(manual.replace("`", "").replaceAll("\\s+", " ").contains(EngineChoice.RULE), EngineChoice.RULE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--no-pack, false", "--fresh, true"})
+    void storesOfValidCellsArePackedUnlessTheUserSaysNo(String flag, boolean arePacked) throws IOException {
+        String results = folder.resolve("results").toString();
+        Printed run = Printed.by("run", file(), "--only", "seed=1", "--engine", "embedded", "--results", results, flag);
+        assertEquals(ExitCode.MET.code(), run.exitCode(), run::toString);
+        try (Stream<Path> files = Files.walk(Path.of(results))) {
+            assertEquals(arePacked, files.anyMatch(file -> file.toString().endsWith(".gz")));
+        }
+    }
+
+    @Test
+    void fewerJobsTakeLonger() throws IOException {
+        Printed one = Printed.by("plan", file(), "--engine", "embedded", "-j", "1");
+        Printed eight = Printed.by("plan", file(), "--engine", "embedded", "-j", "8");
+        assertTrue(one.out().contains("With --jobs, one cell runs at a time."), one::toString);
+        assertTrue(eight.out().contains("With --jobs, 8 cells run at a time."), eight::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plan", "run"})
+    void theFormerPlanRefusesWhatRunRefuses(String command) throws IOException {
+        Printed printed = Printed.by(command, file(), "--jobs", "0");
+        assertEquals(ExitCode.BAD_INPUT.code(), printed.exitCode());
+        assertEquals("--jobs: found 0; expected 1 or more%n".formatted(), printed.err());
+    }
+}

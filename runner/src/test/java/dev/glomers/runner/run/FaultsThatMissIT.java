@@ -1,0 +1,213 @@
+package dev.glomers.runner.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.CellWarning;
+import dev.glomers.runner.archive.Find;
+import dev.glomers.runner.archive.Grade;
+import dev.glomers.runner.archive.Hunt.Play;
+import dev.glomers.runner.archive.HuntManifest;
+import dev.glomers.runner.archive.RunManifest;
+import dev.glomers.runner.archive.RunWriter;
+import dev.glomers.runner.engine.HarnessOutcome;
+import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.Expectation;
+import dev.glomers.runner.run.ExperimentRun.RunOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Cells whose faults hit no node, on a harness whose choices nobody can foresee. */
+class FaultsThatMissIT {
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+    private static final String MISS = "#{}";
+    private static final String HIT = "#{\"n1\"}";
+
+    /** The results of a test whose faults left clients no chance. */
+    private static final String NO_CHANCE = "{:valid? :unknown, :stats {:valid? :unknown}}";
+
+    @TempDir
+    private Path folder;
+
+    /** The seed of each try. */
+    private final List<Long> seeds = new ArrayList<>();
+
+    private final List<String> log = new ArrayList<>();
+
+    private static Cell cell(int nodes) {
+        return Cells.of(
+                "a",
+                "echo",
+                Map.of("node-count", Integer.toString(nodes), "nemesis", "partition", "time-limit", "20"),
+                new Expectation.Verdict(CellStatus.VALID));
+    }
+
+    /** A harness whose partitions drop messages like this, one after the other, and end with this exit code behind a space. */
+    private FakeEngine engine(String... tries) {
+        Deque<String> left = new ArrayDeque<>(List.of(tries));
+        return new FakeEngine(true, (task, attempt, store) -> {
+            seeds.add(task.seed());
+            String[] words = left.removeFirst().split(" ", -1);
+            Files.writeString(store.resolve("history.edn"), """
+                {:index 0, :time 0, :type :info, :process :nemesis, :f :start-partition, :value :one}
+                {:index 1, :time 1, :type :info, :process :nemesis, :f :start-partition, :value [:isolated {"n0" %s}]}
+                """.formatted(words[0]));
+            int exitCode = words.length == 1 ? 0 : Integer.parseInt(words[1]);
+            return exitCode > 2
+                    ? new HarnessOutcome.Ended(exitCode, Optional.of(store))
+                    : FakeEngine.ended(
+                            store, exitCode, exitCode == 2 ? NO_CHANCE : "{:valid? " + (exitCode == 0) + "}");
+        });
+    }
+
+    private CellRecord run(Cell cell, int retries, String... tries) {
+        RunManifest manifest = new RunManifest(
+                "x",
+                "run",
+                "?",
+                "",
+                "fake",
+                "r",
+                "fake 1",
+                Collections.emptySortedMap(),
+                0,
+                List.of(),
+                List.of(cell.planned()),
+                null,
+                START,
+                null,
+                List.of());
+        RunWriter writer = Archive.open(folder).startRun(manifest);
+        Clock clock = Clock.fixed(START, ZoneOffset.UTC);
+        RunOptions options = new RunOptions().withRetries(retries, Duration.ZERO);
+        var unused = new ExperimentRun(engine(tries), writer, 0, options, event -> log.add(event.event()), clock)
+                .execute(List.of(cell));
+        writer.finish(START);
+        return Archive.read(writer.directory()).cells().get(0);
+    }
+
+    @Test
+    void aCellRunsWithFurtherSeedsUntilItsFaultHitsANode() {
+        CellRecord cell = run(cell(3), 0, MISS, MISS, HIT);
+
+        assertEquals(CellStatus.VALID, cell.status());
+        assertEquals(Grade.MET, cell.grade());
+        assertEquals(3, cell.tries());
+        assertEquals(List.of(), cell.warnings());
+        assertEquals(3, new LinkedHashSet<>(seeds).size(), seeds::toString);
+        assertEquals(seeds.get(2), cell.seed());
+        assertEquals(seeds.get(2).toString(), cell.argv().get(cell.argv().size() - 1));
+        assertEquals(List.of("cell-began", "try-failed", "try-failed", "cell-ended"), log);
+    }
+
+    @Test
+    void theSameSeedsFollowEachOtherInEachRun() {
+        assertEquals(
+                run(cell(3), 0, MISS, MISS, HIT).seed(),
+                run(cell(3), 0, MISS, MISS, HIT).seed());
+        assertEquals(seeds.subList(0, 3), seeds.subList(3, 6));
+    }
+
+    @Test
+    void anInvalidCellIsInvalidEvenIfNoFaultHit() {
+        CellRecord cell = run(cell(3), 0, MISS + " 1");
+
+        assertEquals(CellStatus.INVALID, cell.status());
+        assertEquals(1, cell.tries());
+    }
+
+    @Test
+    void whatHappensUnderTheFaultCountsMoreThanAnEarlierTryWithoutIt() {
+        assertEquals(CellStatus.INVALID, run(cell(3), 0, MISS, HIT + " 1").status());
+        assertEquals(CellStatus.CRASHED, run(cell(3), 0, MISS, HIT + " 255").status());
+    }
+
+    @Test
+    void triesWithoutTheFaultDoNotUseUpTheRetries() {
+        CellRecord cell = run(cell(3), 1, MISS, HIT + " 255", HIT);
+
+        assertEquals(CellStatus.VALID, cell.status());
+        assertEquals(seeds.get(1), seeds.get(2), "only a missing fault changes the seed");
+        assertEquals(
+                List.of("This is try 3. Earlier ones crashed or were disturbed; tries/ has them."),
+                CellWarning.texts(cell.warnings()));
+    }
+
+    @Test
+    void aCellWhoseFaultNeverHitsIsNoPass() {
+        CellRecord cell = run(cell(3), 0, Collections.nCopies(10, MISS).toArray(String[]::new));
+
+        assertEquals(CellStatus.UNKNOWN, cell.status());
+        assertEquals(Grade.MISSED, cell.grade());
+        assertEquals(10, cell.tries());
+        assertTrue(cell.explanation().startsWith("The fault partition began 1 time but never hit a node.\nFix: "));
+    }
+
+    @Test
+    void aFaultThatCannotHitIsNotTriedAgain() {
+        CellRecord cell = run(cell(1), 0, MISS);
+
+        assertEquals(CellStatus.UNKNOWN, cell.status());
+        assertEquals(1, cell.tries());
+        assertEquals(
+                "The fault partition can't hit a single node.\nFix: test with two nodes or more.", cell.explanation());
+    }
+
+    private static final class Listener implements HuntRun.Watcher {
+        @Override
+        public boolean isKnown(Find find) {
+            return false;
+        }
+
+        @Override
+        public Optional<Path> evidence(Find find) {
+            return Optional.empty();
+        }
+
+        @Override
+        public void found(Find find) {}
+
+        @Override
+        public void played(Play play, long played, int failed) {}
+    }
+
+    private List<String> neverReached(String... tries) throws IOException {
+        HuntRun.Limits limits = new HuntRun.Limits(1, tries.length, Duration.ofHours(1), 1, OptionalInt.of(1));
+        HuntRun hunt = new HuntRun(
+                engine(tries), List.of(cell(3)), limits, HuntRun.HuntPart.WHOLE, HuntManifest.SEEDS, new Listener());
+        assertEquals(0, hunt.execute().failed());
+        return hunt.neverReached();
+    }
+
+    @Test
+    void aHuntNamesAFaultThatHitNoNodeInAnyTest() throws IOException {
+        assertEquals(List.of("\"partition hits a node\" (a)"), neverReached(MISS, MISS));
+        assertEquals(List.of(), neverReached(MISS, HIT));
+        assertEquals(List.of(1L, 2L, 1L, 2L), seeds, "a hunt repeats no test");
+    }
+
+    @Test
+    void aTestThatLeftClientsNoChanceIsNoFailureOfAHunt() throws IOException {
+        assertEquals(List.of("\"nodes can answer between faults\" (a)"), neverReached(HIT + " 2", HIT + " 2"));
+        assertEquals(List.of(), neverReached(HIT + " 2", HIT));
+    }
+}
