@@ -4,12 +4,12 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -77,8 +77,9 @@ final class ExternalCommandsIT {
                 .orShould()
                 .callMethod(Runtime.class, "exec", String[].class)
                 .check(new ClassFileImporter()
-                        .withImportOption(new ImportOption.DoNotIncludeTests())
                         .withImportOption(ExternalCommandsIT::usesRuntime)
-                        .importPackages("dev.glomers"));
+                        .importPaths(MainSources.MODULES.stream()
+                                .map(module -> Path.of("..", module, "target", "classes"))
+                                .toList()));
     }
 }

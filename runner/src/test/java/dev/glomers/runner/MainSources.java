@@ -10,12 +10,14 @@ import java.util.stream.Stream;
 
 /** The main Java sources of all modules, for rules about their text. */
 final class MainSources {
+    static final List<String> MODULES = List.of("checkers", "node", "bench", "runner");
+
     private MainSources() {}
 
     /** Applies a rule to the text of each file, and returns a line for each finding, with the file's name. */
     static String findings(Function<String, List<String>> rule) throws IOException {
         List<String> findings = new ArrayList<>();
-        for (String module : List.of("checkers", "node", "bench", "runner")) {
+        for (String module : MODULES) {
             try (Stream<Path> files = Files.walk(Path.of("..", module, "src", "main", "java"))) {
                 for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
                     rule.apply(Files.readString(file)).forEach(finding -> findings.add(file + ": " + finding));
