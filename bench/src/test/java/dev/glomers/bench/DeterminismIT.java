@@ -13,12 +13,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same seed gives the same bytes: in one JVM, on two threads, and in two JVMs, whose hash codes differ. */
 class DeterminismIT {
@@ -80,24 +79,19 @@ class DeterminismIT {
         return files;
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 20260131})
-    void twiceInOneJvmTheSameSeedGivesTheSameBytes(long seed) throws IOException {
-        for (String command : commands(seed)) {
-            assertEquals(outcome("one", command), outcome("two", command), command);
+    @Test
+    void inOneJvmTheSameSeedGivesTheSameBytesAndAnotherSeedAnotherHistory() throws IOException {
+        List<String> one = commands(1);
+        List<String> other = commands(20260131);
+        for (int i = 0; i < one.size(); i++) {
+            assertNotEquals(repeatedHistory(one.get(i)), repeatedHistory(other.get(i)), one.get(i));
         }
     }
 
-    @Test
-    void differentSeedsGiveDifferentHistories() throws IOException {
-        List<String> one = commands(1);
-        List<String> two = commands(2);
-        for (int i = 0; i < one.size(); i++) {
-            assertNotEquals(
-                    outcome("one", one.get(i)).get("history.edn"),
-                    outcome("two", two.get(i)).get("history.edn"),
-                    one.get(i));
-        }
+    private String repeatedHistory(String command) throws IOException {
+        Map<String, String> first = outcome("one", command);
+        assertEquals(first, outcome("two", command), command);
+        return Objects.requireNonNull(first.get("history.edn"));
     }
 
     @Test
