@@ -93,7 +93,7 @@
     <quick.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</quick.jvm>
     <!-- Integration tests simulate for minutes. This optimizes only hot code, with little inlining, as node/bin/launch does for a hunt. -->
     <integration.jvm>-XX:+UseSerialGC -Xmn512m -XX:Tier4InvocationThreshold=30000 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=300000 -XX:MaxInlineLevel=3 -XX:FreqInlineSize=70 -XX:InlineSmallCode=600 -XX:LoopUnrollLimit=0</integration.jvm>
-    <!-- Tests with this tag take long, and seldom find what the others don't. Only the profile long runs them. -->
+    <!-- CONTRIBUTING.md says which tests have this tag. The profile long runs them. -->
     <skipped.tests>long</skipped.tests>
     <!-- Whether the tests of the node programs try more seeds. -->
     <long.tests>false</long.tests>
@@ -101,10 +101,10 @@
     <minimize>false</minimize>
     <!-- Whether the runnable jars, their class-data archives and the package are up to date. .ci/run makes them before the tests. -->
     <packed>false</packed>
-    <!-- How many JVMs share the integration tests of a module. Each compiles the same code again. Many of the runner's tests wait, for a
-         browser or another program. Those with Docker share images and a daemon, so they run one after the other. -->
+    <!-- How many JVMs share the integration tests of a module. Each compiles the same code again. Many of the runner's tests wait for
+         another program. Those with Docker share images and a daemon, so they run one after the other. -->
     <integration.forks>2</integration.forks>
-    <runner.forks>4</runner.forks>
+    <runner.forks>3</runner.forks>
     <!-- Whether to run the tests that need Docker. The profile docker-it sets this. -->
     <docker.it>false</docker.it>
     <!-- Failsafe no longer reads -DskipTests itself, and would run the full matrix. -DskipITs skips only the matrix. -->
@@ -570,6 +570,7 @@
           <properties>
             <configurationParameters>${junit.settings}</configurationParameters>
           </properties>
+          <excludedGroups>${skipped.tests}</excludedGroups>
           <!-- Tests that take long, or need all cores, are integration tests (*IT). -->
           <forkCount>2</forkCount>
           <argLine>${quick.jvm}</argLine>
@@ -636,6 +637,19 @@
         <skipped.tests/>
         <long.tests>true</long.tests>
         <minimize>true</minimize>
+        <runner.forks>4</runner.forks>
+      </properties>
+    </profile>
+    <profile>
+      <!-- A test that is named with -Dtest runs, even if it has the tag long. -->
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <skipped.tests/>
       </properties>
     </profile>
     <profile>

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -350,6 +351,7 @@ class CheckCommandIT {
     }
 
     @Test
+    @Tag("long")
     void aHundredThousandOpsCanBeChecked() throws IOException {
         int ops = 100_000;
         try (BufferedWriter writer = Files.newBufferedWriter(directory.resolve("long.edn"))) {

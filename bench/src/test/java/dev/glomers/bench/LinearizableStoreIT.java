@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What lin-kv keeps by Raft is linearizable, whatever happens. A failure lists the commands that replay it. */
 class LinearizableStoreIT {
     /** Every combination of {@link #simulation}, twice. */
-    private static final int SEEDS = SeedCount.atLeast(24);
+    private static final int SEEDS = SeedCount.atLeast(8, 24);
 
     private static final List<String> COMMAND = List.of("lin-kv", "--compact-after", "5");
 

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ class ReleasedProgramsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"1ab0cfa", "6e40c4ba"})
+    @Tag("long")
     void sourcesCompileAndRun(String release, @TempDir Path compiled) throws Exception {
         List<String> arguments = Stream.concat(
                         Stream.of("-nowarn", "-proc:none", "-d", compiled.toString()),

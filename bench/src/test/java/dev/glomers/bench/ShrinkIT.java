@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,6 +73,7 @@ class ShrinkIT {
     }
 
     @Test
+    @Tag("long")
     void whatBreaksAProcessIsShrunkOnTheRealClock() throws IOException {
         String node = Path.of("src/test/resources/nodes/wrong-echo.sh")
                 .toAbsolutePath()

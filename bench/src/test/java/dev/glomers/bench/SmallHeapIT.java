@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The bench in a JVM whose heap is too small for what it is asked. */
+@Tag("long")
 class SmallHeapIT {
     @Test
     void wantOfMemoryIsACrashWithTheMendAndNeverAVerdict(@TempDir Path directory) throws Exception {

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CounterCheckerTest {
@@ -148,6 +149,7 @@ class CounterCheckerTest {
     }
 
     @Test
+    @Tag("long")
     void aHundredThousandLostAnswersAreJudgedAtOnce() {
         for (int i = 0; i < 100_000; i++) {
             // Only multiples of ten: every sum is a range of its own.

@@ -109,6 +109,7 @@ final class LaunchersIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"})
+    @Tag("long")
     void aUsersGarbageCollectorWins(String variable) throws IOException, InterruptedException {
         Map<String, String> options = Map.of(variable, "-XX:+UseG1GC -Xms256m");
         Files.writeString(folder.resolve("echo.yaml"), ECHO);
@@ -142,6 +143,7 @@ final class LaunchersIT {
     }
 
     @Test
+    @Tag("long")
     void aStudentsNameNeedsNoLocale() throws IOException, InterruptedException {
         Path student = Files.createDirectories(folder.resolve("students/Müller"));
         Path node = Files.writeString(
@@ -246,6 +248,7 @@ final class LaunchersIT {
     }
 
     @Test
+    @Tag("long")
     void aBuildThatCanNotDownloadSaysWhyAndWhatToDo() throws IOException, InterruptedException {
         Path clone = cloneWithMaven("""
                 echo '[ERROR] Could not transfer artifact a:b:1 from/to central (https://c): Unknown host c -> [Help 1]'

@@ -19,6 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -148,6 +149,7 @@ final class PrintedCommandsIT {
     }
 
     @Test
+    @Tag("long")
     void thoseOfAFailedClass() throws IOException, InterruptedException {
         handIn("wrong-echo.sh", start.resolve("students/Zoë & Max"), "run");
         handIn("echo.sh", start.resolve("students/ann"), "run");
@@ -166,6 +168,7 @@ final class PrintedCommandsIT {
     }
 
     @Test
+    @Tag("long")
     void thoseOfAFailedHunt() throws IOException, InterruptedException {
         Files.writeString(start.resolve("echoes.yaml"), ECHO + "node: ./my nodes/echo.sh\n");
         Ended ended =

@@ -169,6 +169,7 @@ final class TutorialsIT {
     }
 
     @Test
+    @Tag("long")
     void aNodeInPythonGetsToChallenge3c() throws IOException, InterruptedException {
         assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not in the PATH");
         List<Step> steps = steps("tutorial.md");

@@ -3,6 +3,7 @@ package dev.glomers.bench.mutants;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.SeedCount;
 import dev.glomers.bench.simulation.Outcome;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What hunts are measured with: each mistake can be found, and nothing else is there to be found. */
 class RealMistakesIT {
-    private static final int SEEDS = 20;
+    private static final int SEEDS = SeedCount.atLeast(6, 20);
     private static final List<Mistake> ALL = RealMistakes.all();
 
     static List<Mistake> mistakesThatWereFound() {

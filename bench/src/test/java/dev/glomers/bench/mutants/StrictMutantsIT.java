@@ -3,6 +3,7 @@ package dev.glomers.bench.mutants;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.glomers.bench.SeedCount;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.checkers.Validity;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What {@code --strict} finds beyond Maelstrom's checks; RightNodesIT shows that it lets right nodes pass. */
 class StrictMutantsIT {
-    private static final int SEEDS = 20;
+    private static final int SEEDS = SeedCount.atLeast(8, 20);
 
     private static LongStream seeds() {
         return LongStream.rangeClosed(1, SEEDS).parallel();

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -180,6 +181,7 @@ class SpacetimeTest {
     }
 
     @Test
+    @Tag("long")
     void hugeMessagesAreCutButKeepTheirType() {
         String text = "x".repeat(60_000);
         for (int i = 0; i < 200; i++) {

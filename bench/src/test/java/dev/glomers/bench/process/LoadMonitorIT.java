@@ -9,8 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 final class LoadMonitorIT {
     private static Process busyLoop() throws Exception {
         return new ProcessBuilder("sh", "-c", "while :; do :; done").start();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.BenchRun;
+import dev.glomers.bench.SeedCount;
 import dev.glomers.bench.hunt.Hunt;
 import dev.glomers.bench.nodes.ShippedNodes;
 import dev.glomers.bench.nodes.TxnExecutions;
@@ -56,7 +57,7 @@ class ReplayIT {
     @ParameterizedTest
     @MethodSource("dev.glomers.bench.workload.Workloads#names")
     void theCommandOfEachPlayOfASwarmPlaysTheSameHistory(String workload) {
-        for (long number = 1; number <= 4; number++) {
+        for (long number = 1; number <= SeedCount.atLeast(2, 4); number++) {
             assertReplayed(Simulation.of(workload, ShippedNodes.of(workload))
                     .command(List.of(workload))
                     .clientsPerNode(2)

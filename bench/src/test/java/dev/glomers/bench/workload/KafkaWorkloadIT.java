@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.SeedCount;
 import dev.glomers.bench.junit.Seeds;
 import dev.glomers.bench.nodes.KafkaLogs;
 import dev.glomers.bench.nodes.KafkaNode;
@@ -90,7 +91,7 @@ class KafkaWorkloadIT {
     @ParameterizedTest(name = "{0}")
     @MethodSource("wrongLogs")
     void aLogThatGoesWrongNowAndThenIsInvalidUnderEverySeed(String error, Supplier<Log> logs) {
-        simulation(logs).runSeeds(SEEDS).forEach(outcome -> {
+        simulation(logs).runSeeds(SeedCount.atLeast(6, SEEDS)).forEach(outcome -> {
             outcome.assertInvalid();
             String found = outcome.toString();
             assertTrue(found.contains(":" + error), () -> "expected :" + error + ", found " + found);

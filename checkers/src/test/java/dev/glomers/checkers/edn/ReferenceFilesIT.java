@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Reads and writes Jepsen's files of all ten workloads. */
@@ -28,6 +29,7 @@ class ReferenceFilesIT {
     private static final Object END = new Object();
 
     @Test
+    @Tag("long")
     void everyFileIsReadAsClojureReadsIt() throws IOException {
         int values = 0;
         for (Path file : files()) {

@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
 
@@ -185,6 +186,7 @@ class EvidenceTest {
     }
 
     @Test
+    @Tag("long")
     void thePictureOfALongRunStaysSmall() {
         List<Op> ops = new ArrayList<>();
         for (long value = 0; value < 50_000; value++) {

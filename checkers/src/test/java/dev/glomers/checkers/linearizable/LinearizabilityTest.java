@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LinearizabilityTest {
@@ -159,6 +160,7 @@ class LinearizabilityTest {
     }
 
     @Test
+    @Tag("long")
     void manyIndeterminateWritesDoNotMakeTheSearchExplode() {
         for (long seed = 0; seed < 20; seed++) {
             List<Call<RegisterOp>> calls =

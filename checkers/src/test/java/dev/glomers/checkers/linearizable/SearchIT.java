@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests each search algorithm with the histories that it is good at. */
@@ -74,6 +75,7 @@ class SearchIT {
     }
 
     @Test
+    @Tag("long")
     void aHundredClientsOfOneRegisterAreDecided() {
         for (int values : new int[] {5, 1000, 1_000_000}) {
             List<Call<RegisterOp>> calls = RandomRegister.draw(2, 10_000, 100, values, op -> false, 0);

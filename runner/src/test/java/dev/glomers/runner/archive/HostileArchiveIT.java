@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,7 @@ final class HostileArchiveIT {
     }
 
     @Test
+    @Tag("long")
     void aCellOfMillionsOfEmptyListsIsUnreadableAndTheOthersAreRead() throws IOException {
         Files.writeString(run.resolve("cells/a/cell.json"), "{\"x\":[" + "[],".repeat(6_000_000) + "0]}");
 

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,7 @@ final class PublishedResultsIT {
 
     @ParameterizedTest
     @MethodSource("runs")
+    @Tag("long")
     void eachFitsItsSchemasAndMeetsItsExpectations(String name) throws IOException {
         Run run = unpack(name);
 

@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +88,7 @@ final class ArchiveFaultsIT {
     }
 
     @Test
+    @Tag("long")
     void aFullDiskStopsTheRunKeepsWhatEndedAndItGoesOnWhenThereIsRoom() throws Exception {
         mount("size=3m");
 

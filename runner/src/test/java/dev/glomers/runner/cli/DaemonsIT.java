@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -82,6 +83,7 @@ final class DaemonsIT {
     }
 
     @Test
+    @Tag("long")
     void whatTheDaemonCanNotLimitIsNotAskedForAndTheUserIsWarned() throws Exception {
         try (FakeDaemon daemon = FakeDaemon.on(folder.resolve("docker.sock"))
                 .with("CpuCfsQuota", false)
@@ -104,6 +106,7 @@ final class DaemonsIT {
     }
 
     @Test
+    @Tag("long")
     void aNodeCanBeReadUnderSelinuxWithoutRelabellingTheFolderOfTheUser() throws Exception {
         String[] node = {"--node", folder.resolve("node.sh").toString()};
         try (FakeDaemon plain = FakeDaemon.onLoopback().start();
@@ -126,6 +129,7 @@ final class DaemonsIT {
     }
 
     @Test
+    @Tag("long")
     void aNodeInALanguageThatTheImageLacksIsToldBeforeAnyTest() throws Exception {
         Path node = Files.writeString(folder.resolve("node.py"), "#!/usr/bin/env python3\n");
         Files.setPosixFilePermissions(node, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -155,6 +159,7 @@ final class DaemonsIT {
     }
 
     @Test
+    @Tag("long")
     void theSameCommandDoesTheSameWhateverIsInstalled() throws Exception {
         String node = folder.resolve("node.sh").toString();
         try (FakeDaemon daemon = FakeDaemon.onLoopback().start()) {
@@ -172,6 +177,7 @@ final class DaemonsIT {
     }
 
     @Test
+    @Tag("long")
     void theDaemonOfTheCurrentContextIsUsed() throws Exception {
         try (FakeDaemon daemon = FakeDaemon.on(folder.resolve("docker.sock")).start()) {
             // SHA-256 of "colima".
@@ -190,6 +196,7 @@ final class DaemonsIT {
     }
 
     @Test
+    @Tag("long")
     void theUsersSettingsForTestcontainersDoNotMatter() throws Exception {
         String settings = "tc.host=tcp://localhost:1\npull.policy=absent.Policy\nryuk.container.image=absent\n";
         Path file = Files.writeString(folder.resolve(".testcontainers.properties"), settings);
@@ -210,6 +217,7 @@ final class DaemonsIT {
     }
 
     @Test
+    @Tag("long")
     void withABrokenConfigurationOfDockersTheEngineSaysWhy() throws Exception {
         Path configuration = Files.createDirectories(folder.resolve(".docker")).resolve("config.json");
         Files.writeString(configuration, "{\"auths\": {,}");
@@ -239,6 +247,7 @@ final class DaemonsIT {
     }
 
     @Test
+    @Tag("long")
     void doctorTellsTheDaemonsMachineFromThisOne() throws Exception {
         try (FakeDaemon daemon = FakeDaemon.onLoopback()
                 .with("NCPU", 77)
@@ -269,6 +278,7 @@ final class DaemonsIT {
     }
 
     @Test
+    @Tag("long")
     void aPlanCountsTheCoresOfTheDaemon() throws Exception {
         Files.writeString(experiment, "seeds: [1, 2]\n", StandardOpenOption.APPEND);
         try (FakeDaemon daemon = FakeDaemon.onLoopback()

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,8 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
  * runner/bin/kill-and-resume} does so 50 times.
  */
 @Timeout(1200)
+@Tag("long")
 final class KillAndResumeIT {
-    private static final int KILLS = Integer.getInteger("glomers.kills", Boolean.getBoolean("glomers.long") ? 5 : 2);
+    private static final int KILLS = Integer.getInteger("glomers.kills", 5);
     private static final long SEED = Long.getLong("glomers.kill-seed", 1);
 
     private static final String EXPERIMENT = """

@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What somebody reads on macOS, if no Docker daemon answers. */
+@Tag("long")
 final class MacOsIT {
     private static final String NODE = Path.of("../bench/src/test/resources/nodes/echo.sh")
             .toAbsolutePath()

@@ -40,6 +40,7 @@ final class TuneCommandIT {
         """;
 
     @Test
+    @Tag("long")
     void theBestParametersAreTheSameOnOneCoreAndOnTwo() throws IOException {
         Printed one = tune(BROADCAST, "one", "--trials", "12", "--seeds", "2", "--check", "2", "--jobs", "1");
         assertEquals(0, one.exitCode(), one.toString());

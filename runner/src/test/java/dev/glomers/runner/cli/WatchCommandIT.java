@@ -12,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -100,6 +101,7 @@ final class WatchCommandIT {
     }
 
     @Test
+    @Tag("long")
     void aFailedBuildShowsItsOutputAndTheNextOneIsTested() throws Exception {
         save("source.txt", "broken");
         save("good", echo(RIGHT));

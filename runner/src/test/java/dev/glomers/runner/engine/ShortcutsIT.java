@@ -7,10 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What Maelstrom skips with docker/shortcuts on its class path. */
+@Tag("long")
 final class ShortcutsIT {
     /** Says what it would plot, in place of Jepsen. */
     private static final String KAFKA = """

@@ -9,6 +9,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,6 +102,7 @@ final class HostileExperimentIT {
     }
 
     @Test
+    @Tag("long")
     void aListOfHundredThousandItemsIsRefused() {
         assertRefused("more than 5000 items", read(WELL + "seeds: [" + "1, ".repeat(100_000) + "1]\n"));
         StringBuilder cases = new StringBuilder("question: q\nworkload: echo\nnode: echo\ncases:\n");
@@ -111,6 +113,7 @@ final class HostileExperimentIT {
     }
 
     @Test
+    @Tag("long")
     void casesThatAreEachSmallEnoughAreCountedTogether() {
         StringBuilder cases = new StringBuilder("question: q\nworkload: echo\nnode: echo\ncases:\n");
         for (int i = 0; i < 50; i++) {
@@ -146,6 +149,7 @@ final class HostileExperimentIT {
     }
 
     @Test
+    @Tag("long")
     void manyCasesWithManyExpectationsOrRepeatsAreRefused() {
         String cases = "cases:\n" + list("- {name: c%d}\n", 4_000);
         assertRefused(

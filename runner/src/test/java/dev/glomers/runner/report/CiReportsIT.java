@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Document;
@@ -128,6 +129,7 @@ final class CiReportsIT {
     }
 
     @Test
+    @Tag("long")
     void aThousandCellsFitIntoAComment() throws Exception {
         List<SampleCells> cells = IntStream.range(0, 1000)
                 .mapToObj(i ->

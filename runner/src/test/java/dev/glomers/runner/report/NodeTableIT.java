@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -209,6 +210,7 @@ final class NodeTableIT {
     }
 
     @Test
+    @Tag("long")
     void gradesOfAClassAreTheSameUnderEveryLocaleAndNoFormulas() throws IOException {
         Locale before = Locale.getDefault();
         Run run = Archive.read(SampleNodes.course(Archive.open(folder), SampleNodes.names()));

@@ -23,6 +23,7 @@ import java.util.TimeZone;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,6 +159,7 @@ final class ReportsIT {
     }
 
     @Test
+    @Tag("long")
     void aLineOfMegabytesDoesNotSwellTheReports() throws IOException {
         SampleCells cell = SampleCells.cell("a")
                 .warned("x".repeat(2_000_000))

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ final class HostileStoreIT {
     }
 
     @Test
+    @Tag("long")
     void aLogFullOfCrashesIsReadInLinearTime() throws IOException {
         write("results.edn", "{:valid? true}");
         StringBuilder log = new StringBuilder();
@@ -49,6 +51,7 @@ final class HostileStoreIT {
     }
 
     @Test
+    @Tag("long")
     void resultsWithHundredsOfThousandsOfNamesGiveShortFindings() throws IOException {
         StringBuilder names = new StringBuilder();
         for (int i = 0; i < 200_000; i++) {

@@ -8,6 +8,7 @@ import dev.glomers.runner.archive.CellDetail.TimeSeries;
 import java.io.StringReader;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Histories in short: time in ms, type, process, f. */
@@ -82,6 +83,7 @@ final class TimeSeriesBuilderTest {
     }
 
     @Test
+    @Tag("long")
     void aLongTestKeepsItsSlowestAndFastestOps() {
         for (int i = 0; i < 50_000; i++) {
             double latency = i == 31_234 ? 900 : i == 40_000 ? 0.01 : 5;

@@ -8,6 +8,7 @@ import dev.glomers.bench.random.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class MedianDifferenceTest {
@@ -43,6 +44,7 @@ final class MedianDifferenceTest {
 
     /** Coverage, the one property that makes it a confidence interval: over many trials, about 95 % hold the truth. */
     @Test
+    @Tag("long")
     void theIntervalHoldsTheTrueDifferenceAboutAsOftenAsItPromises() {
         int trials = 400;
         int holds = 0;
