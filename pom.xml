@@ -95,7 +95,7 @@
     <integration.jvm>-XX:+UseSerialGC -Xmn512m -XX:Tier4InvocationThreshold=30000 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=300000 -XX:MaxInlineLevel=3 -XX:FreqInlineSize=70 -XX:InlineSmallCode=600 -XX:LoopUnrollLimit=0</integration.jvm>
     <!-- CONTRIBUTING.md says which tests have this tag. The profile long runs them. -->
     <skipped.tests>long</skipped.tests>
-    <!-- Whether the tests of the node programs try more seeds. -->
+    <!-- Whether tests try more seeds, and take screenshots. -->
     <long.tests>false</long.tests>
     <!-- Minimizing makes glomers.jar a third smaller, but takes 11 s of CPU time. So only the profiles long and release do it. -->
     <minimize>false</minimize>

@@ -57,13 +57,8 @@ public final class Markup {
     /** Appends text, escaped for elements and quoted attributes of HTML and XML. */
     public Markup text(String text) {
         // Without a stream, since pictures have millions of characters.
-        int plain = 0;
-        while (plain < text.length() && isPlain(text.charAt(plain))) {
-            plain++;
-        }
-        out.append(text.substring(0, plain));
         int c;
-        for (int i = plain; i < text.length(); i += Character.charCount(c)) {
+        for (int i = 0; i < text.length(); i += Character.charCount(c)) {
             c = text.codePointAt(i);
             switch (c) {
                 case '&' -> out.append("&amp;");
@@ -95,10 +90,6 @@ public final class Markup {
                 .add("<title>$</title>\n<style>\n$</style>\n", title, new Markup().raw(css))
                 .add("<rect class=\"paper\" width=\"$\" height=\"$\"/>\n$</svg>\n", width, height, this)
                 .toString();
-    }
-
-    private static boolean isPlain(char c) {
-        return c >= ' ' && c <= '~' && c != '&' && c != '<' && c != '>' && c != '"' && c != '\'';
     }
 
     /** Whether XML and UTF-8 can represent this. They can't represent control characters and half of a surrogate pair. */

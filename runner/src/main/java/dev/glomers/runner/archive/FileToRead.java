@@ -22,9 +22,7 @@ public final class FileToRead {
 
     /** An explanation or a warning of a cell, with paths for a reader who sees the cell's folder here. */
     public static String withPaths(Path folder, String text) {
-        return text.contains("store/node-logs/")
-                ? LOG.matcher(text).replaceAll(Matcher.quoteReplacement(folder + "/") + "$1")
-                : text;
+        return LOG.matcher(text).replaceAll(Matcher.quoteReplacement(folder + "/") + "$1");
     }
 
     /** Whether an explanation or a warning names the log of a node. */
