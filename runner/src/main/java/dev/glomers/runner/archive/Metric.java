@@ -8,37 +8,51 @@ import java.util.Optional;
 
 /** The metrics of a cell. A new one needs only a constant here, and a line in metrics.txt. */
 public enum Metric {
-    OPS("ops", Unit.COUNT, false, Use.DATA, "stats count"),
-    OK_COUNT("ok-count", Unit.COUNT, false, Use.DATA, "stats ok-count"),
-    FAIL_COUNT("fail-count", Unit.COUNT, true, Use.DATA, "stats fail-count"),
-    INFO_COUNT("info-count", Unit.COUNT, true, Use.DATA, "stats info-count"),
-    OK_FRACTION("ok-fraction", Unit.FRACTION, false, Use.KEY, "availability ok-fraction"),
-    MSGS_PER_OP("msgs-per-op", Unit.RATIO, true, Use.KEY, "net servers msgs-per-op"),
-    MSGS_PER_OP_ALL("msgs-per-op.all", Unit.RATIO, true, Use.REPORT, "net all msgs-per-op"),
-    SERVER_MESSAGES("server-messages", Unit.COUNT, true, Use.DATA, "net servers msg-count"),
-    MESSAGES("messages", Unit.COUNT, true, Use.DATA, "net all msg-count"),
-    STABLE_P50("stable-latency.p50", Unit.MILLIS, true, Use.KEY, ""),
-    STABLE_P95("stable-latency.p95", Unit.MILLIS, true, Use.REPORT, ""),
-    STABLE_P99("stable-latency.p99", Unit.MILLIS, true, Use.REPORT, ""),
-    STABLE_MAX("stable-latency.max", Unit.MILLIS, true, Use.KEY, ""),
-    STABLE_OVER_CUT("stable-latency.over-cut", Unit.MILLIS, true, Use.DATA, ""),
-    OP_P50("op-latency.p50", Unit.MILLIS, true, Use.KEY, ""),
-    OP_P95("op-latency.p95", Unit.MILLIS, true, Use.KEY, ""),
-    OP_P99("op-latency.p99", Unit.MILLIS, true, Use.DATA, ""),
-    OP_MAX("op-latency.max", Unit.MILLIS, true, Use.REPORT, ""),
-    REALTIME_LAG("realtime-lag.max", Unit.MILLIS, true, Use.KEY, ""),
-    LONGEST_CUT("longest-cut", Unit.MILLIS, true, Use.DATA, ""),
-    LONGEST_GAP("longest-gap", Unit.MILLIS, true, Use.DATA, ""),
-    RECOVERS("recovers", Unit.MILLIS, true, Use.DATA, ""),
-    RECOVERS_MAJORITY("recovers.majority", Unit.MILLIS, true, Use.DATA, ""),
-    LOST_COUNT("lost-count", Unit.COUNT, true, Use.KEY, "workload lost-count"),
-    STALE_COUNT("stale-count", Unit.COUNT, true, Use.REPORT, "workload stale-count"),
-    DUPLICATED_COUNT("duplicated-count", Unit.COUNT, true, Use.KEY, "workload duplicated-count"),
-    OPS_MADE("ops-made", Unit.FRACTION, false, Use.DATA, ""),
-    CLOCK_LAG_P99("clock-lag.p99", Unit.MILLIS, true, Use.DATA, ""),
-    BUSY_ELSEWHERE("busy-elsewhere", Unit.FRACTION, true, Use.DATA, ""),
-    DISTURBED("disturbed", Unit.FRACTION, true, Use.DATA, ""),
-    CPU_PER_OP("cpu-per-op", Unit.MILLIS, true, Use.REPORT, "bench cpu-per-op");
+    OPS("ops", "operations", Unit.COUNT, false, Use.DATA, "stats count"),
+    OK_COUNT("ok-count", "successful operations", Unit.COUNT, false, Use.DATA, "stats ok-count"),
+    FAIL_COUNT("fail-count", "failed operations", Unit.COUNT, true, Use.DATA, "stats fail-count"),
+    INFO_COUNT("info-count", "indeterminate operations", Unit.COUNT, true, Use.DATA, "stats info-count"),
+    OK_FRACTION(
+            "ok-fraction", "share of successful operations", Unit.FRACTION, false, Use.KEY, "availability ok-fraction"),
+    MSGS_PER_OP("msgs-per-op", "messages per operation", Unit.RATIO, true, Use.KEY, "net servers msgs-per-op"),
+    MSGS_PER_OP_ALL(
+            "msgs-per-op.all",
+            "messages per operation, with those of clients",
+            Unit.RATIO,
+            true,
+            Use.REPORT,
+            "net all msgs-per-op"),
+    SERVER_MESSAGES("server-messages", "messages between nodes", Unit.COUNT, true, Use.DATA, "net servers msg-count"),
+    MESSAGES("messages", "messages", Unit.COUNT, true, Use.DATA, "net all msg-count"),
+    STABLE_P50("stable-latency.p50", "median stable latency", Unit.MILLIS, true, Use.KEY, ""),
+    STABLE_P95("stable-latency.p95", "95th percentile of stable latency", Unit.MILLIS, true, Use.REPORT, ""),
+    STABLE_P99("stable-latency.p99", "99th percentile of stable latency", Unit.MILLIS, true, Use.REPORT, ""),
+    STABLE_MAX("stable-latency.max", "maximum stable latency", Unit.MILLIS, true, Use.KEY, ""),
+    STABLE_OVER_CUT(
+            "stable-latency.over-cut", "stable latency beyond the longest partition", Unit.MILLIS, true, Use.DATA, ""),
+    OP_P50("op-latency.p50", "median operation latency", Unit.MILLIS, true, Use.KEY, ""),
+    OP_P95("op-latency.p95", "95th percentile of operation latency", Unit.MILLIS, true, Use.KEY, ""),
+    OP_P99("op-latency.p99", "99th percentile of operation latency", Unit.MILLIS, true, Use.DATA, ""),
+    OP_MAX("op-latency.max", "maximum operation latency", Unit.MILLIS, true, Use.REPORT, ""),
+    REALTIME_LAG("realtime-lag.max", "maximum lag of polls", Unit.MILLIS, true, Use.KEY, ""),
+    LONGEST_CUT("longest-cut", "longest partition", Unit.MILLIS, true, Use.DATA, ""),
+    LONGEST_GAP("longest-gap", "longest gap between successful operations", Unit.MILLIS, true, Use.DATA, ""),
+    RECOVERS("recovers", "time until the last unanswered request", Unit.MILLIS, true, Use.DATA, ""),
+    RECOVERS_MAJORITY("recovers.majority", "failover time", Unit.MILLIS, true, Use.DATA, ""),
+    LOST_COUNT("lost-count", "number of lost values", Unit.COUNT, true, Use.KEY, "workload lost-count"),
+    STALE_COUNT("stale-count", "number of stale values", Unit.COUNT, true, Use.REPORT, "workload stale-count"),
+    DUPLICATED_COUNT(
+            "duplicated-count", "number of duplicated values", Unit.COUNT, true, Use.KEY, "workload duplicated-count"),
+    OPS_MADE("ops-made", "share of the requested operations", Unit.FRACTION, false, Use.DATA, ""),
+    CLOCK_LAG_P99("clock-lag.p99", "lag of timers", Unit.MILLIS, true, Use.DATA, ""),
+    BUSY_ELSEWHERE("busy-elsewhere", "load of other programs", Unit.FRACTION, true, Use.DATA, ""),
+    DISTURBED("disturbed", "share of disturbed seconds", Unit.FRACTION, true, Use.DATA, ""),
+    CPU_PER_OP("cpu-per-op", "CPU time per operation", Unit.MILLIS, true, Use.REPORT, "bench cpu-per-op"),
+    THROUGHPUT("throughput", "throughput", Unit.RATIO, false, Use.KEY, ""),
+    DOWNTIME("downtime", "time without service", Unit.MILLIS, true, Use.KEY, ""),
+    LONGEST_OUTAGE("longest-outage", "longest outage", Unit.MILLIS, true, Use.KEY, ""),
+    TIME_TO_RECOVER("time-to-recover", "time to recover", Unit.MILLIS, true, Use.KEY, ""),
+    INFO_FRACTION("info-fraction", "share of indeterminate operations", Unit.FRACTION, true, Use.KEY, "");
 
     public enum Unit {
         COUNT,
@@ -63,13 +77,15 @@ public enum Metric {
     }
 
     private final String label;
+    private final String words;
     private final Unit unit;
     private final boolean lessIsBetter;
     private final Use use;
     private final String path;
 
-    Metric(String label, Unit unit, boolean lessIsBetter, Use use, String path) {
+    Metric(String label, String words, Unit unit, boolean lessIsBetter, Use use, String path) {
         this.label = label;
+        this.words = words;
         this.unit = unit;
         this.lessIsBetter = lessIsBetter;
         this.use = use;
@@ -81,6 +97,11 @@ public enum Metric {
         return label;
     }
 
+    /** The name in charts and sentences, without an article: {@code median stable latency}. */
+    public String words() {
+        return words;
+    }
+
     public Unit unit() {
         return unit;
     }
@@ -90,7 +111,12 @@ public enum Metric {
     }
 
     public boolean needsFaults() {
-        return this == RECOVERS || this == RECOVERS_MAJORITY;
+        return this == RECOVERS || this == RECOVERS_MAJORITY || this == TIME_TO_RECOVER;
+    }
+
+    /** Whether the metric is 0 in a healthy test, so that its changes are differences, and never factors. */
+    public boolean isUsuallyZero() {
+        return this == DOWNTIME || this == LONGEST_OUTAGE || this == TIME_TO_RECOVER || this == INFO_FRACTION;
     }
 
     /** The keys that lead to the value in results.edn; none if it is calculated. */

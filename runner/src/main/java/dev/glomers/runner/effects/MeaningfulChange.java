@@ -12,10 +12,19 @@ public final class MeaningfulChange {
      */
     private static final double MIN_LATENCY_MS = 1;
 
+    /** For metrics that are usually 0, where any change is a large share. */
+    private static final double MIN_OUTAGE_MS = 100;
+
+    private static final double MIN_INDETERMINATE_FRACTION = 0.002;
+
     private MeaningfulChange() {}
 
     public static boolean between(Metric metric, double before, double after) {
         double difference = Math.abs(after - before);
+        if (metric.isUsuallyZero()) {
+            double least = metric == Metric.INFO_FRACTION ? MIN_INDETERMINATE_FRACTION : MIN_OUTAGE_MS;
+            return difference >= least && difference > MIN_SHARE * before;
+        }
         if (isLatency(metric) && difference < MIN_LATENCY_MS) {
             return false;
         }
@@ -23,8 +32,8 @@ public final class MeaningfulChange {
         return difference > share * Math.abs(before);
     }
 
-    /** Whether the metric is a time on the test's clock, and not CPU time. */
+    /** Whether the metric is a time on the test's clock, and neither CPU time nor the length of an outage. */
     public static boolean isLatency(Metric metric) {
-        return metric.unit() == Metric.Unit.MILLIS && metric != Metric.CPU_PER_OP;
+        return metric.unit() == Metric.Unit.MILLIS && metric != Metric.CPU_PER_OP && !metric.isUsuallyZero();
     }
 }

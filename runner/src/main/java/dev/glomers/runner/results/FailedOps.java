@@ -25,7 +25,7 @@ final class FailedOps {
     private static final int MAX_KINDS = 5;
     private static final int MAX_TEXT = 160;
     /** Functions of kafka that always end in :info. Maelstrom's statistics ignore them, too. */
-    private static final Set<String> NEVER_OK = Set.of("crash", "debug-topic-partitions");
+    static final Set<String> NEVER_OK = Set.of("crash", "debug-topic-partitions");
 
     private static final String MALFORMED = "with a malformed response";
     private static final int MAX_ERROR = 120;

@@ -7,6 +7,7 @@ import dev.glomers.checkers.picture.Scene;
 import dev.glomers.runner.archive.Metric;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.SortedMap;
@@ -66,7 +67,7 @@ public final class MetricsReader {
         metrics.put(metric, UnitFormat.millisOf(time.toNanos()));
     }
 
-    /** Adds the longest cut and gap, the times of recovery, and quantiles of latencies, by the nearest rank. */
+    /** Adds the metrics that need only the history. Quantiles of latencies use the nearest rank. */
     void addHistory(Scene scene) {
         History history = scene.history();
         put(Metric.LONGEST_CUT, LongestPartition.of(history));
@@ -75,6 +76,7 @@ public final class MetricsReader {
             put(Metric.RECOVERS, recovery.all());
             put(Metric.RECOVERS_MAJORITY, recovery.majority());
         });
+        addService(scene);
         double[] latencies = history.clientOps()
                 .filter(op -> op.type() == OpType.OK)
                 .flatMap(ok -> history.invocation(ok).map(asked -> ok.timeNanos() - asked.timeNanos()).stream())
@@ -87,6 +89,21 @@ public final class MetricsReader {
             metrics.put(Metric.OP_P99, measurements[2]);
             metrics.put(Metric.OP_MAX, measurements[3]);
         }
+    }
+
+    private void addService(Scene scene) {
+        List<Request> requests = Request.of(scene.history());
+        if (!requests.isEmpty()) {
+            double indeterminate =
+                    requests.stream().filter(Request::isIndeterminate).count();
+            metrics.put(Metric.INFO_FRACTION, indeterminate / requests.size());
+        }
+        ServiceLevel.of(requests, scene.concurrency()).ifPresent(service -> {
+            metrics.put(Metric.THROUGHPUT, service.throughput());
+            put(Metric.DOWNTIME, service.downtime());
+            put(Metric.LONGEST_OUTAGE, service.longestOutage());
+            service.timeToRecover(RecoveryTime.afterFaults(scene)).ifPresent(time -> put(Metric.TIME_TO_RECOVER, time));
+        });
     }
 
     /** All metrics by name, including those that are calculated from others. */

@@ -68,6 +68,14 @@ record RecoveryTime(Duration all, Duration majority) {
         return Optional.of(new RecoveryTime(Duration.ofNanos(all), Duration.ofNanos(majority)));
     }
 
+    /** The periods from the end of all faults to the next fault. */
+    static List<Period> afterFaults(Scene scene) {
+        return windows(scene.history(), scene.nodes()).values().stream()
+                .filter(window -> window.nodes.isEmpty())
+                .map(window -> new Period(window.fromNanos, window.toNanos))
+                .toList();
+    }
+
     private static boolean isAnswer(@Nullable Op ended) {
         if (ended == null || ended.type() == OpType.INFO) {
             return false;
