@@ -43,6 +43,11 @@ static struct status read_status(struct thread *t) {
 
 bool is_caught(struct thread *t, int signal) { return read_status(t).caught & SIGNAL_BIT(signal); }
 
+bool is_caught_or_blocked(struct thread *t, int signal) {
+    struct status status = read_status(t);
+    return (status.caught | status.blocked) & SIGNAL_BIT(signal);
+}
+
 // Returns those of the signals that run a handler or terminate the process. The others interrupt nothing.
 static uint64_t effective(const struct status *s, uint64_t signals) {
     static const uint64_t IGNORED_BY_DEFAULT =
@@ -93,6 +98,7 @@ void virtualize_siginfo(siginfo_t *info) {
     bool is_ours = has_sender && info->si_pid == getpid();
     if (is_ours) info->si_code = SI_KERNEL;
     if (has_sender) info->si_pid = is_ours ? 0 : to_virtual_pid(info->si_pid);
+    if (info->si_signo == SIGCHLD && info->si_code > 0) info->si_utime = info->si_stime = 0;
 }
 
 void fix_siginfo(struct thread *t, int signal) {

@@ -13,6 +13,9 @@
 // Returns whether the process of `t` has a handler for the signal.
 bool is_caught(struct thread *t, int signal);
 
+// Returns whether the thread has a handler for the signal, or has blocked it, as it does to wait for it.
+bool is_caught_or_blocked(struct thread *t, int signal);
+
 // Returns whether a pending signal would interrupt `t`. `mask` replaces the thread's signal mask unless it is null.
 bool has_deliverable_signal(struct thread *t, uint64_t *mask);
 

@@ -70,7 +70,6 @@ struct process *add_process(pid_t pid, pid_t ppid) {
 }
 
 void remove_thread(struct thread *t) {
-    if (t->process && t->tid != t->process->pid) release_pid(t->tid);
     t->state = EXITED;
     if (t == shared->current) shared->current = NULL;
     if (shared->table_owner == (uint32_t) thread_index(t) + 1) shared->table_owner = 0;

@@ -3,16 +3,19 @@
 #include "core/virtual_pids.h"
 
 #include "base/log.h"
+#include "base/proc.h"
 #include "base/run.h"
+#include "core/threads.h"
 
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
-// This has the kernel's ids in the order of the virtual ones. An entry is 0 once the kernel may reuse the id.
+// This has the kernel's ids in the order of the virtual ones. If the kernel has reused an id, its last entry counts.
 static pid_t *real_pids;
 static int count;
 
-// Virtual ids are higher than any id of the kernel, so a program may use both kinds. The first one is the tracer's.
+// The first virtual id is the tracer's, and the next one that of the first process.
 static int first_vpid(void) { return 5000000 + (int) (seed % 1000) * 1000; }
 
 int assign_vpid(pid_t pid) {
@@ -29,19 +32,41 @@ int assign_vpid(pid_t pid) {
 }
 
 int to_virtual_pid(pid_t pid) {
-    // 0 means no process, and must not match a released entry.
-    if (pid <= 0) return pid;
+    if (pid <= 0 || pid > MAX_REAL_PID) return pid;
     for (int i = count; i-- > 0;)
         if (real_pids[i] == pid) return first_vpid() + i;
     return first_vpid();
 }
 
-pid_t to_real_pid(int vpid) {
-    int i = abs(vpid) - first_vpid();
-    return i < 0 || i >= count || !real_pids[i] ? vpid : vpid < 0 ? -real_pids[i] : real_pids[i];
+pid_t to_former_pid(int id) {
+    if (id <= 0 || (id != INIT_PID && find_thread(id))) return id;
+    int i = id == INIT_PID ? 1 : id - first_vpid();
+    bool is_known = i > 0 && i < count && to_virtual_pid(real_pids[i]) == first_vpid() + i;
+    return is_known ? real_pids[i] : UNUSED_PID;
 }
 
-void release_pid(pid_t pid) {
-    int i = to_virtual_pid(pid) - first_vpid();
-    if (i > 0 && i < count) real_pids[i] = 0;
+// The tracer hears nothing of a process after its exit, and the host's init reaps an orphan at any moment. So a zombie
+// counts only while its parent belongs to the run.
+bool is_own_pid(pid_t pid) {
+    if (find_thread(pid)) return true;
+    if (to_virtual_pid(pid) <= first_vpid()) return false;
+    char text[512];
+    const char *parent = read_proc(text, sizeof text, "%d/status", pid) ? strstr(text, "\nPPid:") : NULL;
+    return parent && find_thread(atoi(parent + strlen("\nPPid:")));
+}
+
+pid_t to_real_pid(int id) {
+    pid_t pid = to_former_pid(id);
+    return pid <= 0 || is_own_pid(pid) ? pid : UNUSED_PID;
+}
+
+pid_t to_visible_pid(int id) { return id == first_vpid() ? getpid() : to_real_pid(id); }
+
+// The kernel does not reuse the id of a group that has a member.
+pid_t to_real_group(int id) {
+    pid_t group = to_former_pid(id);
+    if (group <= 0 || is_own_pid(group)) return group;
+    for (struct process *p = processes; p < processes + process_count; p++)
+        if (p->is_alive && getpgid(p->pid) == group) return group;
+    return UNUSED_PID;
 }

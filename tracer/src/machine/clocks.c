@@ -3,6 +3,7 @@
 
 #include "core/memory.h"
 #include "core/resume.h"
+#include "machine/pids.h"
 #include "patch/redirect.h"
 #include "shared/clock.h"
 #include "shared/nanos.h"
@@ -20,6 +21,18 @@ void on_clock_gettime(struct thread *t) {
     if (!is_valid_clock((int) syscall_arg(t, 0))) return return_from_syscall(t, -EINVAL);
     struct timespec time = to_timespec(read_clock((int) syscall_arg(t, 0)));
     return_from_syscall(t, write_memory(t, syscall_arg(t, 1), &time, sizeof time) ? 0 : -EFAULT);
+}
+
+// C libraries also call this to find out whether a process has a CPU clock.
+void on_clock_getres(struct thread *t) {
+    // The resolution of the coarse clocks depends on how the host's kernel was built.
+    static const nanos COARSE_RESOLUTION = 4 * MILLISECOND;
+    int clock = (int) syscall_arg(t, 0);
+    if (!is_valid_clock(clock) || is_foreign_cpu_clock(clock)) return return_from_syscall(t, -EINVAL);
+    bool is_coarse = clock == CLOCK_REALTIME_COARSE || clock == CLOCK_MONOTONIC_COARSE;
+    struct timespec resolution = to_timespec(is_coarse ? COARSE_RESOLUTION : 1);
+    bool is_written = !syscall_arg(t, 1) || write_memory(t, syscall_arg(t, 1), &resolution, sizeof resolution);
+    return_from_syscall(t, is_written ? 0 : -EFAULT);
 }
 
 void on_gettimeofday(struct thread *t) {

@@ -10,6 +10,9 @@
 // Handles clock_gettime.
 void on_clock_gettime(struct thread *t);
 
+// Handles clock_getres.
+void on_clock_getres(struct thread *t);
+
 // Handles gettimeofday.
 void on_gettimeofday(struct thread *t);
 

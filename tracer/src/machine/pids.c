@@ -2,17 +2,26 @@
 // the interface.
 #include "machine/pids.h"
 
+#include "base/proc.h"
 #include "core/memory.h"
 #include "core/resume.h"
 #include "core/threads.h"
 #include "core/virtual_pids.h"
 #include "patch/redirect.h"
 
+#include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <linux/capability.h>
+#include <signal.h>
 #include <stddef.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/ioctl.h>
 #include <sys/syscall.h>
+#include <time.h>
+#include <unistd.h>
 
 void on_getpid(struct thread *t) {
     if (redirect_to_shim(t)) return;
@@ -21,78 +30,117 @@ void on_getpid(struct thread *t) {
                                                              : to_virtual_pid(t->process->ppid));
 }
 
-void translate_pid_args(struct thread *t) {
-    enum { ONLY_FIRST = 1, ONLY_SECOND, BOTH };
-    int which = ONLY_FIRST;
-    switch (syscall_number(t)) {
-    case SYS_setpgid:
-    case SYS_tgkill:
-    case SYS_rt_tgsigqueueinfo:
-    case SYS_kcmp: which = BOTH; break;
-    case SYS_getpriority:
-    case SYS_setpriority:
-    case SYS_ioprio_get:
-    case SYS_ioprio_set:
-    case SYS_perf_event_open:
-    case SYS_waitid: which = ONLY_SECOND; break;
-    }
-    for (int i = 0; i < 2; i++) {
-        int vpid = (int) syscall_arg(t, i);
-        if (which & 1 << i && to_real_pid(vpid) != vpid) set_syscall_arg(t, i, (uint64_t) to_real_pid(vpid));
-    }
+int negate_id(int id) { return id == INT_MIN ? UNUSED_PID : -id; }
+
+static void translate_arg(struct thread *t, int index, pid_t (*translate)(int)) {
+    int id = (int) syscall_arg(t, index);
+    pid_t pid = translate(id);
+    if (pid != id) set_syscall_arg(t, index, (uint64_t) pid);
 }
 
 void on_pid_args(struct thread *t) {
-    translate_pid_args(t);
+    // The handlers of the syscalls that take a pidfd keep a program from doing more than wait for the tracer.
+    translate_arg(t, 0, syscall_number(t) == SYS_pidfd_open ? to_visible_pid : to_real_pid);
+    if (syscall_number(t) == SYS_kcmp) translate_arg(t, 1, to_real_pid);
+    if (syscall_number(t) == SYS_setpgid) translate_arg(t, 1, to_real_group);
     resume_thread(t);
 }
 
 void on_getpgid(struct thread *t) {
-    translate_pid_args(t);
-    return_from_syscall(t,
-                        to_virtual_pid((pid_t) inject_syscall(t, syscall_number(t), (uint64_t[6]){syscall_arg(t, 0)})));
+    pid_t pid = to_visible_pid((int) syscall_arg(t, 0));
+    return_from_syscall(t, to_virtual_pid((pid_t) inject_syscall(t, syscall_number(t), (uint64_t[6]){(uint64_t) pid})));
 }
 
-// Handles a syscall whose argument at `index` points to a struct with an id at `offset`. `is_output` says whether the
-// kernel writes the id or reads it.
-static void translate_pid_in_memory(struct thread *t, int index, size_t offset, bool is_output) {
-    char bytes[64];
-    uint64_t at = syscall_arg(t, index);
-    int *pid = (int *) (bytes + offset);
-    size_t size = offset + sizeof *pid;
-    if (is_output) {
-        long result = inject_syscall(t, syscall_number(t),
-                                     (uint64_t[6]){syscall_arg(t, 0), syscall_arg(t, 1), syscall_arg(t, 2),
-                                                   syscall_arg(t, 3), syscall_arg(t, 4)});
-        if (result >= 0 && read_memory(t, at + offset, pid, sizeof *pid)) {
-            *pid = to_virtual_pid(*pid);
-            write_memory(t, at + offset, pid, sizeof *pid);
-        }
-        return return_from_syscall(t, result);
-    }
-    if (read_memory(t, at, bytes, size)) {
-        *pid = to_real_pid(*pid);
-        write_memory(t, scratch_address(t), bytes, size);
-        set_syscall_arg(t, index, scratch_address(t));
-    }
+pid_t pid_of_pidfd(struct thread *t, int fd) {
+    char text[1024] = "", link[48];
+    pid_t pid = 0;
+    snprintf(link, sizeof link, "/proc/%d/fd/%d", t->tid, fd);
+    if (readlink(link, text, sizeof text - 1) > 0 && sscanf(text, "/proc/%d", &pid) == 1) return pid;
+    const char *line = read_proc(text, sizeof text, "%d/fdinfo/%d", t->tid, fd) ? strstr(text, "\nPid:") : NULL;
+    return line ? atoi(line + strlen("\nPid:")) : 0;
+}
+
+void on_pidfd_call(struct thread *t) {
+    pid_t pid = pid_of_pidfd(t, (int) syscall_arg(t, 0));
+    if (pid > 0 && !is_own_pid(pid)) return_from_syscall(t, -EPERM);
+    else resume_thread(t);
+}
+
+// As the owner of a file descriptor, a negative id names a process group.
+static pid_t to_real_owner(int id) { return id < 0 ? -to_real_group(negate_id(id)) : to_real_pid(id); }
+
+static int to_virtual_owner(pid_t pid) { return pid < 0 ? -to_virtual_pid(-pid) : to_virtual_pid(pid); }
+
+// Executes a syscall that writes an id at `offset` into the struct to which its argument at `index` points.
+static void return_pid_in_memory(struct thread *t, int index, size_t offset) {
+    uint64_t args[6], at = syscall_arg(t, index) + offset;
+    int id;
+    for (int i = 0; i < 6; i++) args[i] = syscall_arg(t, i);
+    long result = inject_syscall(t, syscall_number(t), args);
+    if (result >= 0 && read_memory(t, at, &id, sizeof id)) write_memory(t, at, &(int){to_virtual_owner(id)}, sizeof id);
+    return_from_syscall(t, result);
+}
+
+// Resumes the thread with a copy of `value` in place of what its argument at `index` points to.
+static void resume_with_copy(struct thread *t, int index, const void *value, size_t size) {
+    if (!write_memory(t, scratch_address(t), value, size)) return return_from_syscall(t, -EFAULT);
+    set_syscall_arg(t, index, scratch_address(t));
     resume_thread(t);
 }
 
+static void set_owner(struct thread *t) {
+    struct f_owner_ex owner;
+    if (!read_memory(t, syscall_arg(t, 2), &owner, sizeof owner)) return return_from_syscall(t, -EFAULT);
+    owner.pid = owner.type == F_OWNER_PGRP ? to_real_group(owner.pid) : to_real_pid(owner.pid);
+    resume_with_copy(t, 2, &owner, sizeof owner);
+}
+
+// The result of F_GETOWN for a process group could not be told from an error.
+static long get_owner(struct thread *t) {
+    struct f_owner_ex owner;
+    long error = inject_syscall(t, SYS_fcntl, (uint64_t[6]){syscall_arg(t, 0), F_GETOWN_EX, scratch_address(t)});
+    if (error || !read_memory(t, scratch_address(t), &owner, sizeof owner)) return error;
+    return to_virtual_owner(owner.type == F_OWNER_PGRP ? -owner.pid : owner.pid);
+}
+
 void on_fcntl_owner(struct thread *t) {
-    switch (syscall_arg(t, 1)) {
-    case F_SETOWN: set_syscall_arg(t, 2, (uint64_t) to_real_pid((int) syscall_arg(t, 2))); return resume_thread(t);
-    case F_GETOWN:
-        return return_from_syscall(t, to_virtual_pid((pid_t) inject_syscall(
-                                          t, syscall_number(t), (uint64_t[6]){syscall_arg(t, 0), F_GETOWN})));
-    case F_SETOWN_EX: return translate_pid_in_memory(t, 2, offsetof(struct f_owner_ex, pid), false);
-    case F_GETOWN_EX: return translate_pid_in_memory(t, 2, offsetof(struct f_owner_ex, pid), true);
-    default: return translate_pid_in_memory(t, 2, offsetof(struct flock, l_pid), true);
+    switch ((int) syscall_arg(t, 1)) {
+    case F_SETOWN: translate_arg(t, 2, to_real_owner); return resume_thread(t);
+    case F_GETOWN: return return_from_syscall(t, get_owner(t));
+    case F_SETOWN_EX: return set_owner(t);
+    case F_GETOWN_EX: return return_pid_in_memory(t, 2, offsetof(struct f_owner_ex, pid));
+    default: return return_pid_in_memory(t, 2, offsetof(struct flock, l_pid));
     }
 }
 
-void on_terminal_ioctl(struct thread *t) { translate_pid_in_memory(t, 2, 0, syscall_arg(t, 1) != TIOCSPGRP); }
+void on_get_owner_ioctl(struct thread *t) { return_pid_in_memory(t, 2, 0); }
 
-void on_peercred(struct thread *t) { translate_pid_in_memory(t, 3, 0, true); }
+void on_set_owner_ioctl(struct thread *t) {
+    int id;
+    if (!read_memory(t, syscall_arg(t, 2), &id, sizeof id)) return return_from_syscall(t, -EFAULT);
+    pid_t pid = (unsigned) syscall_arg(t, 1) == TIOCSPGRP ? to_real_group(id) : to_real_owner(id);
+    resume_with_copy(t, 2, &pid, sizeof pid);
+}
+
+void on_peercred(struct thread *t) { return_pid_in_memory(t, 3, 0); }
+
+bool is_foreign_cpu_clock(int clock) {
+    // The lowest three bits of a negative id give the kind of the clock, and the others the complement of a process id.
+    return clock < 0 && to_real_pid(~(clock >> 3)) == UNUSED_PID;
+}
+
+void on_timer_create(struct thread *t) {
+    int clock = (int) syscall_arg(t, 0);
+    struct sigevent event;
+    if (is_foreign_cpu_clock(clock)) return return_from_syscall(t, -EINVAL);
+    // syscalls/timers.c cannot fire a timer on the CPU clock of another thread. With a virtual id, the call fails, and
+    // profilers fall back to setitimer.
+    bool counts_cpu = clock < 0 || clock == CLOCK_THREAD_CPUTIME_ID;
+    if (counts_cpu || !read_memory(t, syscall_arg(t, 1), &event, sizeof event) || event.sigev_notify != SIGEV_THREAD_ID)
+        return resume_thread(t);
+    event._sigev_un._tid = to_real_pid(event._sigev_un._tid);
+    resume_with_copy(t, 1, &event, sizeof event);
+}
 
 void on_capabilities(struct thread *t) {
     uint64_t header = syscall_arg(t, 0), at = header + offsetof(struct __user_cap_header_struct, pid);

@@ -4,14 +4,24 @@
 
 #include "shared/state.h"
 
+#include <stdbool.h>
+#include <sys/types.h>
+
 // Handles getpid, gettid and getppid.
 void on_getpid(struct thread *t);
 
-// Replaces the virtual ids among the arguments of the thread's syscall with real ones. This does not resume the thread.
-void translate_pid_args(struct thread *t);
+// Returns the id of the process group that a negative id names.
+int negate_id(int id);
 
-// Handles any syscall that needs nothing but translate_pid_args.
+// Handles a syscall whose first argument is the id of a process or thread, and the second id of kcmp and setpgid.
 void on_pid_args(struct thread *t);
+
+// Returns the kernel's id of the process to which a pidfd or an open directory in /proc refers. The result is -1 if
+// that process has been reaped, and 0 for any other file descriptor.
+pid_t pid_of_pidfd(struct thread *t, int fd);
+
+// Handles pidfd_getfd and process_madvise. A pidfd may also come from a socket of another program.
+void on_pidfd_call(struct thread *t);
 
 // Handles getpgid, getpgrp, getsid and setsid, which return the id of a leader.
 void on_getpgid(struct thread *t);
@@ -19,8 +29,15 @@ void on_getpgid(struct thread *t);
 // Handles the fcntl commands that name the owner of a file descriptor or of a lock.
 void on_fcntl_owner(struct thread *t);
 
-// Handles the ioctls that name the process group or the session of a terminal.
-void on_terminal_ioctl(struct thread *t);
+// These handle the ioctls that get and set the process group or the session of a terminal, or the owner of a socket.
+void on_get_owner_ioctl(struct thread *t);
+void on_set_owner_ioctl(struct thread *t);
+
+// Returns whether a clock counts the CPU time of a process or thread that does not belong to this run.
+bool is_foreign_cpu_clock(int clock);
+
+// Handles timer_create, which may name a CPU clock, and the thread that gets the timer's signal.
+void on_timer_create(struct thread *t);
 
 // Handles getsockopt with SO_PEERCRED.
 void on_peercred(struct thread *t);

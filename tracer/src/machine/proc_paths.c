@@ -37,6 +37,11 @@ static void read_path_arg(struct thread *t, int index, char *name, size_t size) 
     memcpy(name, found, length);
 }
 
+// Returns whether the first `length` bytes of a path are a directory whose entries are processes or threads.
+static bool is_process_directory(const char *path, size_t length) {
+    return length == strlen("/proc/") || !strncmp(path + length - strlen("/task/"), "/task/", strlen("/task/"));
+}
+
 // Replaces virtual ids and "self" in a path with real ids. Returns whether there was a virtual id.
 static bool translate_path(struct thread *t, const char *name, char *path, size_t size) {
     bool has_vpid = false;
@@ -53,8 +58,9 @@ static bool translate_path(struct thread *t, const char *name, char *path, size_
     while (*name && length + 12 < size) {
         char *end;
         int number = isdigit((unsigned char) *name) && name[-1] == '/' ? (int) strtol(name, &end, 10) : 0;
-        if (number && (*end == '/' || !*end) && to_real_pid(number) != number) {
-            length += (size_t) snprintf(path + length, size - length, "%d", to_real_pid(number));
+        if (number && (*end == '/' || !*end) && to_visible_pid(number) != number
+            && is_process_directory(path, length)) {
+            length += (size_t) snprintf(path + length, size - length, "%d", to_visible_pid(number));
             name = end;
             has_vpid = true;
         } else {
@@ -120,7 +126,7 @@ static size_t translate_entries(const char *read, size_t length, char *written, 
         from = (const struct linux_dirent64 *) read;
         struct linux_dirent64 *to = (struct linux_dirent64 *) (written + size);
         int pid = atoi(from->d_name);
-        if (pid && pid != getpid() && to_virtual_pid(pid) == to_virtual_pid(getpid())) continue;
+        if (pid && pid != getpid() && !is_own_pid(pid)) continue;
         *to = *from;
         if (shared->sealed.is_enabled)
             to->d_ino = inode_of_entry(-1, "", shared->sealed.proc_device, from->d_ino, false);

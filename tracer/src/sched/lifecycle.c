@@ -132,8 +132,6 @@ void on_exit_event(struct thread *t, int status) {
         if (p->reported_status) *p->reported_status = status;
         for (struct process *parent = processes; parent < processes + process_count; parent++)
             if (parent->is_alive && parent->pid == p->ppid) notify_parent(parent);
-        // If the process is not even a zombie, no parent will reap it.
-        if (kill(p->pid, 0)) release_pid(p->pid);
     } else if (WIFSIGNALED(status)) {
         // A fatal signal terminates the whole process.
         return mark_siblings_exiting(t);

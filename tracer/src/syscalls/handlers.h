@@ -30,7 +30,7 @@ void on_sleep(struct thread *t);
 // Handles sched_yield.
 void on_yield(struct thread *t);
 
-// Handles kill, tkill, tgkill and pidfd_send_signal.
+// Handles kill, tkill, tgkill, rt_sigqueueinfo, rt_tgsigqueueinfo and pidfd_send_signal.
 void on_kill(struct thread *t);
 
 // Handles pause, rt_sigsuspend and rt_sigtimedwait.

@@ -15,6 +15,7 @@
 #include "machine/identity.h"
 #include "machine/ipc_ids.h"
 #include "machine/pids.h"
+#include "machine/priorities.h"
 #include "machine/proc_paths.h"
 #include "machine/processor.h"
 #include "machine/randomness.h"
@@ -36,6 +37,7 @@
 #include <sys/ioctl.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
+#include <sys/socket.h>
 #include <sys/syscall.h>
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
@@ -96,6 +98,7 @@ static const struct rule rules[] = {
     {SYS_adjtimex, on_adjtimex},
     {SYS_clock_adjtime, on_adjtimex},
     {SYS_clock_gettime, on_clock_gettime},
+    {SYS_clock_getres, on_clock_getres},
     {SYS_gettimeofday, on_gettimeofday},
     {SYS_time, on_time},
     {SYS_times, on_times},
@@ -113,6 +116,8 @@ static const struct rule rules[] = {
     {SYS_tkill, on_kill},
     {SYS_tgkill, on_kill},
     {SYS_pidfd_send_signal, on_kill},
+    {SYS_rt_sigqueueinfo, on_kill},
+    {SYS_rt_tgsigqueueinfo, on_kill},
     {SYS_signalfd, on_signalfd},
     {SYS_signalfd4, on_signalfd},
     {SYS_ptrace, on_ptrace},
@@ -145,8 +150,8 @@ static const struct rule rules[] = {
     {SYS_getsid, on_getpgid},
     {SYS_setsid, on_getpgid},
     {SYS_setpgid, on_pid_args},
-    {SYS_getpriority, on_pid_args},
-    {SYS_setpriority, on_pid_args},
+    {SYS_getpriority, on_priority},
+    {SYS_setpriority, on_priority},
     {SYS_sched_setscheduler, on_pid_args},
     {SYS_sched_getscheduler, on_pid_args},
     {SYS_sched_setparam, on_pid_args},
@@ -156,17 +161,17 @@ static const struct rule rules[] = {
     {SYS_sched_rr_get_interval, on_pid_args},
     {SYS_sched_getaffinity, on_sched_getaffinity},
     {SYS_sched_setaffinity, on_sched_setaffinity},
-    {SYS_ioprio_get, on_pid_args},
-    {SYS_ioprio_set, on_pid_args},
+    {SYS_ioprio_get, on_priority},
+    {SYS_ioprio_set, on_priority},
     {SYS_pidfd_open, on_pid_args},
     {SYS_prlimit64, on_pid_args},
-    {SYS_rt_sigqueueinfo, on_pid_args},
-    {SYS_rt_tgsigqueueinfo, on_pid_args},
     {SYS_process_vm_readv, on_pid_args},
     {SYS_process_vm_writev, on_pid_args},
     {SYS_kcmp, on_pid_args},
     {SYS_get_robust_list, on_pid_args},
-    {SYS_perf_event_open, on_pid_args},
+    {SYS_pidfd_getfd, on_pidfd_call},
+    {SYS_process_madvise, on_pidfd_call},
+    {SYS_timer_create, on_timer_create},
     {SYS_capget, on_capabilities},
     {SYS_capset, on_capabilities},
 
@@ -278,9 +283,13 @@ static const struct conditional_rule {
     {SYS_fcntl, 1, EQUALS, F_GETLK, on_fcntl_owner},
     {SYS_fcntl, 1, EQUALS, F_SETLKW, on_lock_or_queue},
     {SYS_fcntl, 1, EQUALS, F_OFD_SETLKW, on_lock_or_queue},
-    {SYS_ioctl, 1, EQUALS, TIOCGPGRP, on_terminal_ioctl},
-    {SYS_ioctl, 1, EQUALS, TIOCSPGRP, on_terminal_ioctl},
-    {SYS_ioctl, 1, EQUALS, TIOCGSID, on_terminal_ioctl},
+    {SYS_ioctl, 1, EQUALS, TIOCGPGRP, on_get_owner_ioctl},
+    {SYS_ioctl, 1, EQUALS, TIOCGSID, on_get_owner_ioctl},
+    {SYS_ioctl, 1, EQUALS, FIOGETOWN, on_get_owner_ioctl},
+    {SYS_ioctl, 1, EQUALS, SIOCGPGRP, on_get_owner_ioctl},
+    {SYS_ioctl, 1, EQUALS, TIOCSPGRP, on_set_owner_ioctl},
+    {SYS_ioctl, 1, EQUALS, FIOSETOWN, on_set_owner_ioctl},
+    {SYS_ioctl, 1, EQUALS, SIOCSPGRP, on_set_owner_ioctl},
 };
 
 // For a node, these syscalls succeed at once. Its files need not survive a crash of this machine, and disks are slow.
@@ -288,8 +297,8 @@ static const int skipped[] = {SYS_fsync, SYS_fdatasync, SYS_sync, SYS_syncfs};
 
 // These syscalls fail with ENOSYS, and programs fall back to others. Older headers lack the names of the futex calls.
 enum { FUTEX_WAITV_NUMBER = 449, FUTEX_WAKE_NUMBER = 454, FUTEX_WAIT_NUMBER = 455, FUTEX_REQUEUE_NUMBER = 456 };
-static const int refused[] = {SYS_io_uring_setup, FUTEX_WAITV_NUMBER, FUTEX_WAKE_NUMBER, FUTEX_WAIT_NUMBER,
-                              FUTEX_REQUEUE_NUMBER};
+static const int refused[] = {SYS_io_uring_setup, SYS_perf_event_open, FUTEX_WAITV_NUMBER,
+                              FUTEX_WAKE_NUMBER,  FUTEX_WAIT_NUMBER,   FUTEX_REQUEUE_NUMBER};
 
 static void call_handler(struct thread *t) {
     long number = syscall_number(t);

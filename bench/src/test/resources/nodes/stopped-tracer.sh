@@ -1,5 +1,4 @@
 #!/usr/bin/env bash
-# In virtual time, its parent is the tracer, which gives no answers from then on.
+# Computes after its first message, so that the test can stop the tracer in the middle of a step.
 read -r
-kill -STOP "$PPID"
-read -r
+while :; do ((turns++)); done

@@ -47,7 +47,7 @@ class TracedNodesIT extends ProcessNodesIT {
     }
 
     @Test
-    void aTestCanBeEndedWhoseTracerDoesNotAnswer(@TempDir Path directory) throws InterruptedException {
+    void aTestCanBeEndedWhoseTracerDoesNotAnswer(@TempDir Path directory) throws InterruptedException, IOException {
         String node = Path.of("src/test/resources/nodes/stopped-tracer.sh")
                 .toAbsolutePath()
                 .toString();
@@ -58,6 +58,17 @@ class TracedNodesIT extends ProcessNodesIT {
         while (TestThreads.busyNode(thread).isEmpty()) {
             TimeUnit.MILLISECONDS.sleep(20);
         }
+        ProcessHandle tracer = ProcessHandle.current()
+                .descendants()
+                .filter(process ->
+                        process.info().commandLine().orElse("").matches("\\S*virtual-time .*stopped-tracer.sh"))
+                .findFirst()
+                .orElseThrow();
+        assertEquals(
+                0,
+                new ProcessBuilder("sh", "-c", "kill -STOP " + tracer.pid())
+                        .start()
+                        .waitFor());
         TestThreads.interrupt(thread);
         thread.join();
         assertEquals(255, runs[0].exitCode());
