@@ -107,6 +107,15 @@ bool has_postponed_exit(struct thread *t) {
     return false;
 }
 
+// Keeps an event that has arrived while the tracer waits for another thread. The first stop of a new thread races with
+// the end of its parent's clone. Postponing it would let real time decide whether the tracer schedules next.
+static void set_aside(pid_t tid, int status) {
+    struct thread *t = find_or_add_thread(tid);
+    if (observe_event(t, status)) return;
+    if (status >> 16 == PTRACE_EVENT_STOP && !t->has_stopped) t->has_stopped = true;
+    else postpone(tid, status);
+}
+
 int wait_for_stop(struct thread *t) {
     int status = 0;
     for (struct event *event = postponed + first_postponed; event < postponed + postponed_count; event++)
@@ -118,7 +127,7 @@ int wait_for_stop(struct thread *t) {
     watch_thread(t->tid);
     pid_t tid;
     while ((tid = next_event(&status, 0)) != t->tid && (tid > 0 || errno == EINTR))
-        if (tid > 0 && !observe_event(find_or_add_thread(tid), status)) postpone(tid, status);
+        if (tid > 0) set_aside(tid, status);
     watch_thread(0);
     return tid > 0 ? status : 0;
 }

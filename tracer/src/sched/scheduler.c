@@ -13,6 +13,7 @@
 #include "net/traffic.h"
 #include "races/follow.h"
 #include "sched/progress.h"
+#include "shared/decision.h"
 #include "shared/invariants.h"
 #include "shared/run_queue.h"
 #include "shared/state.h"
@@ -25,9 +26,6 @@
 #include <errno.h>
 #include <sys/wait.h>
 #include <unistd.h>
-
-// Clock reads may carry a node this far past its goal before it is held back.
-static const nanos SLACK = 10 * MILLISECOND;
 
 // The node became idle at this real time while it was waiting for the outside world. Otherwise this is 0.
 static nanos idle_since;
@@ -49,13 +47,8 @@ void wait_for_turn(void) {
     tracer_has_turn = true;
 }
 
-// Tells the shim how far it may advance the clock. The tracer is needed for timers, and at each full second to sample
-// the CPU time.
-static void set_horizon(void) {
-    nanos timer = next_timer_deadline(), second = (shared->now / SECOND + 1) * SECOND - 1;
-    shared->max_horizon = waits_for_real_time() ? 0 : timer <= second ? timer - 1 : second;
-    shared->horizon = shared->goal < shared->max_horizon ? shared->goal : shared->max_horizon;
-}
+// Tells the shim how far it may advance the clock. The tracer is needed at each full second to sample the CPU time.
+static void set_horizon(void) { shared->horizon = waits_for_real_time() ? 0 : (shared->now / SECOND + 1) * SECOND - 1; }
 
 static void run_thread(struct thread *t) {
     while (!t->has_stopped && t->state != EXITED) accept_event(t->tid, wait_for_stop(t));
@@ -75,19 +68,15 @@ static void run_thread(struct thread *t) {
     wait_for_turn();
 }
 
-// Fires one timer or wakes one thread whose deadline has come. Returns whether there was any.
-static bool wake_due_thread(void) {
-    if (expire_timer()) return true;
-    struct thread *t = first_to_time_out();
-    if (!t || t->deadline > shared->now) return false;
-    if (wake_fd_waiter(t->order) || end_wait(t) || end_disk_wait(t)) return true;
+// Wakes a thread whose deadline has come.
+static void time_out(struct thread *t) {
+    if (end_wait(t) || end_disk_wait(t)) return;
     if (t->reason == WAIT_POLL) clear_poll_timeout(t);
     if (t->reason == WAIT_RETRY && !t->restart_deadline) t->restart_deadline = t->deadline;
     enum resumption resumption = RESUME_EXECUTE;
     if (t->reason == WAIT_RETRY || t->reason == WAIT_PAUSE) resumption = RESUME_DISPATCH;
     if (t->reason == WAIT_SIGNAL || t->reason == WAIT_READ) resumption = RESUME_RETURN;
     make_ready(t, resumption, -EAGAIN);
-    return true;
 }
 
 void note_idle(void) { idle_since = waits_for_real_time() ? real_time() : 0; }
@@ -114,16 +103,11 @@ void set_clock_forward(nanos time) {
     shared->now = time;
 }
 
-// Waits for one event if the kernel is terminating a thread, because that must take no virtual time.
-static bool await_exiting_thread(void) {
-    struct thread *exiting = NULL;
-    FOR_EACH_THREAD (t)
-        if (t->state == EXITING) exiting = t;
-    if (!exiting) return false;
-    watch_thread(exiting->tid);
-    bool has_event = handle_event(0) || errno == EINTR;
+// Waits for one event while the kernel is terminating a thread.
+static void await_exit(struct thread *t) {
+    watch_thread(t->tid);
+    if (!handle_event(0) && errno != EINTR) remove_thread(t);
     watch_thread(0);
-    return has_event;
 }
 
 // While only spinning threads are ready, the clock jumps once in a few milliseconds of real time.
@@ -135,11 +119,9 @@ static bool is_time_for_others(void) {
 }
 
 // Lets the shim look for the next thread, if all threads that wait for file descriptors are in the shim of one process.
-// That saves copying their file descriptors. Returns whether a thread has run or become ready.
+// That saves copying their file descriptors. Returns false if that is not possible.
 static bool schedule_in_shim(void) {
     struct thread *first = NULL;
-    uint64_t turns = shared->turns;
-    if (shared->polled_epoch == shared->fd_epoch) return false;
     FOR_EACH_THREAD (t) {
         if (!waits_for_fd(t)) continue;
         if (!t->waits_in_shim || t->deferred_signals || (first && t->process != first->process)) return false;
@@ -153,23 +135,52 @@ static bool schedule_in_shim(void) {
     shared->current = first;
     resume_thread(first);
     wait_for_turn();
-    return shared->turns != turns || first_ready();
+    return true;
 }
 
 static void assert_idle(void) {
     FOR_EACH_THREAD (t) assert_invariant(IDLE_MEANS_NO_RUNNER, t->state != RUNNING);
 }
 
+// Says who has looked for ready file descriptors since anything else has happened, and woken no thread.
+enum polled_by { NOBODY, SHIM, TRACER };
+
+static enum polled_by poll_fds(enum polled_by polled_by, uint64_t max_order) {
+    uint64_t turns = shared->turns;
+    if (polled_by == NOBODY && schedule_in_shim()) return shared->turns == turns ? SHIM : NOBODY;
+    return wake_fd_waiter(max_order) ? NOBODY : TRACER;
+}
+
 void run_until_idle(nanos goal) {
     shared->goal = goal;
+    enum polled_by polled_by = NOBODY;
     while (exit_status < 0) {
-        handle_events();
-        if (handle_deferred_work() || await_exiting_thread()) continue;
-        struct thread *t = first_ready();
-        if (!t && !schedule_in_shim() && !wake_due_thread() && !wake_fd_waiter(NEVER)) return assert_idle();
-        if (!t || (t->is_sliced && is_time_for_others() && advance_clock(shared->goal))) continue;
-        if (shared->goal != NEVER && shared->now > shared->goal + SLACK) return;
-        run_thread(t);
+        // A poll may inject syscalls, whose stops must not count as news.
+        if (polled_by != TRACER) handle_events();
+        if (handle_deferred_work()) {
+            polled_by = NOBODY;
+            continue;
+        }
+        shared->next_timer = next_timer_deadline();
+        struct decision next = decide_next(polled_by == TRACER);
+        if (next.action != POLL_FDS) polled_by = NOBODY;
+        switch (next.action) {
+        case AWAIT_EXIT: await_exit(next.thread); break;
+        case END_STEP: return;
+        case RUN_THREAD:
+            if (!next.thread->is_sliced || !is_time_for_others() || !advance_clock(shared->goal))
+                run_thread(next.thread);
+            break;
+        case FIRE_TIMER: expire_timer(); break;
+        case POLL_FDS: polled_by = poll_fds(polled_by, next.max_order); break;
+        case TIME_OUT: time_out(next.thread); break;
+        case JUMP_CLOCK:
+            // The caller may have to drain a pipe before it is worth waiting in real time.
+            if (waits_for_real_time()) return assert_idle();
+            advance_clock(shared->goal);
+            break;
+        case GO_IDLE: return assert_idle();
+        }
     }
 }
 

@@ -1,6 +1,5 @@
 // Runs one thread at a time, until it blocks. When all threads are blocked, the clock jumps to the next deadline.
-// shim/next_thread.c makes the same decisions inside the programs, so a change of policy must be made in both, or in
-// shared/run_queue.c.
+// shared/decision.h has the policy, which shim/next_thread.c also carries out inside the programs.
 #pragma once
 
 #include "shared/nanos.h"
@@ -17,8 +16,8 @@ void note_idle(void);
 // Moves the clock of an idle node to `time`. Whatever was due earlier happens late.
 void set_clock_forward(nanos time);
 
-// Runs threads until all of them are blocked, or the command has exited. Meanwhile the shim may advance the clock up to
-// `goal`, and may move `shared->goal` by beginning new steps.
+// Runs threads until all of them wait for a time after `goal` or for the outside world, or the command has exited.
+// Meanwhile the shim may move `shared->goal` by beginning new steps.
 void run_until_idle(nanos goal);
 
 // Lets time pass for an idle command until a thread can run again. Returns false if that would be after `horizon`, or

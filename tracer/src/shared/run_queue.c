@@ -125,7 +125,7 @@ struct thread *first_polled(struct thread **waiting, const struct pollfd *polled
     struct thread *first = NULL;
     bool is_first_at_end = true;
     for (int i = 0; i < count; i++) {
-        bool is_at_end = polled[i].revents == POLLHUP;
+        bool is_at_end = waiting[i]->reason == WAIT_READ && polled[i].revents == POLLHUP;
         if (!polled[i].revents
             || (first && (is_at_end != is_first_at_end ? is_at_end : waiting[i]->order > first->order)))
             continue;

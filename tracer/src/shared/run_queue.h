@@ -45,6 +45,6 @@ bool end_wait(struct thread *t);
 bool waits_for_fd(struct thread *t);
 
 // Chooses the thread to wake after a poll, or returns null. `waiting[i]` waits for `polled[i]`. The thread that has
-// waited longest wins, but one that only found a hangup goes last. `before` is the highest `order` that the caller has
-// included, or NEVER if it has included all threads.
+// waited longest wins, but a read that only found a hangup goes last. `before` is the highest `order` that the caller
+// has included, or NEVER if it has included all threads.
 struct thread *first_polled(struct thread **waiting, const struct pollfd *polled, int count, uint64_t before);

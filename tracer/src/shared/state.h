@@ -172,8 +172,8 @@ struct shared_memory {
     uint64_t fd_epoch;              // This grows whenever a file descriptor may have become ready.
     uint64_t polled_epoch;          // In this epoch, no blocked thread had a ready file descriptor.
     int64_t clock_offset;           // A fault has moved the wall clock by this many nanoseconds.
-    nanos horizon;                  // The shim may advance the clock up to here within the current step.
-    nanos max_horizon;              // The shim may never advance the clock past this time.
+    nanos next_timer;               // No timer is due before this time. Only the tracer can fire one.
+    nanos horizon;                  // The shim may never advance the clock past this time.
     nanos goal;                     // The current step includes all deadlines up to this time.
     nanos steps_end;                // The shim may begin a new step for a deadline before this time.
     bool has_output;                // The node had unread output when the shim last looked.

@@ -2,6 +2,7 @@
 #include "shim/next_thread.h"
 
 #include "arch/registers.h"
+#include "shared/decision.h"
 #include "shared/nanos.h"
 #include "shared/run_queue.h"
 #include "shim/entry.h"
@@ -58,38 +59,40 @@ static enum poll_outcome wake_fd_waiter_in_shim(uint64_t address_space, uint64_t
     return WOKE_ONE;
 }
 
+// Returns whether the tracer has nothing to do before the clock shows `time`.
+static bool may_jump_to(nanos time) {
+    return time <= shared->horizon && time < shared->next_timer && !must_record_changes(time);
+}
+
 // Begins the next step of a node whose threads all wait, as control/controller.c would. Returns false if the controller
 // has to hear from the node first.
 static bool begin_step(nanos time) {
-    if (shared->has_output || time >= shared->steps_end || time > shared->max_horizon
-        || shared->step_count == MAX_STEPS)
+    if (shared->has_output || time >= shared->steps_end || !may_jump_to(time) || shared->step_count == MAX_STEPS)
         return false;
     shared->steps[shared->step_count++] = time;
     shared->goal = time + LOOKAHEAD;
-    shared->horizon = shared->goal < shared->max_horizon ? shared->goal : shared->max_horizon;
-    if (time > shared->now) shared->now = time;
+    shared->now = time;
     return true;
 }
 
 struct thread *find_next_thread(uint64_t address_space) {
+    bool has_polled = false;
     while (!shared->needs_tracer) {
-        struct thread *next = first_ready();
-        if (next) return can_wake_from_shim(next) ? next : NULL;
-        struct thread *blocked = first_to_time_out();
-        bool is_due = blocked && blocked->deadline <= shared->now;
-        bool may_step = blocked && blocked->deadline > shared->horizon && blocked->deadline < shared->steps_end;
-        if (shared->polled_epoch != shared->fd_epoch) {
-            enum poll_outcome found = wake_fd_waiter_in_shim(address_space, is_due ? blocked->order : NEVER, may_step);
+        struct decision next = decide_next(has_polled);
+        has_polled = false;
+        if (next.action == RUN_THREAD) return can_wake_from_shim(next.thread) ? next.thread : NULL;
+        if (next.action == POLL_FDS) {
+            bool may_step = next.time > shared->goal && next.time < shared->steps_end;
+            enum poll_outcome found = wake_fd_waiter_in_shim(address_space, next.max_order, may_step);
             if (found == NEEDS_TRACER) return NULL;
-            if (found == WOKE_ONE) continue;
+            has_polled = found == NONE_READY;
+        } else if (next.action == TIME_OUT) {
+            if (!can_wake_from_shim(next.thread) || !end_wait(next.thread)) return NULL;
+        } else if (next.action == JUMP_CLOCK && may_jump_to(next.time)) {
+            shared->now = next.time;
+        } else if (next.action != GO_IDLE || !begin_step(next.time)) {
+            return NULL;
         }
-        if (is_due) {
-            if (!can_wake_from_shim(blocked) || !end_wait(blocked)) return NULL;
-            continue;
-        }
-        if (!blocked || must_record_changes(blocked->deadline)) return NULL;
-        if (blocked->deadline <= shared->horizon) shared->now = blocked->deadline;
-        else if (!begin_step(blocked->deadline)) return NULL;
     }
     return NULL;
 }

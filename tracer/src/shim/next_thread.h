@@ -1,5 +1,5 @@
-// Finds the next thread to run without the tracer's help. It must make the same decision as sched/scheduler.c would,
-// and gives up whenever it lacks the means.
+// Finds the next thread to run without the tracer's help. It carries out what shared/decision.h decides, and gives
+// up whenever it lacks the means.
 #pragma once
 
 #include "shared/state.h"

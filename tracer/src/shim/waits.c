@@ -99,9 +99,6 @@ bool shim_set_timerfd(struct thread *t, struct syscall *call) {
     if (call->number) return true;
     nanos deadline = first_expiration(setting, call->args[1] & TIMER_ABSTIME);
     *pending = (struct timerfd_setting){t->process, fd, deadline, to_nanos(setting.it_interval)};
-    // Only the tracer can fire the timer.
-    nanos latest = deadline ? deadline - 1 : 0;
-    if (latest < shared->max_horizon) shared->max_horizon = latest;
-    if (latest < shared->horizon) shared->horizon = latest;
+    if (deadline < shared->next_timer) shared->next_timer = deadline;
     return true;
 }

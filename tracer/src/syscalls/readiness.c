@@ -106,6 +106,12 @@ static void collect_ready_events(short found[MAX_THREADS]) {
     } while (count == MAX_EVENTS || (count < 0 && errno == EINTR));
 }
 
+// Polls for a thread that is not registered. Only for a read does it matter which events have occurred.
+static short poll_waiter(struct thread *t) {
+    if (t->reason == WAIT_READ) return poll_fd(t, (int) syscall_arg(t, 0), POLLIN);
+    return is_wait_over(t) ? POLLIN : 0;
+}
+
 bool wake_fd_waiter(uint64_t before) {
     static struct pollfd polled[MAX_THREADS];
     static struct thread *waiting[MAX_THREADS];
@@ -116,14 +122,13 @@ bool wake_fd_waiter(uint64_t before) {
     FOR_EACH_THREAD (t) {
         if (!waits_for_fd(t) || t->order > before) continue;
         short ready = found[thread_index(t)];
-        if (ready ? t->reason == WAIT_POLL && is_poll(syscall_number(t))
-                  : t->registered_order != t->order && is_wait_over(t))
-            ready = POLLIN;
+        if (!ready && t->registered_order != t->order) ready = poll_waiter(t);
         polled[count] = (struct pollfd){.revents = ready};
         waiting[count++] = t;
     }
     struct thread *first = first_polled(waiting, polled, count, before);
     if (!first) return false;
+    if (first->reason == WAIT_POLL && end_wait(first)) return true;
     if (first->reason == WAIT_POLL) clear_poll_timeout(first);
     // At the end of the input there are no credentials to translate, and on_read would block the thread again.
     bool needs_handler = first->reason == WAIT_READ && shared->traces_reads && !first->waits_in_shim

@@ -132,8 +132,8 @@ static void set_alarm(struct thread *t) {
 void on_timer(struct thread *t) {
     if (syscall_number(t) == SYS_timerfd_settime && redirect_to_shim(t)) return;
     take_setting_from_shim();
-    // The shim does not know about timers, so it must not advance the clock until the horizon is computed again.
-    shared->horizon = shared->max_horizon = 0;
+    // The shim must leave the next decision to the tracer, which computes this time again.
+    shared->next_timer = 0;
     if (syscall_number(t) == SYS_timerfd_settime) set_timer(t, FD_TIMER);
     else if (syscall_number(t) == SYS_timer_settime) set_timer(t, POSIX_TIMER);
     else set_alarm(t);
