@@ -2,22 +2,19 @@ package dev.glomers.checkers;
 
 import dev.glomers.checkers.history.History;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
-/** Another checker with changed verdicts, or with warnings of its own. */
-record AdaptedChecker(Checker checker, UnaryOperator<Verdict> change, List<String> warnings) implements Checker {
+/** Another checker with changed histories or verdicts, or with warnings of its own. */
+record AdaptedChecker(Checker checker, BiFunction<Checker, History, Verdict> judge, List<String> warnings)
+        implements CheckerWrapper {
     @Override
     public Verdict check(History history) {
-        return change.apply(checker.check(history));
+        return judge.apply(checker, history);
     }
 
     @Override
-    public Checker strict() {
-        return new AdaptedChecker(checker.strict(), change, warnings);
-    }
-
-    @Override
-    public Checker ofScenario() {
-        return new AdaptedChecker(checker.ofScenario(), change, warnings);
+    public Checker withInner(UnaryOperator<Checker> change) {
+        return new AdaptedChecker(change.apply(checker), judge, warnings);
     }
 }

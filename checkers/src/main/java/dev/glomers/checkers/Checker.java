@@ -2,7 +2,6 @@ package dev.glomers.checkers;
 
 import dev.glomers.checkers.history.History;
 import java.util.List;
-import java.util.function.UnaryOperator;
 
 /** Judges a history. A checker must be deterministic: the same history always gets the same verdict. */
 @FunctionalInterface
@@ -30,6 +29,6 @@ public interface Checker extends dev.glomers.bench.checker.Checker {
 
     /** Returns the same checker with these {@link #warnings} in place of its own. */
     default Checker withWarnings(List<String> warnings) {
-        return new AdaptedChecker(this, UnaryOperator.identity(), warnings);
+        return new AdaptedChecker(this, Checker::check, warnings);
     }
 }

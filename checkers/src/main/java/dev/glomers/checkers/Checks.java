@@ -1,7 +1,9 @@
 package dev.glomers.checkers;
 
+import dev.glomers.checkers.history.History;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** Combines the checkers of a history. */
 public final class Checks {
@@ -48,20 +50,30 @@ public final class Checks {
         parts.put(STATS, stats);
         parts.put(AVAILABILITY, new AvailabilityChecker(availability));
         parts.put(WORKLOAD, workload);
-        Checker all = new CrashSafeChecker(requiringPairs(history -> {
+        return new CrashSafeChecker(requiringPairs(new Parts(parts))).withWarnings(workload.warnings());
+    }
+
+    private record Parts(Map<String, Checker> parts) implements CheckerWrapper {
+        @Override
+        public Verdict check(History history) {
             Map<String, Verdict> verdicts = new LinkedHashMap<>();
             parts.forEach((name, checker) -> verdicts.put(name, new CrashSafeChecker(checker).check(history)));
             return Verdict.compose(verdicts).withOpsOf(history);
-        }));
-        return all.withWarnings(workload.warnings());
+        }
+
+        @Override
+        public Checker withInner(UnaryOperator<Checker> change) {
+            Map<String, Checker> changed = new LinkedHashMap<>(parts);
+            changed.replaceAll((name, checker) -> change.apply(checker));
+            return new Parts(changed);
+        }
     }
 
     /** Wraps a checker that needs an invocation for each completion: see {@link History#requirePairs}. */
     public static Checker requiringPairs(Checker checker) {
-        Checker pairs = history -> {
+        return CheckerWrapper.around(checker, (inner, history) -> {
             history.requirePairs();
-            return checker.check(history);
-        };
-        return pairs.withWarnings(checker.warnings());
+            return inner.check(history);
+        });
     }
 }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param ofOperations judges the operations that the programs have reported. An anomaly among these says more than an
  *     exit status, so it comes first
  */
-public record ClientExitChecker(Optional<Checker> ofOperations) implements Checker {
+public record ClientExitChecker(Optional<Checker> ofOperations) implements CheckerWrapper {
     public static final AnomalyKind CLIENT_FAILED =
             new AnomalyKind("client-failed", "Your client program exited with a status other than 0.");
 
@@ -94,11 +95,15 @@ public record ClientExitChecker(Optional<Checker> ofOperations) implements Check
     }
 
     @Override
-    public Checker strict() {
-        return new ClientExitChecker(ofOperations.map(Checker::strict));
+    public Checker withInner(UnaryOperator<Checker> change) {
+        return new ClientExitChecker(ofOperations.map(change));
     }
 
-    // There is no ofScenario: a scenario does not choose the program's operations, so they need their usual evidence.
+    /** A scenario does not choose the program's operations, so they need their usual evidence. */
+    @Override
+    public Checker ofScenario() {
+        return this;
+    }
 
     @Override
     public List<String> warnings() {

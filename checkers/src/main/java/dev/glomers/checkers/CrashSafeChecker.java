@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * exception and its causes, each with {@code :type}, {@code :message} and {@code :at}), {@code :trace} and
  * {@code :cause}. The trace has only our own code, because the frames of the Java runtime differ between JVMs.
  */
-public record CrashSafeChecker(Checker checker) implements Checker {
+public record CrashSafeChecker(Checker checker) implements CheckerWrapper {
     @Override
     public Verdict check(History history) {
         try {
@@ -33,6 +34,11 @@ public record CrashSafeChecker(Checker checker) implements Checker {
         } catch (RuntimeException | StackOverflowError e) {
             return unknown(describe(e));
         }
+    }
+
+    @Override
+    public Checker withInner(UnaryOperator<Checker> change) {
+        return new CrashSafeChecker(change.apply(checker));
     }
 
     private static Verdict unknown(Map<Keyword, @Nullable Object> error) {

@@ -30,15 +30,15 @@ public final class EmptyReads {
 
     /** The same checker, which also rejects such reads. */
     public static Checker rejected(Checker checker) {
-        return history -> {
-            Verdict verdict = checker.check(history);
+        return CheckerWrapper.around(checker, (inner, history) -> {
+            Verdict verdict = inner.check(history);
             List<Op> empty = verdict.validity() == Validity.INVALID ? List.of() : in(history);
             if (empty.isEmpty()) {
                 return verdict;
             }
             List<Anomaly> anomalies = empty.stream().map(EmptyReads::anomaly).toList();
             return Verdict.invalid(anomalies.get(0).explanation(), empty.get(0)).withAnomalies(anomalies);
-        };
+        });
     }
 
     /**

@@ -43,7 +43,7 @@ public final class Explained {
 
     /** The same checker. Its results also have its first explanation, so that users see it first. */
     public static Checker inResults(Checker checker) {
-        return new AdaptedChecker(checker, Explained::withFirst, checker.warnings());
+        return CheckerWrapper.around(checker, (inner, history) -> withFirst(inner.check(history)));
     }
 
     private static Verdict withFirst(Verdict verdict) {

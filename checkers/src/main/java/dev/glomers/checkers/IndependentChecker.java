@@ -8,13 +8,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Judges each key by itself, as {@code jepsen.independent} does. The ops of clients have values of the form
  * {@code [key value]}, and the checker only sees the value.
  */
-public record IndependentChecker(Checker checker) implements Checker {
+public record IndependentChecker(Checker checker) implements CheckerWrapper {
     /** The history of each key, with values that no longer have the key, and with all faults. */
     public static Map<@Nullable Object, History> byKey(History history) {
         Map<@Nullable Object, History> histories = new LinkedHashMap<>();
@@ -51,13 +52,8 @@ public record IndependentChecker(Checker checker) implements Checker {
     }
 
     @Override
-    public Checker strict() {
-        return new IndependentChecker(checker.strict());
-    }
-
-    @Override
-    public Checker ofScenario() {
-        return new IndependentChecker(checker.ofScenario());
+    public Checker withInner(UnaryOperator<Checker> change) {
+        return new IndependentChecker(change.apply(checker));
     }
 
     /** Whether each request has a value of the form {@code [key value]}, even a read: {@code [key nil]}. */

@@ -1,6 +1,7 @@
 package dev.glomers.bench.check;
 
 import dev.glomers.checkers.Checker;
+import dev.glomers.checkers.CheckerWrapper;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.elle.AnomalyReport;
 import dev.glomers.checkers.elle.ElleOptions;
@@ -39,13 +40,16 @@ public final class CompletionsOnly {
         if (!OF_TRANSACTIONS.contains(name) && !OF_RESULTS.contains(name)) {
             return checker;
         }
-        return history -> OF_TRANSACTIONS.contains(name) && needsRealTime(history, common, values)
-                ? Verdict.compose(Map.of(
-                        "workload",
-                        Verdict.unknown("The history has no invocations, so the real-time order of its transactions"
-                                + " is unknown: check a model without real time, such as --consistency-models "
-                                + DEFAULT_MODEL + ".")))
-                : checker.check(history.withoutRequiredPairs());
+        return CheckerWrapper.around(
+                checker,
+                (inner, history) -> OF_TRANSACTIONS.contains(name) && needsRealTime(history, common, values)
+                        ? Verdict.compose(Map.of(
+                                "workload",
+                                Verdict.unknown(
+                                        "The history has no invocations, so the real-time order of its transactions"
+                                                + " is unknown: check a model without real time, such as --consistency-models "
+                                                + DEFAULT_MODEL + ".")))
+                        : inner.check(history.withoutRequiredPairs()));
     }
 
     private static boolean needsRealTime(History history, CheckOptions common, Map<CheckerOption, String> values) {

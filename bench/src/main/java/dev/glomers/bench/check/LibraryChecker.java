@@ -17,6 +17,7 @@ import dev.glomers.checkers.AppendOnlyChecker;
 import dev.glomers.checkers.BankChecker;
 import dev.glomers.checkers.CausalReverseChecker;
 import dev.glomers.checkers.Checker;
+import dev.glomers.checkers.CheckerWrapper;
 import dev.glomers.checkers.Checks;
 import dev.glomers.checkers.ConvergenceChecker;
 import dev.glomers.checkers.CounterReadsChecker;
@@ -99,10 +100,8 @@ public enum LibraryChecker {
     SET_FULL(
             "each element is in all reads from some time on",
             Functions.judging("read").using("add", "broadcast"),
-            () -> history -> {
-                String add = history.has("broadcast") ? "broadcast" : "add";
-                return SetFullChecker.of(add).check(history);
-            }),
+            () -> CheckerWrapper.choosing(
+                    history -> SetFullChecker.of(history.has("broadcast") ? "broadcast" : "add"))),
     SET_WITH_REMOVAL(
             "the last reads agree, and show what was added after all removals had ended",
             Functions.judging("read").using("add", "remove"),
@@ -321,9 +320,10 @@ public enum LibraryChecker {
      * unknown.
      */
     public Checker checker(Map<CheckerOption, String> values, CheckOptions common) {
-        Checker wanted = judge(values, common);
-        Checker named = history ->
-                Verdict.compose(Map.of("workload", wanted.check(history))).withOpsOf(history);
+        Checker named = CheckerWrapper.around(
+                judge(values, common),
+                (inner, history) -> Verdict.compose(Map.of("workload", inner.check(history)))
+                        .withOpsOf(history));
         return named.withWarnings(checker.apply(values, common).warnings());
     }
 
@@ -334,7 +334,7 @@ public enum LibraryChecker {
     public Checker judge(Map<CheckerOption, String> values, CheckOptions common) {
         String what = functions.judged.isEmpty() ? "op" : String.join(" or ", functions.judged);
         String problem = "There was nothing to judge: no " + what + " succeeded.";
-        Checker judge = history -> {
+        Checker chosen = CheckerWrapper.choosing(history -> {
             Map<CheckerOption, String> all = assumed(history);
             all.putAll(values);
             Checker made = checker.apply(all, common);
@@ -347,11 +347,11 @@ public enum LibraryChecker {
                                 IndependentChecker.pair(op).get(0)))
                         .with(map.effort());
             }
-            made = InitialValues.applied(made, all);
-            return hasResults(history)
-                    ? new CrashSafeChecker(Checks.requiringPairs(common.strict() ? made.strict() : made)).check(history)
-                    : Verdict.unknown(problem);
-        };
+            return new CrashSafeChecker(Checks.requiringPairs(InitialValues.applied(made, all)));
+        });
+        Checker judge = CheckerWrapper.around(
+                common.strict() ? chosen.strict() : chosen,
+                (inner, history) -> hasResults(history) ? inner.check(history) : Verdict.unknown(problem));
         boolean isWhole = !values.containsKey(INDEPENDENT) || knowsKeys() || this == LINEARIZABLE;
         return isWhole ? judge : forKeys(judge, this::hasResults);
     }
@@ -373,9 +373,11 @@ public enum LibraryChecker {
      * A checker for ops with values of the form {@code [key value]}. Of the keys, only those count that have a result.
      */
     static Checker forKeys(Checker each, Predicate<History> hasResults) {
-        Checker keys = new IndependentChecker(
-                history -> hasResults.test(history) ? each.check(history) : Verdict.of(Validity.VALID));
-        return history -> hasResults.test(history) ? keys.check(history) : each.check(history);
+        return CheckerWrapper.around(each, (inner, history) -> {
+            Checker ofKey = CheckerWrapper.around(
+                    inner, (same, part) -> hasResults.test(part) ? same.check(part) : Verdict.of(Validity.VALID));
+            return (hasResults.test(history) ? new IndependentChecker(ofKey) : inner).check(history);
+        });
     }
 
     /** Whether it judges keys one by one in any case. */

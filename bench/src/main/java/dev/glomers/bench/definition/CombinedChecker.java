@@ -2,6 +2,7 @@ package dev.glomers.bench.definition;
 
 import dev.glomers.bench.workload.WorkloadOptions;
 import dev.glomers.checkers.Checker;
+import dev.glomers.checkers.CheckerWrapper;
 import dev.glomers.checkers.Checks;
 import dev.glomers.checkers.CrashSafeChecker;
 import dev.glomers.checkers.Explained;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *     a few operations of a test
  */
 record CombinedChecker(Map<String, Checker> parts, Map<String, String> labels, boolean isOfScenario)
-        implements Checker {
+        implements CheckerWrapper {
     /** Combines the checkers of these checks. The parts of a checker that occurs twice are called name and name-2. */
     static Checker of(List<Check> checks, WorkloadOptions options) {
         if (checks.size() == 1) {
@@ -99,9 +101,18 @@ record CombinedChecker(Map<String, Checker> parts, Map<String, String> labels, b
     }
 
     @Override
+    public Checker withInner(UnaryOperator<Checker> change) {
+        return new CombinedChecker(changedParts(change), labels, isOfScenario);
+    }
+
+    @Override
     public Checker ofScenario() {
-        Map<String, Checker> lenient = new LinkedHashMap<>(parts);
-        lenient.replaceAll((name, checker) -> checker.ofScenario());
-        return new CombinedChecker(lenient, labels, true);
+        return new CombinedChecker(changedParts(Checker::ofScenario), labels, true);
+    }
+
+    private Map<String, Checker> changedParts(UnaryOperator<Checker> change) {
+        Map<String, Checker> changed = new LinkedHashMap<>(parts);
+        changed.replaceAll((name, checker) -> change.apply(checker));
+        return changed;
     }
 }

@@ -1,6 +1,7 @@
 package dev.glomers.bench.definition;
 
 import dev.glomers.checkers.Checker;
+import dev.glomers.checkers.CheckerWrapper;
 import dev.glomers.checkers.OpText;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.Keyword;
@@ -28,20 +29,12 @@ record RolesView(Map<String, String> roles, UnaryOperator<Op> tokenOnly) {
 
     /** Wraps a checker so that it accepts the workload's whole history. The results name the requests that it saw. */
     Checker around(Checker checker) {
-        return new Checker() {
-            @Override
-            public Verdict check(History history) {
-                Verdict verdict = checker.check(of(history));
-                Map<Keyword, @Nullable Object> results = new LinkedHashMap<>(verdict.results());
-                results.put(Keyword.of("requests"), List.copyOf(roles.keySet()));
-                return verdict.with(verdict.validity(), results);
-            }
-
-            @Override
-            public Checker ofScenario() {
-                return around(checker.ofScenario());
-            }
-        };
+        return CheckerWrapper.around(checker, (inner, history) -> {
+            Verdict verdict = inner.check(of(history));
+            Map<Keyword, @Nullable Object> results = new LinkedHashMap<>(verdict.results());
+            results.put(Keyword.of("requests"), List.copyOf(roles.keySet()));
+            return verdict.with(verdict.validity(), results);
+        });
     }
 
     private History of(History history) {

@@ -1,6 +1,7 @@
 package dev.glomers.bench.definition;
 
 import dev.glomers.checkers.Checker;
+import dev.glomers.checkers.CheckerWrapper;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.advice.Advice;
@@ -12,13 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Shows a checker one value for each write, in both its invocation and its completion. This is the value that the
  * client sent, whatever the response says. Only if the request has a {@code result:} is it that result, such as an id
  * that the service chose.
  */
-record WrittenValues(Checker checker, CheckedData data, Map<String, Request> requests) implements Checker {
+record WrittenValues(Checker checker, CheckedData data, Map<String, Request> requests) implements CheckerWrapper {
     @Override
     public Verdict check(History history) {
         List<Op> ops = new ArrayList<>(history.size());
@@ -73,13 +75,8 @@ record WrittenValues(Checker checker, CheckedData data, Map<String, Request> req
     }
 
     @Override
-    public Checker strict() {
-        return new WrittenValues(checker.strict(), data, requests);
-    }
-
-    @Override
-    public Checker ofScenario() {
-        return new WrittenValues(checker.ofScenario(), data, requests);
+    public Checker withInner(UnaryOperator<Checker> change) {
+        return new WrittenValues(change.apply(checker), data, requests);
     }
 
     @Override

@@ -1,12 +1,14 @@
 package dev.glomers.bench.workload;
 
 import dev.glomers.checkers.Checker;
+import dev.glomers.checkers.CheckerWrapper;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.history.History;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** A checker that can say which checks it consists of, and which requests they look at. */
-public record ScopedChecker(Checker checker, List<CheckScope> scopes) implements Checker {
+public record ScopedChecker(Checker checker, List<CheckScope> scopes) implements CheckerWrapper {
     public ScopedChecker {
         scopes = List.copyOf(scopes);
     }
@@ -17,13 +19,8 @@ public record ScopedChecker(Checker checker, List<CheckScope> scopes) implements
     }
 
     @Override
-    public Checker strict() {
-        return new ScopedChecker(checker.strict(), scopes);
-    }
-
-    @Override
-    public Checker ofScenario() {
-        return new ScopedChecker(checker.ofScenario(), scopes);
+    public Checker withInner(UnaryOperator<Checker> change) {
+        return new ScopedChecker(change.apply(checker), scopes);
     }
 
     @Override

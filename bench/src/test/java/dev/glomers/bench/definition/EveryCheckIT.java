@@ -2,6 +2,7 @@ package dev.glomers.bench.definition;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.glomers.bench.check.LibraryChecker;
 import dev.glomers.bench.check.ObjectModel;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,7 +65,15 @@ final class EveryCheckIT {
     }
 
     private static Verdict verdict(String workload, StandIn service) {
-        Outcome outcome = Simulation.of(workload, () -> new StandInNode(service))
+        return verdict(Simulation.of(workload, () -> new StandInNode(service)));
+    }
+
+    private static Verdict strictVerdict(String workload, StandIn service) {
+        return verdict(Simulation.of(workload, () -> new StandInNode(service)).strict());
+    }
+
+    private static Verdict verdict(Simulation simulation) {
+        Outcome outcome = simulation
                 .nodes(1)
                 .clients(CLIENTS)
                 .rate(20)
@@ -119,6 +129,46 @@ final class EveryCheckIT {
             }
         }
         assertEquals("", String.join("\n", wrong));
+    }
+
+    @ParameterizedTest
+    @MethodSource("rows")
+    void withStrictACorrectServiceStillPassesAndOneThatForgetsStillDoesNot(Row row) throws IOException {
+        String workload = workload(row, row.values().get(0));
+        Verdict correct = strictVerdict(workload, row.correct().get());
+        assertEquals(Validity.VALID, correct.validity(), () -> shown(correct));
+        assertNotEquals(
+                Validity.VALID,
+                strictVerdict(workload, row.broken().apply(Defect.FORGETS)).validity());
+    }
+
+    static Stream<Row> rowsOfSetFull() {
+        return rows().stream()
+                .filter(row -> List.of("set-full", "g-set", "broadcast").contains(row.check()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("rowsOfSetFull")
+    void onlyStrictRejectsInventedAndRepeatedElements(Row row) throws IOException {
+        String workload = workload(row, Values.INTEGERS);
+        for (UnaryOperator<List<?>> added : List.<UnaryOperator<List<?>>>of(all -> List.of(-1L), all -> all)) {
+            assertEquals(
+                    Validity.VALID, verdict(workload, readingMore(row, added)).validity());
+            assertEquals(
+                    Validity.INVALID,
+                    strictVerdict(workload, readingMore(row, added)).validity());
+        }
+    }
+
+    private static StandIn readingMore(Row row, UnaryOperator<List<?>> added) {
+        StandIn correct = row.correct().get();
+        return call -> {
+            Response response = correct.handle(call);
+            return call.role().equals("read") && response.result() instanceof List<?> elements
+                    ? Response.of(Stream.concat(elements.stream(), added.apply(elements).stream())
+                            .toList())
+                    : response;
+        };
     }
 
     @Test

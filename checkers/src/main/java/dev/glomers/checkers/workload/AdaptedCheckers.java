@@ -1,6 +1,7 @@
 package dev.glomers.checkers.workload;
 
 import dev.glomers.checkers.Checker;
+import dev.glomers.checkers.CheckerWrapper;
 import dev.glomers.checkers.UniqueIdsChecker;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
@@ -15,6 +16,7 @@ import dev.glomers.checkers.history.ProgramOps;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +26,17 @@ public final class AdaptedCheckers {
 
     /** Runs a second checker if the first one finds no violation. The results of the first checker are kept. */
     public static Checker both(Checker first, Checker second) {
-        return history -> {
+        return new Both(first, second);
+    }
+
+    private record Both(Checker first, Checker second) implements CheckerWrapper {
+        @Override
+        public Checker withInner(UnaryOperator<Checker> change) {
+            return new Both(change.apply(first), change.apply(second));
+        }
+
+        @Override
+        public Verdict check(History history) {
             Verdict verdict = first.check(history);
             Verdict other = verdict.validity() == Validity.VALID ? second.check(history) : verdict;
             if (other.validity() == verdict.validity()) {
@@ -33,7 +45,7 @@ public final class AdaptedCheckers {
             Map<Keyword, @Nullable Object> results = new LinkedHashMap<>(other.results());
             verdict.results().forEach(results::putIfAbsent);
             return other.with(other.validity(), results);
-        };
+        }
     }
 
     /**
@@ -41,25 +53,17 @@ public final class AdaptedCheckers {
      * judge.
      */
     public static Checker transactions(Checker checker) {
-        return new Checker() {
-            @Override
-            public Verdict check(History history) {
-                Verdict verdict = checker.check(history);
-                // Depending on the checker, Elle's verdict is then invalid or unknown. An unknown verdict has no
-                // anomalies.
-                List<Keyword> onlyEmptyGraph = List.of(Keyword.of(ElleKinds.EMPTY_TRANSACTION_GRAPH.storedName()));
-                boolean isEmpty = Stream.of("anomaly-types", "bad-error-types")
-                        .anyMatch(key -> onlyEmptyGraph.equals(Edn.at(verdict.results(), key)));
-                return isEmpty
-                        ? Verdict.unknown("No two transactions depend on each other, so there is nothing to judge.")
-                        : verdict;
-            }
-
-            @Override
-            public Checker ofScenario() {
-                return transactions(checker.ofScenario());
-            }
-        };
+        return CheckerWrapper.around(checker, (inner, history) -> {
+            Verdict verdict = inner.check(history);
+            // Depending on the checker, Elle's verdict is then invalid or unknown. An unknown verdict has no
+            // anomalies.
+            List<Keyword> onlyEmptyGraph = List.of(Keyword.of(ElleKinds.EMPTY_TRANSACTION_GRAPH.storedName()));
+            boolean isEmpty = Stream.of("anomaly-types", "bad-error-types")
+                    .anyMatch(key -> onlyEmptyGraph.equals(Edn.at(verdict.results(), key)));
+            return isEmpty
+                    ? Verdict.unknown("No two transactions depend on each other, so there is nothing to judge.")
+                    : verdict;
+        });
     }
 
     /** Accepts ids of different types, and objects as ids. */
@@ -73,7 +77,7 @@ public final class AdaptedCheckers {
      * queue.
      */
     public static Checker totalQueue(Checker checker) {
-        return history -> {
+        return CheckerWrapper.around(checker, (inner, history) -> {
             int lastDrain = Requirements.oks(history, "drain")
                     .mapToInt(history::began)
                     .max()
@@ -82,14 +86,14 @@ public final class AdaptedCheckers {
             // The checker throws if a drain is indeterminate.
             History determinate =
                     Views.changed(history, op -> isIndeterminateDrain(op) ? Views.withType(op, OpType.FAIL) : op);
-            Verdict verdict = checker.check(Views.changed(determinate, op -> {
+            Verdict verdict = inner.check(Views.changed(determinate, op -> {
                 boolean mayRemain = op.isOk("enqueue") && (op.index() > lastDrain || mayBeDrained);
                 return mayRemain ? Views.withType(op, OpType.INFO) : op;
             }));
             if (verdict.validity() == Validity.INVALID || lastDrain >= 0 && !mayBeDrained) {
                 return verdict;
             }
-            Verdict ifEmptied = checker.check(determinate);
+            Verdict ifEmptied = inner.check(determinate);
             if (ifEmptied.validity() != Validity.INVALID) {
                 return ifEmptied;
             }
@@ -105,7 +109,7 @@ public final class AdaptedCheckers {
                                             history,
                                             "add a request drain with at-end: only that returns all elements"));
             return Verdict.unknown(advice.text());
-        };
+        });
     }
 
     private static boolean isIndeterminateDrain(Op op) {

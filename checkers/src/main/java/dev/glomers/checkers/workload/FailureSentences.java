@@ -4,6 +4,7 @@ import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.AppendOnlyChecker;
 import dev.glomers.checkers.Checker;
+import dev.glomers.checkers.CheckerWrapper;
 import dev.glomers.checkers.CounterChecker;
 import dev.glomers.checkers.Errors;
 import dev.glomers.checkers.Explained;
@@ -145,18 +146,10 @@ public final class FailureSentences {
     }
 
     private static Checker ifInvalid(Checker checker, BiFunction<Verdict, History, Verdict> change) {
-        return new Checker() {
-            @Override
-            public Verdict check(History history) {
-                Verdict verdict = checker.check(history);
-                return verdict.validity() == Validity.INVALID ? change.apply(verdict, history) : verdict;
-            }
-
-            @Override
-            public Checker ofScenario() {
-                return ifInvalid(checker.ofScenario(), change);
-            }
-        };
+        return CheckerWrapper.around(checker, (inner, history) -> {
+            Verdict verdict = inner.check(history);
+            return verdict.validity() == Validity.INVALID ? change.apply(verdict, history) : verdict;
+        });
     }
 
     private static Verdict written(Verdict verdict, AnomalyKind kind, String explanation, List<Op> ops) {

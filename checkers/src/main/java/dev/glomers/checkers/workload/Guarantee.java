@@ -1,6 +1,7 @@
 package dev.glomers.checkers.workload;
 
 import dev.glomers.checkers.Checker;
+import dev.glomers.checkers.CheckerWrapper;
 import dev.glomers.checkers.CrashSafeChecker;
 import dev.glomers.checkers.Explained;
 import dev.glomers.checkers.IndependentChecker;
@@ -38,7 +39,7 @@ public record Guarantee(
         List<Requirement> types,
         List<Needed> evidence,
         boolean isOfScenario)
-        implements Checker {
+        implements CheckerWrapper {
     /** How the ops of a workload relate to keys. */
     public enum Keys {
         NONE,
@@ -82,6 +83,11 @@ public record Guarantee(
 
     private static <T> List<T> appended(List<T> list, T last) {
         return Stream.concat(list.stream(), Stream.of(last)).toList();
+    }
+
+    @Override
+    public Checker withInner(UnaryOperator<Checker> change) {
+        return new Guarantee(change.apply(checker), keys, view, types, evidence, isOfScenario);
     }
 
     @Override

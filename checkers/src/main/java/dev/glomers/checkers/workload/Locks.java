@@ -1,6 +1,7 @@
 package dev.glomers.checkers.workload;
 
 import dev.glomers.checkers.Checker;
+import dev.glomers.checkers.CheckerWrapper;
 import dev.glomers.checkers.CrashSafeChecker;
 import dev.glomers.checkers.OpText;
 import dev.glomers.checkers.Validity;
@@ -85,20 +86,20 @@ public final class Locks {
      * two holders.
      */
     public static Checker withAnyTokens(Checker locks) {
-        return original -> {
+        return CheckerWrapper.around(locks, (inner, original) -> {
             History history = withTokens(
                     original,
                     token -> token instanceof String text && text.matches("[0-9]{1,40}")
                             ? Edn.canonical(new BigInteger(text))
                             : token);
-            Verdict verdict = new CrashSafeChecker(locks).check(history);
+            Verdict verdict = new CrashSafeChecker(inner).check(history);
             Optional<Op> unordered = Requirements.oks(history, "acquire")
                     .filter(op -> token(op) != null && !(token(op) instanceof Number))
                     .findFirst();
             if (unordered.isEmpty() || verdict.validity() == Validity.VALID) {
                 return verdict;
             }
-            Verdict ofHolders = locks.check(withTokens(history, token -> null));
+            Verdict ofHolders = inner.check(withTokens(history, token -> null));
             String cause = "The check needs numbers as fencing tokens, but process %s got %s at %s"
                     .formatted(
                             unordered.get().shownProcess(),
@@ -109,7 +110,7 @@ public final class Locks {
                     : Verdict.unknown(
                             new Advice(cause, "if it is not a fencing token, rename it: result: {id: $reply.token}")
                                     .text());
-        };
+        });
     }
 
     private static @Nullable Object token(Op acquire) {
