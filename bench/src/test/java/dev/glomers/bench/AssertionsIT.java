@@ -57,4 +57,25 @@ class AssertionsIT {
                 run::toString);
         assertEquals(1, run.console().split("Never reached: ", -1).length - 1, run::toString);
     }
+
+    private static BenchRun runWithSdk(Path directory, String more) {
+        assumeTrue(TracerProgram.ourProblem().isEmpty(), "no virtual time");
+        return BenchRun.of(
+                directory,
+                "test -w echo --node-count 1 --time-limit 4 --seed 7 --clock virtual --bin "
+                        + NODE.resolveSibling("with-sdk.py") + more);
+    }
+
+    @Test
+    void theNoticesOfTheSdksAreNotTheNodesMistakes(@TempDir Path directory) {
+        BenchRun run = runWithSdk(directory, "");
+        assertEquals(Bench.VALID, run.exitCode(), run::toString);
+    }
+
+    @Test
+    void anAssertionCountsAfterARestartHasTruncatedItsFile(@TempDir Path directory) {
+        BenchRun run = runWithSdk(directory, " --nemesis kill --nemesis-interval 1 -- breaks");
+        assertEquals(Bench.INVALID, run.exitCode(), run::toString);
+        assertTrue(run.console().contains("broke its assertion \"recovers\""), run::toString);
+    }
 }

@@ -21,6 +21,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +75,7 @@ public final class Assertions {
         return new TestNode.Program() {
             @Override
             public RunningNode start(NodeLife life) throws IOException {
+                source.mayBeRewritten = source.read > 0;
                 return program.start(life);
             }
 
@@ -148,7 +150,7 @@ public final class Assertions {
                     names.computeIfAbsent(message, it -> name), isHit && (holds || !isSometimes), Boolean::logicalOr);
         }
         if (isHit && !holds && !isSometimes && failed.size() < 100 && !failed.containsKey(message)) {
-            JsonNode details = json.path("details");
+            JsonNode details = json.has("details") ? json.path("details") : Json.object();
             failed.put(message, Edn.map("node", source.id, "assertion", name, "details", Json.text(details)));
             String evidence = details.isEmpty() ? "" : "Details: " + QuotedOutput.of(Json.text(details));
             Advice broken = new Advice("Node " + source.id + " broke its assertion " + name, "", evidence);
@@ -164,6 +166,12 @@ public final class Assertions {
         private long read;
         private long total;
 
+        /** The line that ends at {@link #read}. Most SDKs truncate the file in each process that loads them. */
+        private byte[] lastLine = {};
+
+        /** Whether the node has restarted, so that the file can have other lines although its size is the same. */
+        private boolean mayBeRewritten;
+
         Source(Path file, String id, Consumer<Warning> warnings) {
             this.file = file;
             this.id = id;
@@ -172,14 +180,14 @@ public final class Assertions {
 
         void readOn() {
             long size = file.toFile().length();
-            if (size < read) {
-                // The node was started again, and began its file anew.
-                read = 0;
-            }
-            if (size == read || total > MAX_BYTES) {
+            if (size == 0 || (size == read && !mayBeRewritten) || total > MAX_BYTES) {
                 return;
             }
             try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
+                if (size < read || !hasLastLine(in)) {
+                    read = 0;
+                    lastLine = new byte[0];
+                }
                 in.seek(read);
                 byte[] bytes = new byte[(int) Math.min(size - read, MAX_BYTES)];
                 in.readFully(bytes);
@@ -189,10 +197,28 @@ public final class Assertions {
                 }
                 read += end;
                 total += end;
-                new String(bytes, 0, end, StandardCharsets.UTF_8).lines().forEach(line -> line(line, this));
+                if (end > 0) {
+                    int start = end - 1;
+                    while (start > 0 && bytes[start - 1] != '\n') {
+                        start--;
+                    }
+                    lastLine = Arrays.copyOfRange(bytes, start, end);
+                }
+                // A process that writes behind the end of a truncated file leaves zero bytes before its line.
+                new String(bytes, 0, end, StandardCharsets.UTF_8)
+                        .replace("\0", "")
+                        .lines()
+                        .forEach(line -> line(line, this));
             } catch (IOException e) {
                 throw new UncheckedIOException("the assertions of " + id + " can't be read: " + e.getMessage(), e);
             }
+        }
+
+        private boolean hasLastLine(RandomAccessFile in) throws IOException {
+            byte[] found = new byte[lastLine.length];
+            in.seek(read - found.length);
+            in.readFully(found);
+            return Arrays.equals(found, lastLine);
         }
     }
 }

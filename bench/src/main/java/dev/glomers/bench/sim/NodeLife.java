@@ -34,6 +34,7 @@ public final class NodeLife implements Receiver {
     private final WaitingSegments waitingSegments = new WaitingSegments();
     private final Deque<Message> sent = new ArrayDeque<>(RECENT_MESSAGES);
     private final RunningNode node;
+    private final SdkNotices sdkNotices = new SdkNotices();
     private boolean isCurrent;
     private boolean isPaused;
     private boolean willWakeUp;
@@ -229,7 +230,7 @@ public final class NodeLife implements Receiver {
             Message message = NodeLine.read(line, this::warnOfTrailingText);
             send(message, Packet.withJson(message));
         } catch (NodeMistake e) {
-            if (isComplete) {
+            if (isComplete && !sdkNotices.accept(line)) {
                 mute(e, true);
             }
         }
