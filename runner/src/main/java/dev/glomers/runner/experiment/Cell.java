@@ -26,6 +26,8 @@ import java.util.stream.Stream;
  * One combination of parameters, which an engine runs once. The options are the harness's, without the workload or
  * {@code nemesis: none}. The parameters are all values of the cell: the options, the node's arguments,
  * {@code workload}, {@code program}. The hard limit is on wall time, and the origins are places in the file.
+ *
+ * @param unjudged the limits that {@link #underConditions} has taken out of the expectations
  */
 public record Cell(
         String id,
@@ -39,7 +41,8 @@ public record Cell(
         List<Expectation> expectations,
         List<PublishedRecord> records,
         SortedMap<String, Location> origins,
-        List<Tunable> tunables) {
+        List<Tunable> tunables,
+        UnjudgedLimits unjudged) {
     /** The time limit of a {@link #quick} test. */
     public static final int QUICK_SECONDS = 5;
 
@@ -54,13 +57,45 @@ public record Cell(
         origins = Collections.unmodifiableSortedMap(known);
     }
 
+    /** A cell as its experiment describes it. */
+    public Cell(
+            String id,
+            String name,
+            String workload,
+            NodeSpec node,
+            SortedMap<String, String> options,
+            SortedMap<String, String> parameters,
+            Optional<Long> seed,
+            Optional<Duration> timeout,
+            List<Expectation> expectations,
+            List<PublishedRecord> records,
+            SortedMap<String, Location> origins,
+            List<Tunable> tunables) {
+        this(
+                id,
+                name,
+                workload,
+                node,
+                options,
+                parameters,
+                seed,
+                timeout,
+                expectations,
+                records,
+                origins,
+                tunables,
+                UnjudgedLimits.NONE);
+    }
+
     public PlannedCell planned() {
         return new PlannedCell(id, name, parameters, records);
     }
 
-    /** Probable mistakes in its node's arguments, a sentence each. */
+    /** Probable mistakes in its node's arguments, and the limits that are not judged, a sentence each. */
     public List<String> warnings() {
-        return node instanceof NodeSpec.Command command ? NodeArgumentWarnings.of(command.arguments()) : List.of();
+        List<String> ofNode =
+                node instanceof NodeSpec.Command command ? NodeArgumentWarnings.of(command.arguments()) : List.of();
+        return Stream.concat(ofNode.stream(), unjudged.warnings().stream()).toList();
     }
 
     Cell with(
@@ -82,7 +117,8 @@ public record Cell(
                 newExpectations,
                 records,
                 origins,
-                tunables);
+                tunables,
+                unjudged);
     }
 
     public Cell with(NodeSpec other) {
@@ -91,6 +127,11 @@ public record Cell(
 
     /** A shorter test, for quick answers while somebody writes a node. Faults come more often, so that it has some. */
     public Cell quick() {
+        return underConditions(quickOptions());
+    }
+
+    /** The options that {@link #quick} changes. */
+    public Map<TestOption, String> quickOptions() {
         Map<TestOption, String> changed = new EnumMap<>(TestOption.class);
         if (number(TestOption.TIME_LIMIT) > QUICK_SECONDS) {
             changed.put(TestOption.TIME_LIMIT, Integer.toString(QUICK_SECONDS));
@@ -98,7 +139,27 @@ public record Cell(
         if (options.containsKey(TestOption.NEMESIS.label()) && number(TestOption.NEMESIS_INTERVAL) > 1) {
             changed.put(TestOption.NEMESIS_INTERVAL, "1");
         }
-        return withOptions(changed);
+        return changed;
+    }
+
+    /** The cell with options from the command line. Its limits and its published records only fit its own conditions. */
+    public Cell underConditions(Map<TestOption, String> values) {
+        UnjudgedLimits left = UnjudgedLimits.of(expectations, parameters, values);
+        Cell changed = withOptions(values);
+        return new Cell(
+                id,
+                name,
+                workload,
+                node,
+                changed.options,
+                changed.parameters,
+                seed,
+                timeout,
+                left.removedFrom(expectations),
+                left.changes().isEmpty() ? records : List.of(),
+                origins,
+                tunables,
+                left);
     }
 
     /** The cell with other values of some options. It keeps its id. */

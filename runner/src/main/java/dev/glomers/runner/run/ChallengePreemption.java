@@ -23,6 +23,7 @@ public final class ChallengePreemption {
         boolean isChallenge =
                 !cell.name().isEmpty() && Character.isDigit(cell.name().charAt(0));
         boolean measures = !cell.records().isEmpty()
+                || !cell.unjudged().limits().isEmpty()
                 || cell.expectations().stream()
                         .anyMatch(each ->
                                 each instanceof Expectation.Figure figure && !OF_CORRECTNESS.contains(figure.of()));

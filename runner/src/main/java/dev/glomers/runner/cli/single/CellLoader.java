@@ -18,6 +18,7 @@ import dev.glomers.runner.run.CellTask;
 import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.text.UserError;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,8 +38,10 @@ record CellLoader(GlomersCommand command, NodeBuilds builds) {
             throw ArchivedTests.severalCells(
                     target, cells.stream().map(Cell::id).toList());
         }
-        Cell picked = arguments.isQuick ? cells.get(0).quick() : cells.get(0);
-        Cell cell = builds.ready(List.of(picked.withOptions(values))).get(0);
+        Map<TestOption, String> changed = new EnumMap<>(TestOption.class);
+        changed.putAll(arguments.isQuick ? cells.get(0).quickOptions() : Map.of());
+        changed.putAll(values);
+        Cell cell = builds.ready(List.of(cells.get(0).underConditions(changed))).get(0);
         if (cell.node() instanceof NodeSpec.Missing missing) {
             throw new UserError(target + ": found no node for the cell " + cell.id() + ": " + missing.why());
         }

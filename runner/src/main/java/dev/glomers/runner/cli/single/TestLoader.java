@@ -25,6 +25,7 @@ import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.selection.CellSelection;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
 import dev.glomers.runner.experiment.Expectation;
+import dev.glomers.runner.experiment.UnjudgedLimits;
 import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.text.UserError;
 import java.io.IOException;
@@ -220,7 +221,7 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
         return argv;
     }
 
-    private static LoadedTest ofCell(CellRecord cell, Path directory, TestDraft overrides) {
+    private LoadedTest ofCell(CellRecord cell, Path directory, TestDraft overrides) {
         Optional<Path> store = SavedTests.findStore(directory);
         // glomers clean --stores removes the store, but the cell's record still describes the test.
         PreparedTest test = store.isPresent()
@@ -230,7 +231,12 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
         cell.expectations().forEach(result -> Expectation.of(result).ifPresent(expectations::add));
         EarlierResult earlier =
                 new EarlierResult(Optional.of(cell.status()), "", store.flatMap(EarlierResult::historyIn));
-        return new LoadedTest(test, directory.toString(), expectations, Optional.of(earlier));
+        UnjudgedLimits unjudged = UnjudgedLimits.of(expectations, cell.parameters(), values);
+        return new LoadedTest(
+                test.withNotes(unjudged.warnings()),
+                directory.toString(),
+                unjudged.removedFrom(expectations),
+                Optional.of(earlier));
     }
 
     private UserError nothingFound() {

@@ -1,0 +1,64 @@
+package dev.glomers.runner.experiment;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import dev.glomers.bench.plan.TestOption;
+import dev.glomers.runner.cli.common.Home;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class UnjudgedLimitsTest {
+    private static final List<String> ALL = List.of("lost-count", "msgs-per-op", "stable-latency.max", "verdict");
+
+    private static Cell cell(int seconds) {
+        String text = """
+                question: Is it cheap?
+                workload: broadcast
+                node: broadcast
+                options: {time-limit: %s, rate: 10}
+                expectations: {msgs-per-op: "< 2", stable-latency.max: "< 1 s", lost-count: "= 0"}
+                """.formatted(seconds);
+        ExperimentReader.ReadResult read =
+                new ExperimentReader(Home.find().experiments()).read(Path.of("cheap.yaml"), text);
+        return assertInstanceOf(ExperimentReader.ReadResult.Accepted.class, read)
+                .experiment()
+                .cells()
+                .get(0);
+    }
+
+    private static List<String> judged(Cell cell) {
+        return cell.expectations().stream().map(Expectation::metric).sorted().toList();
+    }
+
+    @Test
+    void aQuickTestJudgesOnlyCorrectnessAndSaysSo() {
+        Cell quick = cell(20).quick();
+        assertEquals(List.of("lost-count", "verdict"), judged(quick));
+        assertEquals(
+                List.of("The limits on msgs-per-op, stable-latency.max are not judged, because this test has"
+                        + " time-limit 5 instead of 20."),
+                quick.with(quick.node()).warnings());
+    }
+
+    @Test
+    void aCellThatIsShortAlreadyKeepsItsLimits() {
+        assertEquals(ALL, judged(cell(5).quick()));
+        assertEquals(List.of(), cell(5).quick().warnings());
+    }
+
+    @Test
+    void otherFaultsAreOtherConditions() {
+        assertEquals(
+                List.of("lost-count", "verdict"), judged(cell(20).underConditions(Map.of(TestOption.NEMESIS, "kill"))));
+    }
+
+    @Test
+    void checksAndTheCellsOwnValuesAreNoOtherConditions() {
+        Map<TestOption, String> same =
+                Map.of(TestOption.STRICT, "true", TestOption.RATE, "10.0", TestOption.NEMESIS, "none");
+        assertEquals(ALL, judged(cell(20).underConditions(same)));
+    }
+}
