@@ -25,4 +25,19 @@ expect 'a preemption at one of the sites loses an update' 'preempted overtaken' 
 expect 'the thread and its caller are located' 2 "$(grep -E '^frame 7 .*/preemption$' <<<"$lost" | head -n 2 | wc -l)"
 expect 'an address that is no instruction is harmless' '0 1 2 3' "$(run 'preempt 1 0 15000000 1 1 preemption+0x1' | numbers)"
 
+# cpu_millis COMMAND: the CPU time that the tracer reports for a Python thread that handles 60 lines after this command.
+cpu_millis() {
+  local program='import sys, threading
+threading.Thread(target=lambda: [sorted(map(str, range(300))) for _ in sys.stdin]).start()'
+  { printf '%s\n' '<1000000' "$1" {1..60}0000000\ a '<1000000000' cpu; } |
+    timeout 120 "${TRACER:-build/virtual-time}" -n -p 0 /usr/bin/python3 -c "$program" | awk '$1 == "cpu" { n = int($2 / 1e6) } END { print n }'
+}
+if [[ -x /usr/bin/python3 ]] && ! is_emulated; then
+  # With its single steps, the thread uses about thirty times as much.
+  plain=$(cpu_millis cpu) stepped=$(cpu_millis 'survey 70000')
+  expect 'a survey is not charged to the node' yes "$( ((stepped < 4 * plain + 100)) && echo yes || echo "$stepped ms, and $plain ms without")"
+else
+  skip 'a survey is not charged to the node' 'it needs a native Python'
+fi
+
 summarize

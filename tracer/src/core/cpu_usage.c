@@ -19,12 +19,61 @@ struct program {
 
 static struct program programs[MAX_PROGRAMS];
 
+// Each ptrace stop costs the stopped thread CPU time, which is not the program's. This holds that cost for the process
+// with the same index. It is valid if the pid is that of the process.
+static struct overhead {
+    pid_t pid;
+    nanos total;
+    nanos cpu_at_stop;  // The process had used this much CPU time at its last stop.
+    nanos last_part;    // This part of the time between its last two stops is in `total`.
+    nanos last_rest;    // This part is not.
+} overheads[MAX_PROCESSES];
+
+nanos cpu_of_single_steps;
+
+static struct overhead *overhead_of(const struct process *p) {
+    struct overhead *overhead = &overheads[p - processes];
+    if (overhead->pid != p->pid) *overhead = (struct overhead){.pid = p->pid};
+    return overhead;
+}
+
+// Stops often follow each other with hardly any work between them, so the cost of one is about the first quartile of
+// the CPU times between stops. Returns a running estimate of that quartile.
+static nanos estimate_cost_of_stop(nanos since_last_stop) {
+    enum { ADJUSTMENT = 50, MAX_COST = 30000 };
+    static int64_t cost;
+    cost += (int64_t) since_last_stop > cost ? ADJUSTMENT : -3 * ADJUSTMENT;
+    cost = cost < 0 ? 0 : cost > MAX_COST ? MAX_COST : cost;
+    return cost;
+}
+
+void account_stop(const struct process *p, nanos cpu) {
+    struct overhead *overhead = overhead_of(p);
+    nanos used = cpu > overhead->cpu_at_stop ? cpu - overhead->cpu_at_stop : 0, cost = estimate_cost_of_stop(used);
+    overhead->cpu_at_stop = cpu;
+    overhead->last_part = used < cost ? used : cost;
+    overhead->last_rest = used - overhead->last_part;
+    overhead->total += overhead->last_part;
+}
+
+void account_single_step(const struct process *p) {
+    struct overhead *overhead = overhead_of(p);
+    cpu_of_single_steps += overhead->last_part + overhead->last_rest;
+    overhead->total += overhead->last_rest;
+    overhead->last_part = overhead->last_rest = 0;
+}
+
+static nanos without_overhead(const struct process *p, nanos cpu) {
+    nanos overhead = overhead_of(p)->total;
+    return cpu > overhead ? cpu - overhead : 0;
+}
+
 static nanos cpu_of(struct process *p) {
     char text[1024];
     unsigned long user = 0, system = 0;
     char *name_end = read_proc(text, sizeof text, "%d/stat", p->pid) ? strrchr(text, ')') : NULL;
     if (name_end) sscanf(name_end + 2, "%*c %*d %*d %*d %*d %*d %*u %*u %*u %*u %*u %lu %lu", &user, &system);
-    return (user + system) * SECOND / sysconf(_SC_CLK_TCK);
+    return without_overhead(p, (user + system) * SECOND / sysconf(_SC_CLK_TCK));
 }
 
 // A node counts with all of its processes. For any other command, such as a test harness, only its children count.
@@ -54,6 +103,8 @@ void sample_cpu_usage(void) {
     for (struct process *p = processes; p < processes + process_count; p++) {
         if (!is_counted(p) || !p->program) continue;
         nanos cpu = cpu_of(p);
+        // The kernel's figure is rounded to ticks, and the overhead is not, so their difference can fall.
+        if (cpu < p->cpu) cpu = p->cpu;
         // The first two seconds do not count, because a program may take long to start.
         if (++p->seconds > 2 && cpu - p->cpu > p->program->busiest_second) p->program->busiest_second = cpu - p->cpu;
         p->cpu = cpu;
@@ -61,7 +112,7 @@ void sample_cpu_usage(void) {
 }
 
 void account_exit(struct process *p, nanos cpu) {
-    if (p->program) p->program->cpu += cpu;
+    if (p->program) p->program->cpu += without_overhead(p, cpu);
 }
 
 nanos measure_cpu_usage(nanos *busiest_second) {

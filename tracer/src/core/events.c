@@ -4,6 +4,7 @@
 
 #include "arch/registers.h"
 #include "base/log.h"
+#include "core/cpu_usage.h"
 #include "core/observer.h"
 #include "core/signals.h"
 #include "core/threads.h"
@@ -74,6 +75,8 @@ static pid_t next_event(int *status, int options) {
     pid_t tid = wait4(-1, status, __WALL | options, &usage);
     struct timeval user = usage.ru_utime, system = usage.ru_stime;
     if (tid > 0) last_event_cpu = (user.tv_sec + system.tv_sec) * SECOND + (user.tv_usec + system.tv_usec) * 1000;
+    struct thread *t = tid > 0 && WIFSTOPPED(*status) ? find_thread(tid) : NULL;
+    if (t && t->process) account_stop(t->process, last_event_cpu);
     return tid;
 }
 

@@ -2,6 +2,7 @@
 #include "core/probe.h"
 
 #include "core/breakpoints.h"
+#include "core/cpu_usage.h"
 #include "core/events.h"
 #include "core/memory.h"
 #include "core/memory_digest.h"
@@ -56,6 +57,7 @@ bool step(struct probe *p) {
     do {
         if (ptrace(PTRACE_SINGLESTEP, t->tid, 0, 0)) return false;
         p->status = wait_for_stop(t);
+        if (t->process) account_single_step(t->process);
     } while (p->status >> 16 == PTRACE_EVENT_STOP
              || (probe_observer && p->status >> 8 == SIGTRAP && !probe_observer->after_step(t)));
     p->path[p->steps++] = pc;

@@ -5,6 +5,7 @@
 #include "base/proc.h"
 #include "base/run.h"
 #include "core/bugs.h"
+#include "core/cpu_usage.h"
 #include "core/events.h"
 #include "core/resume.h"
 #include "core/threads.h"
@@ -91,6 +92,7 @@ static bool is_spinning(void) {
     pauses_seen = pauses;
     had_written = node_has_written;
     FOR_EACH_THREAD (t) cpu += t->state == EXITED ? 0 : cpu_time(t);
+    cpu = cpu > cpu_of_single_steps ? cpu - cpu_of_single_steps : 0;
     bool is_over_limit = shared->now < seen + SECOND / 10 && !has_started && cpu > cpu_seen + spin_limit
                          && (is_controlled || first_ready() || next_deadline() != NEVER);
     if (has_started) spin_limit = max_computation();
