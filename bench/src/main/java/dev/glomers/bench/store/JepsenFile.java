@@ -6,11 +6,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -41,21 +42,24 @@ final class JepsenFile {
     /** Returns the entries whose keys are keywords. Empty if the file is incomplete, damaged, or not from Jepsen. */
     static Map<Keyword, @Nullable Object> test(Path file) throws IOException {
         if (!file.toString().endsWith(StoreFile.PACKED)) {
-            return testOf(file);
+            try (FileChannel channel = FileChannel.open(file)) {
+                return testOf(channel);
+            }
         }
-        // Unpack the file, since the index refers to blocks by their offsets.
-        Path unpacked = Files.createTempFile("test", ".jepsen");
-        try (InputStream in = StoreFile.open(file)) {
-            Files.copy(in, unpacked, StandardCopyOption.REPLACE_EXISTING);
-            return testOf(unpacked);
-        } finally {
-            Files.delete(unpacked);
+        // Unpack the file, since the index refers to blocks by their offsets. The copy loses its name as soon as it is
+        // open, so a JVM that is killed leaves nothing behind.
+        Path copy = Files.createTempFile(TemporaryLocation.directory(), "test", ".jepsen");
+        try (FileChannel unpacked = FileChannel.open(
+                        copy, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
+                InputStream in = StoreFile.open(file)) {
+            in.transferTo(Channels.newOutputStream(unpacked));
+            return testOf(unpacked.position(0));
         }
     }
 
-    private static Map<Keyword, @Nullable Object> testOf(Path file) throws IOException {
+    private static Map<Keyword, @Nullable Object> testOf(FileChannel channel) throws IOException {
         Map<Keyword, @Nullable Object> test = new LinkedHashMap<>();
-        try (FileChannel channel = FileChannel.open(file)) {
+        try {
             if (root(channel) instanceof Map<?, ?> map) {
                 map.forEach((key, value) -> {
                     if (key instanceof Keyword keyword) {

@@ -9,6 +9,7 @@ import com.github.dockerjava.api.model.Mount;
 import com.github.dockerjava.api.model.MountType;
 import com.github.dockerjava.api.model.Ulimit;
 import dev.glomers.bench.process.load.LoadMonitor;
+import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.bench.store.WarningsFile;
 import dev.glomers.checkers.advice.Warning;
 import dev.glomers.runner.unpack.Unpacker;
@@ -73,7 +74,9 @@ public final class DockerEngine implements Engine {
         this.imageName = imageName;
         this.image = image;
         this.maelstrom = new Maelstrom(image.harness(), memoryLimits, this::askForFaults);
-        Docker.orphans().forEach(orphan -> Docker.remove(orphan.id()));
+        if (!DryRun.isActive()) {
+            Docker.orphans().forEach(orphan -> Docker.remove(orphan.id()));
+        }
         this.contents = ImageContents.of(imageName, image, host());
         this.withNodeJar = nodeJar.map(jar -> new NodeJarImage(image, jar, sha256(jar)))
                 .filter(added -> !contents.nodeJar().equals(Optional.of(added.sha256())));

@@ -1,6 +1,7 @@
 package dev.glomers.runner.engine;
 
 import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.bench.process.os.OrphanedProcesses;
 import dev.glomers.bench.process.tracer.LinuxContainer;
 import dev.glomers.bench.process.tracer.NodeInputs;
@@ -57,6 +58,12 @@ public final class EmbeddedEngine implements Engine {
     public Optional<String> problemOfNodes() {
         if (!LinuxContainer.isNeeded()) {
             return TracerProgram.ourProblem();
+        }
+        if (DryRun.isActive()) {
+            // Starting the container would save the images of the services for it.
+            return LinuxContainer.of(image).isPresent()
+                    ? Optional.empty()
+                    : Optional.of("virtual time " + LinuxContainer.whyNot(image));
         }
         try {
             contained = Optional.of(ContainedBench.start(image, inputs.get()));

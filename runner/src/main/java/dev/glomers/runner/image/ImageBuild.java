@@ -2,6 +2,7 @@ package dev.glomers.runner.image;
 
 import com.github.dockerjava.api.command.BuildImageCmd;
 import com.github.dockerjava.api.exception.DockerException;
+import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.checkers.advice.Cut;
 import dev.glomers.runner.engine.Docker;
 import dev.glomers.runner.engine.GlomersImage;
@@ -94,8 +95,8 @@ public record ImageBuild(
     }
 
     private void build(BuildOutput output) throws IOException {
-        Path context = Files.createTempFile("glomers-image", ".tar");
-        try {
+        try (TemporaryDirectory temporary = new TemporaryDirectory()) {
+            Path context = temporary.privateFile("context.tar");
             checkout.writeContext(release.map(WithRelease::file), context);
             try (InputStream tar = new BufferedInputStream(Files.newInputStream(context))) {
                 command(tar).exec(output).awaitCompletion();
@@ -108,8 +109,6 @@ public record ImageBuild(
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw UserError.ofMachine("interrupted while the image was built");
-        } finally {
-            Files.delete(context);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.glomers.runner.query;
 
+import dev.glomers.bench.process.os.OwnedDirectories;
 import dev.glomers.runner.archive.Archive;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,6 +35,7 @@ public final class ArchiveIndex {
         ArchiveIndex index = new ArchiveIndex(archive.folder().resolve(FILE));
         try {
             Files.createDirectories(archive.folder());
+            chooseDirectoryOfLibrary();
             try {
                 index.update(archive, problems);
             } catch (SQLException e) {
@@ -131,6 +133,15 @@ public final class ArchiveIndex {
         /** Whether the query is wrong, and not the index. */
         public boolean isBadQuery() {
             return isBadQuery;
+        }
+    }
+
+    /** The driver unpacks its native library, and would leave it in /tmp if this JVM is killed. */
+    private static synchronized void chooseDirectoryOfLibrary() throws IOException {
+        String property = "org.sqlite.tmpdir";
+        if (System.getProperty(property) == null) {
+            Path directory = OwnedDirectories.untilExit(OwnedDirectories.create(OwnedDirectories.Purpose.RUN));
+            System.setProperty(property, directory.toString());
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.process.program.ProgramFile;
 import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.archive.CellStatus;
@@ -23,7 +24,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.apache.commons.io.FileUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -174,7 +174,7 @@ public final class NodeBuilds implements AutoCloseable {
     @Override
     public void close() {
         if (scratch != null) {
-            FileUtils.deleteQuietly(scratch.toFile());
+            TemporaryDirectory.delete(scratch);
         }
     }
 
@@ -211,7 +211,7 @@ public final class NodeBuilds implements AutoCloseable {
 
         @Override
         public void close() {
-            FileUtils.deleteQuietly(scratch.toFile());
+            TemporaryDirectory.delete(scratch);
         }
     }
 }

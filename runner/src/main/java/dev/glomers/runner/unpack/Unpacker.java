@@ -1,5 +1,8 @@
 package dev.glomers.runner.unpack;
 
+import dev.glomers.bench.process.os.DryRun;
+import dev.glomers.bench.process.os.OwnedDirectories;
+import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.process.program.ProgramFile;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -13,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.ArchiveEntry;
 import org.apache.commons.compress.archivers.ArchiveInputStream;
@@ -20,7 +24,6 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
 import org.apache.commons.io.IOUtils;
-import org.apache.commons.io.file.PathUtils;
 
 /**
  * Unpacks untrusted archives, from containers or from other people. Writes only files and directories inside the
@@ -169,7 +172,7 @@ public final class Unpacker {
     /**
      * Unpacks {@code students.zip}, with a directory for each student, to the directory {@code students} beside it,
      * unless that exists. Programs can be executed again, which a zip from Windows does not say. If this fails, there
-     * is no directory.
+     * is no directory. A dry run unpacks it into a temporary directory instead.
      */
     public static Path unpackZip(Path zip) throws IOException {
         String name = String.valueOf(zip.getFileName());
@@ -177,8 +180,20 @@ public final class Unpacker {
         if (Files.isDirectory(directory)) {
             return directory;
         }
-        Path aside = Files.createTempDirectory(zip.toAbsolutePath().getParent(), ".unpacking-");
+        if (DryRun.isActive()) {
+            Path temporary = OwnedDirectories.untilExit(OwnedDirectories.create(OwnedDirectories.Purpose.RUN));
+            return unpackZip(zip, temporary.resolve(directory.getFileName()));
+        }
+        return unpackZip(zip, directory);
+    }
+
+    private static Path unpackZip(Path zip, Path directory) throws IOException {
+        Path scratch = OwnedDirectories.create(
+                directory.toAbsolutePath().resolveSibling(""), OwnedDirectories.Purpose.UNPACKING);
         try {
+            Path aside = Files.createDirectory(
+                    scratch.resolve("files"),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             try (InputStream bytes = new BufferedInputStream(Files.newInputStream(zip));
                     ZipArchiveInputStream entries = new ZipArchiveInputStream(bytes, "UTF-8", true, true)) {
                 new Unpacker(MAX_ZIP_BYTES, MAX_ZIP_FILES).unpack(entries, aside);
@@ -194,9 +209,7 @@ public final class Unpacker {
                     aside, Files.getPosixFilePermissions(zip.toAbsolutePath().getParent()));
             return Files.move(aside, directory);
         } finally {
-            if (Files.exists(aside)) {
-                PathUtils.delete(aside);
-            }
+            TemporaryDirectory.delete(scratch);
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.store.TemporaryLocation;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Hunt.TestRecord;
 import dev.glomers.runner.archive.HuntFailure;
@@ -124,7 +125,7 @@ final class HuntRunIT {
                         .contains(enter),
                 "umask");
         List<Path> closed = Collections.synchronizedList(new ArrayList<>());
-        Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
+        Path temporary = TemporaryLocation.directory();
         Engine engine = new FakeEngine(true, (task, attempt, store) -> {
             for (Path at = store; at != null && !at.equals(temporary); at = at.getParent()) {
                 if (!Files.getPosixFilePermissions(at).contains(enter)) {

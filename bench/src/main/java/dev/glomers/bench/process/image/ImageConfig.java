@@ -2,6 +2,7 @@ package dev.glomers.bench.process.image;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,6 +24,17 @@ public record ImageConfig(
         List<String> volumes,
         List<String> healthCheck,
         Duration startPeriod) {
+    /** Stands for the configuration of an image that a dry run cannot read. It allows every key of a service. */
+    static final ImageConfig UNKNOWN = new ImageConfig(
+            List.of(),
+            List.of("(the image's command)"),
+            Collections.emptySortedMap(),
+            "/",
+            "",
+            List.of(),
+            List.of(),
+            Duration.ZERO);
+
     static ImageConfig of(JsonNode image) {
         JsonNode config = image.path("config");
         SortedMap<String, String> environment = new TreeMap<>();

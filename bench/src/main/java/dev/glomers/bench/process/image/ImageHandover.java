@@ -1,10 +1,11 @@
 package dev.glomers.bench.process.image;
 
-import dev.glomers.bench.process.os.TemporaryDirectory;
+import dev.glomers.bench.process.os.OwnedDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -90,9 +91,10 @@ public final class ImageHandover {
     /** Each process has its own notes, so that another run does not change the images of this one. */
     private static synchronized Path notes() throws IOException {
         if (notes == null) {
-            Path created = Files.createTempDirectory(Files.createDirectories(Images.cache()), "run-");
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> TemporaryDirectory.delete(created)));
-            notes = created;
+            Path cache = Files.createDirectories(Images.cache());
+            notes = OwnedDirectories.untilExit(OwnedDirectories.create(cache, OwnedDirectories.Purpose.IMAGE_NOTES));
+            // An image may have secrets.
+            Files.setPosixFilePermissions(notes, PosixFilePermissions.fromString("rwx------"));
         }
         return notes;
     }

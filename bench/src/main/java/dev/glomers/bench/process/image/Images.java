@@ -1,5 +1,7 @@
 package dev.glomers.bench.process.image;
 
+import dev.glomers.bench.process.os.DryRun;
+import dev.glomers.bench.process.os.OwnedDirectories;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.wire.Json;
 import java.io.IOException;
@@ -10,6 +12,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -24,6 +28,10 @@ public final class Images {
     /** Directories and links get this time, since the time of unpacking would differ between machines. */
     static final FileTime FIXED_TIME = FileTime.fromMillis(1_600_000_000_000L);
 
+    /** In a dry run, this is the digest of each image that a run would build. */
+    private static final String NOT_BUILT = "sha256:" + "0".repeat(64);
+
+    private static final String PARTIAL = ".partial";
     private static final String ROOT = "root";
     private static final String CONFIG = "config.json";
     private static final Map<String, Image> FOUND = new TreeMap<>();
@@ -54,6 +62,10 @@ public final class Images {
 
     public static Image built(ImageBuild build) throws IOException {
         return fromDocker("build " + build, Image.BUILT + build.context().getFileName(), () -> {
+            if (DryRun.isActive()) {
+                progress.accept("A run will build the image of " + build.context() + ".");
+                return NOT_BUILT;
+            }
             progress.accept("Building the image of " + build.context() + ".");
             return DockerClient.build(build);
         });
@@ -78,7 +90,8 @@ public final class Images {
         return "sha256:" + DigestUtils.sha256Hex(config);
     }
 
-    private static synchronized Image once(String key, Search<Image> search) throws IOException {
+    private static synchronized Image once(String source, Search<Image> search) throws IOException {
+        String key = DryRun.isActive() ? "dry run of " + source : source;
         ImageException failure = FAILED.get(key);
         if (failure != null) {
             throw failure;
@@ -87,12 +100,8 @@ public final class Images {
         if (image == null) {
             try {
                 image = search.run();
-                if (ImageHandover.isHost()) {
-                    ImageHandover.offer(key, image);
-                } else if (image.isBuilt()) {
-                    OldBuilds.replaceBy(unpacked(image), key);
-                } else {
-                    unpacked(image);
+                if (!DryRun.isActive()) {
+                    prepare(image, key);
                 }
             } catch (ImageException e) {
                 FAILED.put(key, e);
@@ -103,7 +112,20 @@ public final class Images {
         return image;
     }
 
+    private static void prepare(Image image, String key) throws IOException {
+        if (ImageHandover.isHost()) {
+            ImageHandover.offer(key, image);
+        } else if (image.isBuilt()) {
+            OldBuilds.replaceBy(unpacked(image), key);
+        } else {
+            unpacked(image);
+        }
+    }
+
     public static ImageConfig configOf(Image image) throws IOException {
+        if (DryRun.isActive()) {
+            return configWithoutUnpacking(image);
+        }
         if (ImageHandover.isHost()) {
             try (ImageArchive archive = new ImageArchive(ImageHandover.save(image), image.name())) {
                 return ImageConfig.of(Json.read(archive.config()));
@@ -112,9 +134,65 @@ public final class Images {
         return ImageConfig.of(Json.read(Files.readAllBytes(unpacked(image).resolve(CONFIG))));
     }
 
-    /** Whether the files of images can be read here. On macOS, only the container that runs the tests has them. */
+    private static ImageConfig configWithoutUnpacking(Image image) throws IOException {
+        Path cached = directoryOf(image).resolve(CONFIG);
+        if (Files.isRegularFile(cached)) {
+            return ImageConfig.of(Json.read(Files.readAllBytes(cached)));
+        }
+        if (image.archive().isEmpty()) {
+            return ImageConfig.UNKNOWN;
+        }
+        try (ImageArchive archive = new ImageArchive(image.archive().get(), image.name())) {
+            return ImageConfig.of(Json.read(archive.config()));
+        }
+    }
+
+    /**
+     * Whether the files of images can be read here. On macOS, only the container that runs the tests has them, and a dry
+     * run unpacks none.
+     */
     public static boolean areUnpackedHere() {
-        return !ImageHandover.isHost();
+        return !ImageHandover.isHost() && !DryRun.isActive();
+    }
+
+    /** What killed runs have left in the cache: images that are half unpacked, and the notes of {@link ImageHandover}. */
+    public static synchronized List<Path> leftovers() throws IOException {
+        List<Path> leftovers = new ArrayList<>(OwnedDirectories.orphansIn(cache()));
+        for (Path entry : ImageTree.children(cache())) {
+            if (entry.toString().endsWith(PARTIAL) && whileNobodyUnpacks(entry, () -> {})) {
+                leftovers.add(entry);
+            }
+        }
+        return leftovers;
+    }
+
+    /** Removes one of the {@link #leftovers}, unless a run has begun to unpack that image again. */
+    public static synchronized void removeLeftover(Path leftover) throws IOException {
+        if (leftover.toString().endsWith(PARTIAL)) {
+            whileNobodyUnpacks(leftover, () -> TemporaryDirectory.delete(leftover));
+        } else {
+            TemporaryDirectory.delete(leftover);
+        }
+    }
+
+    /** Returns false, without running the action, if another process holds the lock of this incomplete image. */
+    private static boolean whileNobodyUnpacks(Path partial, Runnable action) throws IOException {
+        String name = partial.toString();
+        Path lock = Path.of(name.substring(0, name.length() - PARTIAL.length()) + ".lock");
+        if (!Files.isWritable(lock)) {
+            return false;
+        }
+        try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.WRITE)) {
+            boolean isFree = channel.tryLock() != null;
+            if (isFree) {
+                action.run();
+            }
+            return isFree;
+        }
+    }
+
+    private static Path directoryOf(Image image) {
+        return cache().resolve(image.digest().replace(':', '-'));
     }
 
     static Path rootOf(Image image) throws IOException {
@@ -134,7 +212,7 @@ public final class Images {
 
     /** An image gets its final name only when it is complete. A lock keeps other runs from unpacking it meanwhile. */
     private static synchronized Path unpacked(Image image) throws IOException {
-        Path directory = cache().resolve(image.digest().replace(':', '-'));
+        Path directory = directoryOf(image);
         if (image.isBuilt()) {
             protect(directory);
         }
@@ -160,7 +238,7 @@ public final class Images {
 
     /** The name that an image's directory has while it is incomplete. */
     static Path partial(Path directory) {
-        return Path.of(directory + ".partial");
+        return Path.of(directory + PARTIAL);
     }
 
     private static void protect(Path directory) throws ImageException {

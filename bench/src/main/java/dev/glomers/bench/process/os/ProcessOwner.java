@@ -3,6 +3,7 @@ package dev.glomers.bench.process.os;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -37,6 +38,16 @@ public final class ProcessOwner {
         }
         OptionalLong start = start(Long.parseLong(form.group(1)));
         return start.isEmpty() || start.getAsLong() != Long.parseLong(form.group(2));
+    }
+
+    /** Whether a file belongs to the user who runs this JVM. Root could also remove the files of others. */
+    static boolean isOfThisUser(Path file) throws IOException {
+        long owner = ((Number) Files.getAttribute(file, "unix:uid", LinkOption.NOFOLLOW_LINKS)).longValue();
+        // In a container, a user may have no name. Only Linux has /proc, and its files belong to their process's user.
+        Path self = Path.of("/proc/self");
+        return Files.exists(self)
+                ? owner == ((Number) Files.getAttribute(self, "unix:uid")).longValue()
+                : Files.getOwner(file, LinkOption.NOFOLLOW_LINKS).getName().equals(System.getProperty("user.name"));
     }
 
     /**

@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
-import java.util.Locale;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,12 +28,16 @@ public final class TemporaryDirectory implements AutoCloseable {
     /** Creates the directory at the first call. */
     public Path path() throws IOException {
         if (directory == null) {
-            // The names that Java draws differ in length.
-            long number = UUID.randomUUID().getMostSignificantBits();
-            directory = Files.createDirectory(Path.of(
-                    System.getProperty("java.io.tmpdir"), String.format(Locale.ROOT, "bench-nodes-%016x", number)));
+            directory = OwnedDirectories.create(OwnedDirectories.Purpose.TEST);
         }
         return directory;
+    }
+
+    /** Creates an empty file in this directory that only its owner can read. */
+    public Path privateFile(String name) throws IOException {
+        return Files.createFile(
+                path().resolve(name),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
 
     /** The same text in each test, if it names files in this directory. */
@@ -106,7 +110,10 @@ public final class TemporaryDirectory implements AutoCloseable {
                     Files.setAttribute(directory, "unix:mode", Integer.parseInt("700", 8));
                 }
                 try (Stream<Path> files = Files.list(directory)) {
-                    files.toList().forEach(TemporaryDirectory::delete);
+                    // The owner's file goes last, so that a deletion that is killed can be completed later.
+                    files.sorted(Comparator.comparing(file -> file.endsWith(OwnedDirectories.OWNER)))
+                            .toList()
+                            .forEach(TemporaryDirectory::delete);
                 }
             }
             Files.deleteIfExists(directory);

@@ -1,6 +1,7 @@
 package dev.glomers.bench.process.tracer;
 
 import dev.glomers.bench.process.image.ImageHandover;
+import dev.glomers.bench.process.os.OwnedDirectories;
 import dev.glomers.bench.process.os.ProcessOwner;
 import dev.glomers.bench.process.program.ForeignProgram;
 import dev.glomers.bench.process.program.Launchers;
@@ -12,7 +13,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -121,9 +121,9 @@ public record LinuxContainer(String image, String id) {
     /** A file with what the tracer may do: Docker's default forbids nodes to have namespaces. */
     private static Path seccompProfile() {
         try (InputStream profile = Objects.requireNonNull(LinuxContainer.class.getResourceAsStream("seccomp.json"))) {
-            Path file = Files.createTempFile("glomers-seccomp", ".json");
-            file.toFile().deleteOnExit();
-            Files.copy(profile, file, StandardCopyOption.REPLACE_EXISTING);
+            Path file = OwnedDirectories.untilExit(OwnedDirectories.create(OwnedDirectories.Purpose.RUN))
+                    .resolve("seccomp.json");
+            Files.copy(profile, file);
             return file;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

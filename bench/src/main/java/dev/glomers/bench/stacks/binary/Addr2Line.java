@@ -2,6 +2,7 @@ package dev.glomers.bench.stacks.binary;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.glomers.bench.process.os.TemporaryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,8 +67,8 @@ public record Addr2Line(String program) {
     }
 
     private static List<String> outputOf(List<String> command) throws IOException {
-        Path output = Files.createTempFile("glomers-addr2line", "");
-        try {
+        try (TemporaryDirectory temporary = new TemporaryDirectory()) {
+            Path output = temporary.privateFile("addr2line");
             Process process = start(command, output);
             try {
                 if (!process.waitFor(MAX_SECONDS, TimeUnit.SECONDS)) {
@@ -80,8 +81,6 @@ public record Addr2Line(String program) {
                 process.destroyForcibly();
             }
             return new String(Files.readAllBytes(output), UTF_8).lines().toList();
-        } finally {
-            Files.deleteIfExists(output);
         }
     }
 

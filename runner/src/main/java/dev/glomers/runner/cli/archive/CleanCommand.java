@@ -1,6 +1,9 @@
 package dev.glomers.runner.cli.archive;
 
+import dev.glomers.bench.process.image.Images;
 import dev.glomers.bench.process.os.OrphanedProcesses;
+import dev.glomers.bench.process.os.OwnedDirectories;
+import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.text.Nearest;
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.runner.archive.Archive;
@@ -19,7 +22,6 @@ import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.engine.Docker;
 import dev.glomers.runner.report.ArchiveReport;
 import dev.glomers.runner.report.Reports;
-import dev.glomers.runner.run.ScratchDirectory;
 import dev.glomers.runner.text.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,8 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.apache.commons.io.function.IOConsumer;
+import org.apache.commons.io.function.Uncheck;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -146,9 +148,12 @@ public final class CleanCommand extends ArchiveCommand {
         } else {
             out().println("No Docker daemon responds, so containers were not checked.");
         }
-        Stream.concat(Removal.leftovers(archive.open()).stream(), ScratchDirectory.orphans().stream())
-                .forEach(file -> removals.put(
-                        file + " (" + Amounts.bytes(Removal.bytes(file)) + ")", () -> Removal.remove(file)));
+        Removal.leftovers(archive.open()).forEach(file -> removals.put(withSize(file), () -> Removal.remove(file)));
+        OwnedDirectories.orphans()
+                .forEach(directory -> removals.put(withSize(directory), () -> removeTemporary(directory)));
+        Uncheck.get(Images::leftovers)
+                .forEach(directory ->
+                        removals.put(withSize(directory), () -> Uncheck.accept(Images::removeLeftover, directory)));
         removals.keySet().forEach(name -> out().println("  " + Terminal.printable(name)));
         if (removals.isEmpty()) {
             out().println("Nothing to remove.");
@@ -158,6 +163,16 @@ public final class CleanCommand extends ArchiveCommand {
             removals.values().forEach(Runnable::run);
             out().println("Removed " + Plural.of(removals.size(), "thing") + ".");
         }
+    }
+
+    private static String withSize(Path file) {
+        return file + " (" + Amounts.bytes(Removal.bytes(file)) + ")";
+    }
+
+    /** A node may have made directories that their owner cannot enter. The second attempt reports what is still left. */
+    private static void removeTemporary(Path directory) {
+        TemporaryDirectory.delete(directory);
+        Removal.remove(directory);
     }
 
     private List<Path> finished(String done) {

@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.archive;
 
+import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.Removal;
@@ -62,6 +63,10 @@ public final class ImportCommand extends ArchiveCommand {
 
     @Override
     protected ExitCode run() {
+        return isDry ? DryRun.during(this::importAll) : importAll();
+    }
+
+    private ExitCode importAll() {
         name = name == null ? oldName : name;
         boolean isName = name == null || NAME.matcher(name).matches();
         String expected = "at most 80 letters, digits and ._-, beginning with a letter, a digit or _";

@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.run;
 
+import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.bench.run.StoreDetail;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.Run;
@@ -151,6 +152,10 @@ public final class RunCommand extends ArchiveCommand {
 
     @Override
     protected ExitCode run() {
+        return isDryRun ? DryRun.during(this::planAndRun) : planAndRun();
+    }
+
+    private ExitCode planAndRun() {
         RunOptions options = flags.options();
         UserError.require(!isFresh || !resume.isGiven(), "--fresh", "--resume beside it", "one of them, or none");
         ci.check();

@@ -4,6 +4,7 @@ import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.bench.process.program.DirectoryShell;
 import dev.glomers.bench.replay.InvalidTestException;
 import dev.glomers.bench.replay.SystemFile;
@@ -45,7 +46,8 @@ final class NodeOrigin {
         ExperimentReader reader = new ExperimentReader(files);
         for (Path directory : directories()) {
             for (Path file : ExperimentFiles.in(directory)) {
-                if (reader.read(file) instanceof ExperimentReader.ReadResult.Accepted accepted) {
+                // Most of these files are not about this test, so their images are not built.
+                if (DryRun.during(() -> reader.read(file)) instanceof ExperimentReader.ReadResult.Accepted accepted) {
                     cells.addAll(accepted.experiment().cells());
                 }
             }
@@ -119,7 +121,8 @@ final class NodeOrigin {
         }
         try {
             return Stream.of(new Services(
-                    command, SystemFile.roles(command.executable(), command.arguments(), plan.workload())));
+                    command,
+                    DryRun.during(() -> SystemFile.roles(command.executable(), command.arguments(), plan.workload()))));
         } catch (InvalidTestException e) {
             // These services do not fit the workload.
             return Stream.empty();
