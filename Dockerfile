@@ -84,9 +84,11 @@ ARG PACKAGES=
 RUN [ -z "$PACKAGES" ] \
  || { apt-get update && apt-get install -y --no-install-recommends $PACKAGES && apt-get clean && rm -rf /var/lib/apt/lists/*; }
 LABEL glomers.stage=base
+# docker/entrypoint uses the link /work/results. In a sticky directory, all users may follow a link only if both have one owner.
 RUN useradd --uid 1000 --no-create-home --home-dir /tmp glomers \
  && install -d -o glomers -g glomers -m 1777 /work /results \
  && ln -s /opt/glomers/experiments /experiments \
+ && ln -s /results /work/results && chown -h glomers /work/results \
  && ln -s /opt/glomers/glomers /opt/glomers/bench/bin/bench /usr/local/bin/
 # HOME: fontconfig and git want a home that can be written, whichever user comes, also where the root is read-only.
 # LANG: without UTF-8, Java can't open files such as Müller/node.
