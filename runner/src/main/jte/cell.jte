@@ -34,7 +34,7 @@
 <body class="cell">
 <a class="skip" href="#verdict">Skip to the verdict</a>
 <header class="bar">
-<p><b>Glomers</b> <a href="../../report.html">${manifest.experiment()}</a> <span class="quiet">${manifest.runId()}</span></p>
+<p><b>Glomers</b> <a href="../../../../index.html">all runs</a> <span class="quiet">/</span> <a href="../../report.html">${manifest.experiment()}</a> <span class="quiet">${manifest.runId()}</span></p>
 <button type="button" id="theme" hidden>theme: auto</button>
 </header>
 <main>
@@ -135,7 +135,7 @@ $unsafe{Chart.shapes()}
 <dl class="facts">
 @for(Metric metric : Metric.values())
 @if(cell.metric(metric) != null)
-<div><dt>${metric.label()}</dt><dd>${Numbers.withUnitOf(cell, metric)}</dd></div>
+<div><dt>${metric.words()} <code>${metric.label()}</code></dt><dd>${Numbers.withUnitOf(cell, metric)}</dd></div>
 @endif
 @endfor
 </dl>
@@ -176,17 +176,7 @@ $unsafe{Chart.shapes()}
 @if(cell.replay() != null)
 <p class="${cell.replay().isReproduced() ? "quiet" : "trouble"}">${SafeText.visible(cell.replay().inWords())}</p>
 @endif
-@for(RerunCommands way : replays)
-<h3>${way.engine()}</h3>
-@if(!way.note().isEmpty())
-<p class="quiet">${way.note()}</p>
-@endif
-<pre class="command">${way.glomers()}</pre>
-@if(!way.harness().isEmpty())
-<pre class="command">${way.harness()}</pre>
-@endif
-@endfor
-<p class="quiet">A glomers run command grades and archives the result. A seed reproduces a test only in virtual time, and only on the same harness.</p>
+@template.rerun(ways = replays)
 </section>
 @endif
 

@@ -10,7 +10,7 @@
 !{var knownFailures = page.hunt().manifest().known();}
 @template.page(assets = Assets.HUNT, title = manifest.experiment() + ": " + page.headline(), kind = "hunt", images = "'self' file: data:", content = @`
 <header class="bar">
-<p><b>Glomers</b> <a href="../../index.html">${manifest.experiment()}</a> <span class="quiet">${manifest.runId()}</span></p>
+<p><b>Glomers</b> <a href="../../index.html">all runs</a> <span class="quiet">/</span> <span>${manifest.experiment()}</span> <span class="quiet">${manifest.runId()}</span></p>
 <button type="button" id="theme" hidden>theme: auto</button>
 </header>
 <main>

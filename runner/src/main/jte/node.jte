@@ -3,7 +3,6 @@
 @import dev.glomers.runner.report.format.CheckedExpectation
 @import dev.glomers.runner.report.NodePage
 @import dev.glomers.runner.report.command.FailureHints
-@import dev.glomers.runner.report.command.RerunCommands
 @import dev.glomers.runner.report.NodePage.NodeRank
 @import dev.glomers.runner.archive.RunManifest
 @import dev.glomers.runner.statistics.PassRate
@@ -76,13 +75,7 @@
 <p class="quiet">${hint.purpose()}.</p>
 <pre>${hint.command()}</pre>
 @endfor
-@for(RerunCommands way : page.replays(part))
-<p class="quiet">On ${way.engine()}. ${way.note()}</p>
-<pre>${way.glomers()}</pre>
-@if(!way.harness().isEmpty())
-<pre>${way.harness()}</pre>
-@endif
-@endfor
+@template.rerun(ways = page.replays(part))
 </details>
 @endif
 </section>
@@ -93,7 +86,7 @@
 <div><dt>run</dt><dd>${manifest.experiment()}/${manifest.runId()}</dd></div>
 <div><dt>started</dt><dd>${manifest.start().truncatedTo(java.time.temporal.ChronoUnit.SECONDS).toString()}</dd></div>
 </dl>
-<p class="quiet">In a strip, the filled dot is this node, the hollow dots are other valid nodes, and the line is the limit. Of two commands, the first grades and archives the result, and the second only runs the test.</p>
+<p class="quiet">In a strip, the filled dot is this node, the hollow dots are other valid nodes, and the line is the limit.</p>
 </section>
 </main>
 </body>

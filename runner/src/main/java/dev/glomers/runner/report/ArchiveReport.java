@@ -40,6 +40,8 @@ import java.util.stream.Stream;
 /** {@code results/index.html}: the newest runs and hunts of all experiments. On a server, also those that still run. */
 public record ArchiveReport(
         Archive archive, boolean isLive, String title, List<Section> experiments, List<String> problems) {
+    public static final String FILE = "index.html";
+
     /** The maximum number of runs that the page reads and shows for each experiment. */
     private static final int SHOWN = RunSteps.MAX_RUNS;
 
@@ -79,7 +81,7 @@ public record ArchiveReport(
     /** The same archive always gives the same bytes. */
     public static Path write(Archive archive) {
         archive.runs().forEach(ArchiveReport::reportIfKilled);
-        Path file = archive.folder().resolve("index.html");
+        Path file = archive.folder().resolve(FILE);
         AtomicFile.write(file, html(archive, false));
         return file;
     }
@@ -195,7 +197,7 @@ public record ArchiveReport(
     private static Trend trend(String name, Metric metric, List<RunMetrics> newestFirst) {
         List<Double> values = new ArrayList<>();
         newestFirst.forEach(run -> run.median(metric, name).ifPresent(median -> values.add(0, median)));
-        return Trend.of((name + " " + metric.label()).strip(), metric, values);
+        return Trend.of(name.isEmpty() ? metric.words() : name + ": " + metric.words(), metric, values);
     }
 
     private static Row row(RunMetrics run, List<RunSteps.Shown> steps) {

@@ -39,7 +39,8 @@ record ArchiveRoutes(Archive archive, ServedFiles servedFiles) {
             if (names.isEmpty() && ServedComparison.isAskedFor(request)) {
                 return ServedComparison.answer(servedFiles, request);
             }
-            if (names.isEmpty()) {
+            // Reports link to the index by its file, which may be outdated or missing.
+            if (names.isEmpty() || names.equals(List.of(ArchiveReport.FILE))) {
                 return request.query().containsKey("progress")
                         ? Response.json(LiveRun.json(archive.runs()))
                         : Response.page(ArchiveReport.live(archive), Response.REPORT_POLICY);

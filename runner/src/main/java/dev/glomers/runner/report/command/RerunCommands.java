@@ -11,6 +11,7 @@ import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunSummary;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -44,8 +45,8 @@ public record RerunCommands(String engine, String note, String glomers, String h
             Pattern.compile("--(node|revision|build|results|only|cell|engine|image|maelstrom|clock|label)");
 
     /**
-     * The commands for each engine, then the {@code docker run} line; none for an imported cell, or one without
-     * arguments.
+     * The commands for each engine and the {@code docker run} line. The first one runs the cell where it ran before, and
+     * so reproduces it. There are none for an imported cell, or one without arguments.
      */
     public static List<RerunCommands> of(CellRecord cell, RunManifest manifest, Path directory) {
         boolean isImported = cell.engine().equals(RunManifest.IMPORTED);
@@ -74,7 +75,26 @@ public record RerunCommands(String engine, String note, String glomers, String h
         } else {
             dockerRun(cell, start, harness.program().isEmpty()).ifPresent(ways::add);
         }
+        String original = originalWay(manifest);
+        ways.sort(Comparator.comparing(way -> !way.engine.equals(original)));
         return ways;
+    }
+
+    private static String originalWay(RunManifest manifest) {
+        if (RunInputs.in(manifest.provenance()).filter(RunInputs::isInContainer).isPresent()) {
+            return DOCKER_RUN;
+        }
+        return manifest.engine().equals("embedded") ? "bench" : manifest.engine();
+    }
+
+    /** Where the commands run the cell, as a heading. */
+    public String title() {
+        return switch (engine) {
+            case "bench" -> "On the simulator";
+            case "docker" -> "On Maelstrom in Docker";
+            case "local" -> "On a Maelstrom that you have installed";
+            default -> "With only Docker";
+        };
     }
 
     /** Empty if the run did not record its inputs, or if its node was built in a temporary checkout. */

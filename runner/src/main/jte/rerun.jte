@@ -1,0 +1,27 @@
+@import dev.glomers.runner.report.command.RerunCommands
+@import java.util.List
+@param List<RerunCommands> ways
+!{RerunCommands first = ways.get(0);}
+<pre class="command">${first.glomers()}</pre>
+@if(!first.note().isEmpty())
+<p class="quiet">${first.note()}</p>
+@endif
+@if(ways.size() > 1 || !first.harness().isEmpty())
+<details class="other-ways">
+<summary>Other ways to run it</summary>
+<p class="quiet">A seed reproduces a test only in virtual time, and only on the same harness.</p>
+@for(RerunCommands way : ways)
+@if(way != first)
+<h3>${way.title()}</h3>
+@if(!way.note().isEmpty())
+<p class="quiet">${way.note()}</p>
+@endif
+<pre class="command">${way.glomers()}</pre>
+@endif
+@if(!way.harness().isEmpty())
+<h3>${way.title()}, without grading or archiving it</h3>
+<pre class="command">${way.harness()}</pre>
+@endif
+@endfor
+</details>
+@endif
