@@ -94,6 +94,8 @@
     <quick.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</quick.jvm>
     <!-- Integration tests simulate for minutes. This optimizes only hot code, with little inlining, as node/bin/launch does for a hunt. -->
     <integration.jvm>-XX:+UseSerialGC -Xmn512m -XX:Tier4InvocationThreshold=30000 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=300000 -XX:MaxInlineLevel=3 -XX:FreqInlineSize=70 -XX:InlineSmallCode=600 -XX:LoopUnrollLimit=0</integration.jvm>
+    <!-- Java takes the encoding of file names from the locale. Tests get one with UTF-8, as node/bin/launch gives it to Glomers. -->
+    <tests.locale>C.UTF-8</tests.locale>
     <!-- CONTRIBUTING.md says which tests have this tag. The profile long runs them. -->
     <skipped.tests>long</skipped.tests>
     <!-- Whether tests try more seeds, and take screenshots. -->
@@ -600,6 +602,9 @@
           <!-- Tests that take long, or need all cores, are integration tests (*IT). -->
           <forkCount>2</forkCount>
           <argLine>${quick.jvm}</argLine>
+          <environmentVariables>
+            <LC_ALL>${tests.locale}</LC_ALL>
+          </environmentVariables>
         </configuration>
       </plugin>
       <plugin>
@@ -612,6 +617,9 @@
           <!-- Begins with each module's top package, whose tests take longest. One that began last would run alone. -->
           <runOrder>alphabetical</runOrder>
           <argLine>${integration.jvm}</argLine>
+          <environmentVariables>
+            <LC_ALL>${tests.locale}</LC_ALL>
+          </environmentVariables>
           <trimStackTrace>false</trimStackTrace>
           <properties>
             <configurationParameters>${junit.settings}</configurationParameters>
@@ -883,6 +891,27 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- In place of the tests, builds the image, runs the matrix on the simulator and on Maelstrom, and compares them. -->
+      <id>maelstrom</id>
+      <properties>
+        <skipTests>true</skipTests>
+        <!-- The cells to run, as for glomers run, and options for glomers image build. -->
+        <maelstrom.only>*</maelstrom.only>
+        <maelstrom.image-options/>
+      </properties>
+    </profile>
+    <profile>
+      <id>macos</id>
+      <activation>
+        <os>
+          <family>mac</family>
+        </os>
+      </activation>
+      <properties>
+        <tests.locale>en_US.UTF-8</tests.locale>
+      </properties>
     </profile>
     <profile>
       <!-- Runs only the tests that need Docker. A plain verify runs all others. -->

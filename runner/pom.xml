@@ -280,20 +280,6 @@
               </arguments>
             </configuration>
           </execution>
-          <execution>
-            <!-- Runs before the phase that fails the build if a test failed. -->
-            <id>summary</id>
-            <phase>post-integration-test</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${project.basedir}/bin/summary</executable>
-              <arguments>
-                <argument>${maven.build.timestamp}</argument>
-              </arguments>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
     </plugins>
@@ -328,6 +314,72 @@
           <artifactId>clojure</artifactId>
         </dependency>
       </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Runs before the phase that fails the build if a test failed. -->
+                <id>summary</id>
+                <phase>post-integration-test</phase>
+                <goals>
+                  <goal>java</goal>
+                </goals>
+                <configuration>
+                  <mainClass>dev.glomers.runner.LastLinesOfBuild</mainClass>
+                  <classpathScope>test</classpathScope>
+                  <cleanupDaemonThreads>false</cleanupDaemonThreads>
+                  <arguments>
+                    <argument>${project.basedir}/bin/summary</argument>
+                    <argument>${maven.build.timestamp}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- See this profile in the parent. -->
+      <id>maelstrom</id>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- Unlike exec-maven-plugin, it adds no stack trace to the error of a command. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <version>3.1.0</version>
+            <executions>
+              <execution>
+                <id>compare-engines</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <delete dir="${project.build.directory}/full-matrix" quiet="true"/>
+                    <exec executable="${project.basedir}/bin/compare-engines" dir="${maven.multiModuleProjectDirectory}"
+                          resultproperty="status">
+                      <arg value="${project.build.directory}/full-matrix"/>
+                      <arg value="${maelstrom.only}"/>
+                      <arg line="${maelstrom.image-options}"/>
+                    </exec>
+                    <fail message="The matrix did not pass on both engines. The lines above say why. -Pmaelstrom needs a running Docker engine.">
+                      <condition>
+                        <isfailure code="${status}"/>
+                      </condition>
+                    </fail>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- As in bench/pom.xml, which makes the jar. -->
