@@ -121,6 +121,7 @@ final class ArchiveFaultsIT {
     }
 
     @Test
+    @Tag("long")
     void anArchiveThatCanOnlyBeReadIsToldBeforeAnythingRuns() throws Exception {
         mount("ro");
 
