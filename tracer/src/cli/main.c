@@ -64,7 +64,7 @@ static const char usage[] =
     "  -d  a node's directory, for faults of its disk\n"
     "  -D  with -d: a file that keeps the state of the disk from one life of the node to the next\n"
     "  -E  with -d: what the disk promises: ext4 (default) or posix\n"
-    "  -F  with -d: a fault of the disk that has begun before the command starts\n"
+    "  -F  a fault of the disk that has begun before the command starts; most need -d\n"
     "  -c  the CPU time that a computation may take before it is preempted, which makes the run irreproducible\n"
     "  -H  seals the machine, and gives it this host name\n"
     "  -m  with -H: the node has its own /tmp, which is kept in this directory, and its own /run and /dev/shm\n"

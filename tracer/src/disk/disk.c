@@ -12,6 +12,7 @@
 #include "disk/space.h"
 #include "disk/state.h"
 #include "disk/syncs.h"
+#include "disk/watch.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -107,13 +108,16 @@ off_t free_disk_blocks(void) { return count_free_pages(); }
 
 void apply_disk_fault(const struct disk_fault *fault, nanos time) {
     errno = 0;
-    if (!disk) fail("bad fault: a fault of the disk needs the option -d");
+    bool needs_disk = fault->kind != DISK_WATCH_CHANGES && fault->kind != DISK_HOLD_CHANGE;
+    if (needs_disk && !disk) fail("bad fault: a fault of the disk needs the option -d");
     switch (fault->kind) {
     case DISK_FULL: return set_disk_full(true);
     case DISK_FULL_ENDS: return set_disk_full(false);
     case DISK_ERRORS: return set_error_rates(fault->write_percent, fault->sync_percent);
     case DISK_SLOW: return set_sync_delay(fault->delay);
     case DISK_WATCH_SYNC: return watch_next_sync();
+    case DISK_WATCH_CHANGES: return watch_changes();
+    case DISK_HOLD_CHANGE: return hold_change(fault->change_number, fault->skips_writes);
     case DISK_POWER_FAILURE:
         mark_heap_consistent(false);
         if (time > shared->now) shared->now = time;

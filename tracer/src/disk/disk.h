@@ -39,8 +39,15 @@ void begin_disk_step(void);
 void end_disk_step(void);
 
 // Begins or ends a fault at this time. Before a power failure, all processes of the node must have ended, and the
-// tracer exits afterwards. Any fault is an error unless the disk is simulated.
+// tracer exits afterwards. Only the faults of watch.h work without a simulated disk.
 void apply_disk_fault(const struct disk_fault *fault, nanos time);
+
+// Returns whether a syscall has to stop because it may change a file, and the changes are watched.
+bool is_watched_call(long number);
+
+// Looks at any syscall before its handler does. Returns true, and has blocked the thread, if the controller wants the
+// node to wait before this change of a file. The syscall is then dispatched again later.
+bool hold_before_change(struct thread *t);
 
 // Returns the number of free blocks of 4096 bytes, or -1 if the disk is not full.
 off_t free_disk_blocks(void);

@@ -42,24 +42,13 @@ static const struct name_call {
 // The last open has created this entry, if it is on the disk and exists by now.
 static struct entry created;
 
-static void resolve_entry(struct thread *t, int dirfd, char *name, struct entry *entry) {
-    char parent[PATH_MAX];
-    struct stat s;
-    for (size_t length = strlen(name); length > 1 && name[length - 1] == '/';) name[--length] = 0;
-    char *slash = strrchr(name, '/'), *last = slash ? slash + 1 : name;
-    snprintf(parent, sizeof parent, "%.*s", (int) (last - name), name);
-    entry->is_on_disk = false;
-    entry->directory = 0;
-    int fd = open_for_program(t, dirfd, parent, O_DIRECTORY);
-    if (fd < 0) return;
-    path_of_fd(fd, parent);
-    const char *path = fstat(fd, &s) ? NULL : path_on_disk(parent);
-    close(fd);
-    if (!path || !*last) return;
-    bool is_root = !strcmp(path, ".");
-    entry->is_on_disk =
-        snprintf(entry->path, PATH_MAX, "%s%s%s", is_root ? "" : path, is_root ? "" : "/", last) < PATH_MAX;
-    entry->directory = s.st_ino;
+static void resolve_entry(struct thread *t, int dirfd, const char *name, struct entry *entry) {
+    char absolute[PATH_MAX];
+    entry->directory = resolve_name(t, dirfd, name, absolute);
+    const char *path = entry->directory ? path_on_disk(absolute) : NULL;
+    // The name of the root itself lies outside the disk.
+    entry->is_on_disk = path && strcmp(path, ".");
+    if (entry->is_on_disk) snprintf(entry->path, sizeof entry->path, "%s", path);
 }
 
 static void resolve_argument(struct thread *t, int directory_index, int path_index, struct entry *entry) {

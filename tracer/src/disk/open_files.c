@@ -55,11 +55,32 @@ int open_for_program(struct thread *t, int dirfd, const char *name, int flags) {
     return open(path, O_PATH | O_CLOEXEC | flags);
 }
 
+ino_t resolve_name(struct thread *t, int dirfd, const char *name, char *path) {
+    char parent[PATH_MAX];
+    struct stat s;
+    int end = (int) strlen(name);
+    while (end && name[end - 1] == '/') end--;
+    int begin = end;
+    while (begin && name[begin - 1] != '/') begin--;
+    snprintf(parent, sizeof parent, "%.*s", begin, name);
+    int fd = begin < end ? open_for_program(t, dirfd, parent, O_DIRECTORY) : -1;
+    if (fd < 0) return 0;
+    path_of_fd(fd, parent);
+    bool is_known = !fstat(fd, &s);
+    close(fd);
+    int length = snprintf(path, PATH_MAX, "%s/%.*s", strcmp(parent, "/") ? parent : "", end - begin, name + begin);
+    return is_known && length < PATH_MAX ? s.st_ino : 0;
+}
+
+bool is_kernel_path(const char *path) {
+    return starts_with(path, "/proc/") || starts_with(path, "/sys/") || starts_with(path, "/dev/");
+}
+
 void report_if_elsewhere(const struct open_file *opened, enum file_use use) {
     static char *reported[FILE_USE_COUNT][MAX_REPORTED_PATHS];
     const char *path = opened->path;
     if (opened->file || !S_ISREG(opened->status.st_mode) || !opened->status.st_nlink) return;
-    if (starts_with(path, "/proc/") || starts_with(path, "/sys/") || starts_with(path, "/dev/")) return;
+    if (is_kernel_path(path)) return;
     for (char **each = reported[use]; each < reported[use] + MAX_REPORTED_PATHS; each++) {
         if (*each && !strcmp(*each, path)) return;
         if (*each) continue;

@@ -30,6 +30,13 @@ void close_file(struct open_file *opened);
 // Opens a path of a program with O_PATH and these further flags. Returns -1 if that fails.
 int open_for_program(struct thread *t, int dirfd, const char *name, int flags);
 
+// Stores the absolute path of a directory entry, which need not exist, in a buffer of PATH_MAX bytes. Returns the inode
+// number of the entry's directory, or 0 if there is no such directory.
+ino_t resolve_name(struct thread *t, int dirfd, const char *name, char *path);
+
+// Returns whether an absolute path lies in /proc, /sys or /dev, where no data outlives the node.
+bool is_kernel_path(const char *path);
+
 // Tells the controller if the node has used a regular file that is not on the disk.
 void report_if_elsewhere(const struct open_file *opened, enum file_use use);
 

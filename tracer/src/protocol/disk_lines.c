@@ -29,6 +29,9 @@ bool parse_disk_fault(const char *text, struct disk_fault *fault) {
     if (!strcmp(text, "disk-full")) *fault = (struct disk_fault){.kind = DISK_FULL};
     else if (!strcmp(text, "disk-full-ends")) *fault = (struct disk_fault){.kind = DISK_FULL_ENDS};
     else if (!strcmp(text, "watch-sync")) *fault = (struct disk_fault){.kind = DISK_WATCH_SYNC};
+    else if (!strcmp(text, "watch-changes")) *fault = (struct disk_fault){.kind = DISK_WATCH_CHANGES};
+    else if (matches(text, "hold-change", 2, UINT64_MAX, n) && n[0] && n[1] <= 1)
+        *fault = (struct disk_fault){.kind = DISK_HOLD_CHANGE, .change_number = n[0], .skips_writes = n[1]};
     else if (!strcmp(text, "power-failure")) *fault = (struct disk_fault){.kind = DISK_POWER_FAILURE};
     else if (matches(text, "power-failure", 1, UINT64_MAX, n))
         *fault = (struct disk_fault){.kind = DISK_POWER_FAILURE, .has_seed = true, .seed = n[0]};
@@ -67,6 +70,23 @@ void emit_power_off(size_t unsynced, size_t lost) {
 void emit_running_sync(nanos end, const char *path) {
     printf("syncing %lu", end);
     print_path(path);
+    putchar('\n');
+}
+
+void emit_changes_files(void) { puts("changes-files"); }
+
+static void print_call(const struct file_call *call) {
+    static const char *const kinds[] = {
+        [CALL_WRITE] = "write", [CALL_TRUNCATE] = "truncate", [CALL_ALLOCATE] = "allocate", [CALL_CREATE] = "create",
+        [CALL_LINK] = "link",   [CALL_RENAME] = "rename",     [CALL_DELETE] = "delete"};
+    printf(" %s %lu", kinds[call->kind], call->time);
+    print_path(call->path);
+}
+
+void emit_held_change(const struct file_call *last, const struct file_call *next) {
+    fputs("held", stdout);
+    print_call(next);
+    if (last) print_call(last);
     putchar('\n');
 }
 

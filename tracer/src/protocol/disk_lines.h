@@ -3,6 +3,7 @@
 
 #include "shared/nanos.h"
 
+#include <limits.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -10,11 +11,22 @@
 
 // Holds a parsed fault. Only the fields for its kind are set.
 struct disk_fault {
-    enum { DISK_FULL, DISK_FULL_ENDS, DISK_ERRORS, DISK_SLOW, DISK_WATCH_SYNC, DISK_POWER_FAILURE } kind;
+    enum {
+        DISK_FULL,
+        DISK_FULL_ENDS,
+        DISK_ERRORS,
+        DISK_SLOW,
+        DISK_WATCH_SYNC,
+        DISK_WATCH_CHANGES,
+        DISK_HOLD_CHANGE,
+        DISK_POWER_FAILURE,
+    } kind;
     int write_percent, sync_percent;  // So many writes and syncs fail with DISK_ERRORS.
     nanos delay;                      // Each sync takes this much longer with DISK_SLOW.
     bool has_seed;                    // Without a seed, DISK_POWER_FAILURE loses everything that it can.
     uint64_t seed;
+    uint64_t change_number;  // DISK_HOLD_CHANGE holds the node before this change,
+    bool skips_writes;       // and may count only from the first change that is not a write.
 };
 
 // Returns false if the text is no fault of the disk, or is malformed.
@@ -50,6 +62,19 @@ void emit_power_off(size_t unsynced, size_t lost);
 
 // Reports that a sync has begun, and when it ends.
 void emit_running_sync(nanos end, const char *path);
+
+// Describes a syscall that changes a file.
+struct file_call {
+    enum call_kind { CALL_WRITE, CALL_TRUNCATE, CALL_ALLOCATE, CALL_CREATE, CALL_LINK, CALL_RENAME, CALL_DELETE } kind;
+    nanos time;
+    char path[PATH_MAX];  // This is absolute.
+};
+
+// Reports that the node changes files after its startup.
+void emit_changes_files(void);
+
+// Reports that the node is held before a change. `last` is the change before that one, or null.
+void emit_held_change(const struct file_call *last, const struct file_call *next);
 
 // Says what a node has done with a file.
 enum file_use { FILE_WRITTEN, FILE_SYNCED, FILE_USE_COUNT };

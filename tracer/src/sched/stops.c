@@ -46,6 +46,8 @@ static void read_registers(struct thread *t) { get_registers(t->tid, &t->registe
 // Counts a syscall that has stopped, and returns whether the thread must pause first, because it may be polling for
 // what another thread does. Writes do not count, because a write to a full pipe restarts depending on real time.
 static bool has_made_too_many_calls(struct thread *t) {
+    // A run must be the same whether or not the changes of files are watched.
+    if (stops_only_to_be_watched(syscall_number(t))) return false;
     bool is_write = syscall_number(t) == SYS_write || syscall_number(t) == SYS_writev;
     bool is_under_way = t->deferred_signals || t->restart_deadline || t->dispatched_pc == REG_PC(&t->registers);
     return !is_write && !is_under_way && (shared->calls += POLLS_PER_STOP) > MAX_TURN_CALLS;

@@ -192,7 +192,7 @@ static const struct rule rules[] = {
     {SYS_shmat, on_ipc_use},
 };
 
-// These syscalls stop only if the disk is simulated.
+// These syscalls stop only if the disk is simulated, or if they change files and such changes are watched.
 static const struct rule disk_rules[] = {
     // These write to a file.
     {SYS_write, on_write},
@@ -309,13 +309,19 @@ static void call_handler(struct thread *t) {
     for (size_t i = 0; i < COUNT(account_rules); i++)
         if (account_rules[i].number == number) return account_rules[i].handle(t);
     for (size_t i = 0; i < COUNT(disk_rules); i++)
-        if (disk_rules[i].number == number) return disk_rules[i].handle(t);
+        if (disk_rules[i].number == number) return is_disk_simulated() ? disk_rules[i].handle(t) : resume_thread(t);
     for (size_t i = 0; i < COUNT(conditional_rules); i++) {
         const struct conditional_rule *rule = &conditional_rules[i];
         bool matches = rule->match == HAS_ANY_BIT || rule->value == (unsigned) syscall_arg(t, rule->arg_index);
         if (rule->number == number && matches) return rule->handle(t);
     }
     resume_thread(t);
+}
+
+bool stops_only_to_be_watched(long number) {
+    for (size_t i = 0; i < COUNT(disk_rules) && !is_disk_simulated(); i++)
+        if (disk_rules[i].number == number) return true;
+    return false;
 }
 
 void dispatch_syscall(struct thread *t) {
@@ -333,7 +339,7 @@ void dispatch_syscall(struct thread *t) {
         return resume_thread(t);
     }
     t->resumption = RESUME_EXECUTE;
-    call_handler(t);
+    if (!hold_before_change(t)) call_handler(t);
 }
 
 // Holds a BPF program while it is being built.
@@ -370,8 +376,9 @@ bool install_seccomp_filter(void) {
     add_load(&f, offsetof(struct seccomp_data, nr));
     for (size_t i = 0; i < COUNT(rules); i++) add_return_if_equal(&f, rules[i].number, SECCOMP_RET_TRACE);
     for (size_t i = 0; i < COUNT(refused); i++) add_return_if_equal(&f, refused[i], SECCOMP_RET_ERRNO | ENOSYS);
-    for (size_t i = 0; i < COUNT(disk_rules) && is_disk_simulated(); i++)
-        add_return_if_equal(&f, disk_rules[i].number, SECCOMP_RET_TRACE);
+    for (size_t i = 0; i < COUNT(disk_rules); i++)
+        if (is_disk_simulated() || is_watched_call(disk_rules[i].number))
+            add_return_if_equal(&f, disk_rules[i].number, SECCOMP_RET_TRACE);
     for (size_t i = 0; i < COUNT(sealed_rules) && shared->sealed.is_enabled; i++)
         add_return_if_equal(&f, sealed_rules[i].number, SECCOMP_RET_TRACE);
     for (size_t i = 0; i < COUNT(account_rules) && shared->sealed.simulates_accounts; i++)

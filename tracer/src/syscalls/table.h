@@ -13,3 +13,6 @@ void dispatch_syscall(struct thread *t);
 // Installs the seccomp filter in the calling process, from which all of its descendants inherit it. Returns false, with
 // errno set, if that fails.
 bool install_seccomp_filter(void);
+
+// Returns whether a syscall that has stopped would not have, if the changes of files were not watched.
+bool stops_only_to_be_watched(long number);

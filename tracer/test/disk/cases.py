@@ -269,6 +269,21 @@ class Faults(unittest.TestCase):
         self.assertEqual([("written", "b"), ("synced", "b")],
                          [(event.split()[0], os.path.basename(event)) for event in machine.find("elsewhere")])
 
+    def test_a_node_can_be_held_before_each_change_and_failing_calls_do_not_count(self):
+        calls = ["create a", "unlink missing", "write a 0 1 120 rewrite", "mkdir a", "fallocate a 0 2 0", "link a b",
+                 "rename missing c", "fsync a", "rename b c", "unlink a"]
+        changes = ["create a", "truncate a", "write a", "allocate a", "link b", "rename c", "delete a"]
+        trees = [{}, {"a": b""}, {"a": b""}, {"a": b"x"}, *({name: b"x\0" for name in names} for names in ("a", "ab", "ac"))]
+        for number, tree in enumerate(trees):
+            machine = Machine(DIRECTORY, None if number % 2 else "ext4", ["-F", "watch-changes"])
+            machine.live([f"!hold-change {number + 1} 0", *(f"{call}&" for call in calls), "wait 20"])
+            self.assertEqual((tree, changes[number::-1][:2]), (machine.tree(), machine.held_calls()))
+
+    def test_a_hold_can_skip_writes_and_ends_by_itself(self):
+        machine = Machine(DIRECTORY, None, ["-F", "watch-changes"])
+        machine.live(["create a", "!hold-change 2 1", *["write a 0 1 120 write"] * 3, "rename a b", "unlink b", "wait 200"])
+        self.assertEqual(({}, ["delete b", "rename b"]), (machine.tree(), machine.held_calls()))
+
     def test_bad_options_are_rejected(self):
         machine = Machine(DIRECTORY)
         with open(machine.state, "w") as file:

@@ -24,14 +24,15 @@ def read_tree(directory):
 
 
 class Machine:
-    """Has an empty disk at first. Each call of `live` is one life of the node."""
+    """Has an empty disk at first. Each call of `live` is one life of the node. Without a model, the disk is not simulated."""
 
     def __init__(self, directory, model="ext4", options=()):
         shutil.rmtree(directory, ignore_errors=True)
         self.root = os.path.join(directory, "disk")
         os.makedirs(self.root)
         self.state = os.path.join(directory, "state")
-        self.tracer = [f"{BUILD}/virtual-time", "-d", self.root, "-D", self.state, "-E", model, *options]
+        disk = ["-d", self.root, "-D", self.state, "-E", model] if model else []
+        self.tracer = [f"{BUILD}/virtual-time", *disk, *options]
         self.now = 0
         self.events = []
 
@@ -66,6 +67,11 @@ class Machine:
     def find(self, word):
         """Returns the rest of each event of the last run that begins with this word."""
         return [event[len(word) + 1:] for event in self.events if event.startswith(word + " ")]
+
+    def held_calls(self):
+        """Returns the kind and the file of the call before which the node was held, and of the call before that one."""
+        words = self.find("held")[0].split()
+        return [f"{kind} {os.path.basename(path)}" for kind, path in zip(words[::3], words[2::3])]
 
     def tree(self):
         return read_tree(self.root)

@@ -201,6 +201,8 @@ class DiskFaultsIT {
                 "start-disk-error n0 {:sync-percent 101}",
                 "start-bit-flip n0 {:file 3}",
                 "start-disk-slow [:some {:delay-ms 5}]",
+                "kill n0 {:restart true}",
+                "kill n0 {:before-change 2, :skip-writes 1}",
                 "start-disk-full n0 {:seed 1}"
             })
     void aScenarioWithAWrongParameterIsRefused(String fault) {

@@ -89,9 +89,22 @@ class PowerFailureIT {
 
         BenchRun run = DiskRuns.scenario(directory, events, DiskRuns.store("log_store.py"), "acknowledge-before-sync");
 
-        String story = "What happened to 7: n0 acknowledged it at 2.10 s, but the write to wal/0001 was not synced when"
+        String story = "What happened to 7: n0 acknowledged it at 2.10 s; the write to wal/0001 was not synced when"
                 + " the power failed at 2.10 s; missing in n0's reads from 12.00 s on.";
         assertTrue(run.console().replaceAll("\\s+", " ").contains(story), run::toString);
+    }
+
+    @Test
+    void theFailureNamesTheFileWithTheDataAndNotTheLastChange() {
+        BenchRun run = DiskRuns.scenario(
+                directory,
+                "1000 client 0 add 7\n1100 client 0 add 8\n" + OUTAGE,
+                DiskRuns.fixture("unsynced_snapshot.py"),
+                "backup");
+
+        String console = run.console().replaceAll("\\s+", " ");
+        assertTrue(console.contains("the rename to set.json were not synced"), run::toString);
+        assertFalse(console.contains("the deletion of backup"), run::toString);
     }
 
     @ParameterizedTest

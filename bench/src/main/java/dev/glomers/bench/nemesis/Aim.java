@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Chooses the target of a fault from the state of the test. The target is never empty. Most faults affect one node, and
  * most partitions isolate one node or cut one of its links.
  */
-record Aim(Victims victims, LeaderGuess leader, RandomGenerator random) {
+record Aim(Victims victims, DiskControl disks, LeaderGuess leader, RandomGenerator random) {
     private static final Keyword MINORITY = Keyword.of("minority");
     private static final Keyword MAJORITY = Keyword.of("majority");
 
@@ -104,7 +104,7 @@ record Aim(Victims victims, LeaderGuess leader, RandomGenerator random) {
 
     /** The value of the op that begins a fault, with random parameters if the fault has any. */
     private @Nullable Object value(Fault fault, Keyword kind) {
-        if (DiskParameters.existFor(fault)) {
+        if (DiskParameters.areWorthDrawing(fault, disks, victims)) {
             return DiskParameters.draw(fault, new Seed(random.nextLong())).valueFor(kind);
         }
         List<MessageFault> behaviours = fault.messageFaults();

@@ -11,13 +11,15 @@ public interface DiskControl {
     /** The nodes that a random corruption may affect. */
     List<String> corruptibleNodes();
 
+    /** Whether one of these nodes has changed a file after its startup, so that a kill is worth aiming. */
+    boolean changeFiles(List<String> nodes);
+
     /**
-     * Runs the task during a sync of one of these nodes, or after a while without such a sync. Runs it at once if none
-     * of the nodes is running with a simulated disk.
-     *
-     * @param number counts the syncs that these nodes begin from now on, from 1
+     * Runs the task when one of these nodes reaches the {@linkplain DiskParameters#moment moment} of these parameters,
+     * or after a while without it. Runs it at once if they name no moment, or if none of the nodes is a running process
+     * in virtual time.
      */
-    void duringSync(List<String> nodes, long number, Runnable task);
+    void aim(List<String> nodes, DiskParameters parameters, Runnable task);
 
     /**
      * Begins a fault on a node in any state, and returns the result for the history.

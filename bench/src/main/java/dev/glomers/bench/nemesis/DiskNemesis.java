@@ -8,13 +8,12 @@ import dev.glomers.checkers.history.Op;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fault of disks that has {@link DiskParameters}. It ends on all nodes at once. The value of a completed op is
- * {@code {node result}}, and the op lists the {@link DiskEvent}s of its nodes.
+ * A fault that has {@link DiskParameters}. It ends on all nodes at once, except for a kill, which {@link NodeNemesis}
+ * ends. The value of a completed op is {@code {node result}}, and the op lists the {@link DiskEvent}s of its nodes.
  */
 record DiskNemesis(Fault fault, DiskControl control, List<String> nodes, Targets targets, Seed seed)
         implements Nemesis {
@@ -43,12 +42,7 @@ record DiskNemesis(Fault fault, DiskControl control, List<String> nodes, Targets
         Object target = DiskParameters.target(op.value());
         List<String> hit = target instanceof List || !targets.nodes().isEmpty() ? targets.of(target) : List.of();
         DiskParameters parameters = DiskParameters.of(op.value());
-        OptionalLong sync = parameters.number(DiskParameters.Key.DURING_SYNC);
-        if (sync.isPresent()) {
-            control.duringSync(hit, sync.getAsLong(), () -> begin(hit, parameters, done));
-        } else {
-            begin(hit, parameters, done);
-        }
+        control.aim(hit, parameters, () -> begin(hit, parameters, done));
     }
 
     private void begin(List<String> hit, DiskParameters parameters, Consumer<Object> done) {

@@ -76,6 +76,9 @@ public final class Episodes implements NetworkLog {
 
     private @Nullable AimedOp next;
 
+    /** The step that has begun and is not complete, because it waits for a sync or for a change of a file. */
+    private @Nullable AimedOp waiting;
+
     /**
      * @param intervalNanos the slowest pace of an episode
      * @param lengthNanos the time from the first wait until no more steps follow
@@ -116,11 +119,11 @@ public final class Episodes implements NetworkLog {
         return context -> next == null ? Step.pending() : next.plan().fill(context, steps());
     }
 
-    public Nemesis of(Nemesis nemesis) {
+    public Nemesis of(Nemesis nemesis, DiskControl disks) {
         return (op, done) -> {
             if (op.f().equals(AWAIT)) {
                 await(() -> {
-                    next = choose();
+                    next = choose(new Aim(victims, disks, leader, random));
                     done.accept(AWAIT);
                 });
                 return;
@@ -130,8 +133,12 @@ public final class Episodes implements NetworkLog {
                     .filter(step -> step.plan().f().equals(op.f()))
                     .filter(step -> Objects.equals(step.plan().value(), op.value()))
                     .flatMap(AimedOp::target);
+            waiting = target.isPresent() && Fault.begunBy(op.f()).isPresent() ? next : null;
             next = null;
-            nemesis.invoke(target.map(chosen -> chosen.on(op)).orElse(op), done);
+            nemesis.invoke(target.map(chosen -> chosen.on(op)).orElse(op), value -> {
+                waiting = null;
+                done.accept(value);
+            });
         };
     }
 
@@ -215,36 +222,36 @@ public final class Episodes implements NetworkLog {
         return Math.max(0, Math.min(nanos, endNanos - loop.nowNanos()));
     }
 
-    private AimedOp choose() {
+    private AimedOp choose(Aim aim) {
         if (!switches.isEmpty()) {
-            return switchBackground(switches.removeFirst());
+            return switchBackground(switches.removeFirst(), aim);
         }
         List<Fault> possible = kinds.stream()
                 .filter(fault -> endsByNode(fault) || active.stream().noneMatch(op -> op.fault() == fault))
                 .toList();
         if (active.isEmpty() || faultsLeft > 0 && !possible.isEmpty() && random.nextBoolean()) {
-            return begin(possible.get(random.nextInt(possible.size())));
+            return begin(possible.get(random.nextInt(possible.size())), aim);
         }
         return end(active.remove(random.nextInt(active.size())));
     }
 
-    private AimedOp switchBackground(Fault fault) {
+    private AimedOp switchBackground(Fault fault, Aim aim) {
         if (activeBackground.remove(fault)) {
             return new AimedOp(fault, Plan.nemesis(fault.ends(), null), Optional.empty(), List.of());
         }
         activeBackground.add(fault);
-        return new Aim(victims, leader, random).begin(fault, cues.node(), List.of());
+        return aim.begin(fault, cues.node(), List.of());
     }
 
     private static boolean endsByNode(Fault fault) {
         return fault == Fault.KILL || fault == Fault.PAUSE;
     }
 
-    private AimedOp begin(Fault fault) {
+    private AimedOp begin(Fault fault, Aim aim) {
         faultsLeft--;
         List<String> affected =
                 active.stream().flatMap(op -> op.nodes().stream()).toList();
-        AimedOp op = new Aim(victims, leader, random).begin(fault, cues.node(), affected);
+        AimedOp op = aim.begin(fault, cues.node(), affected);
         if (op.nodes().size() == 1 && (endsByNode(fault) || fault.isPartition() || fault == Fault.POWER_FAILURE)) {
             deposed = leader.among(victims.all()).filter(op.nodes()::contains);
         }
@@ -285,6 +292,10 @@ public final class Episodes implements NetworkLog {
 
     /** Whether the nemesis has stopped this node, and has not yet started it again. */
     public boolean isDown(String node) {
+        if (waiting != null && waiting.nodes().contains(node)) {
+            // Without requests, the node would never reach the moment for which the fault waits.
+            return false;
+        }
         for (AimedOp op : active) {
             if ((op.fault() == Fault.KILL || op.fault() == Fault.POWER_FAILURE)
                     && op.nodes().contains(node)) {

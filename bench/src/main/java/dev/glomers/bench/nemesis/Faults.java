@@ -54,7 +54,7 @@ public record Faults(Generator generator, Generator finalGenerator, Map<String, 
             }
         }
         if (chosen.contains(Fault.PAUSE) || chosen.contains(Fault.KILL)) {
-            parts.add(NodeNemesis.ofNodes(chosen, control, victims, intervalSeconds, seed.fork("nodes")));
+            parts.add(NodeNemesis.ofNodes(chosen, control, disks, victims, intervalSeconds, seed.fork("nodes")));
         }
         if (chosen.contains(Fault.MEMBERSHIP)) {
             parts.add(MembershipNemesis.faults(control, nodes, intervalSeconds, seed.fork(Fault.MEMBERSHIP.label())));

@@ -32,7 +32,13 @@ record NodeNemesis(Fault fault, NodeControl control, List<String> nodes, Targets
      * {@code PAUSE}, {@code KILL} or both, like db-package of jepsen.nemesis.combined: one schedule, which ends on
      * {@code :all} nodes.
      */
-    static Faults ofNodes(Set<Fault> chosen, NodeControl control, Victims victims, double intervalSeconds, Seed seed) {
+    static Faults ofNodes(
+            Set<Fault> chosen,
+            NodeControl control,
+            DiskControl disks,
+            Victims victims,
+            double intervalSeconds,
+            Seed seed) {
         List<Generator> modes = new ArrayList<>();
         List<Generator> last = new ArrayList<>();
         Map<String, Nemesis> nemeses = new LinkedHashMap<>();
@@ -42,12 +48,19 @@ record NodeNemesis(Fault fault, NodeControl control, List<String> nodes, Targets
                         new Targets(victims.of(fault), seed.fork(fault == Fault.KILL ? "killed" : "paused").stream());
                 Nemesis nemesis = new NodeNemesis(fault, control, victims.all(), targets);
                 Plan undo = Plan.nemesis(fault.ends(), Targets.ALL);
-                Generator begin = Generators.drawn(
-                        seed.fork(fault.label()),
-                        draw -> Plan.nemesis(fault.begins(), draw(targets, victims.isLimited(fault), draw)));
+                Generator begin = Generators.drawn(seed.fork(fault.label()), draw -> {
+                    DiskParameters parameters = DiskParameters.areWorthDrawing(fault, disks, victims)
+                            ? DiskParameters.draw(fault, draw.fork("parameters"))
+                            : DiskParameters.NONE;
+                    boolean needsNode =
+                            victims.isLimited(fault) || parameters.moment().isPresent();
+                    return Plan.nemesis(fault.begins(), parameters.valueFor(draw(targets, needsNode, draw)));
+                });
                 modes.add(Generators.flipFlop(begin, Generators.repeat(undo)));
                 last.add(Generators.once(undo));
-                nemeses.put(fault.begins(), nemesis);
+                nemeses.put(
+                        fault.begins(),
+                        fault == Fault.KILL ? new DiskNemesis(fault, disks, victims.all(), targets, seed) : nemesis);
                 nemeses.put(fault.ends(), nemesis);
             }
         }
@@ -57,9 +70,9 @@ record NodeNemesis(Fault fault, NodeControl control, List<String> nodes, Targets
                 nemeses);
     }
 
-    /** Roles have few nodes, so their minorities are often empty. Without roles, the draw is that of Jepsen. */
-    private static @Nullable Keyword draw(Targets targets, boolean isLimited, Seed seed) {
-        return isLimited ? targets.drawNonEmpty(seed) : Targets.draw(seed);
+    /** Jepsen's draw can be an empty minority. That would waste an aimed kill, and most faults of a role with few nodes. */
+    private static @Nullable Keyword draw(Targets targets, boolean needsNode, Seed seed) {
+        return needsNode ? targets.drawNonEmpty(seed) : Targets.draw(seed);
     }
 
     /** Changes all nodes at the same time, and waits for the last one, since nodes need time to start. */

@@ -1,70 +1,69 @@
 package dev.glomers.bench.picture;
 
 import dev.glomers.bench.sim.DiskEvent;
+import dev.glomers.bench.sim.DiskWords;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
 /**
  * Finds what the faults of a node's disk did to the files between a request and the read that missed its value. The
- * bench does not know which bytes hold the value, so it selects events by their times.
+ * bench does not know which bytes hold the value, so it selects events by their times, and prefers none of them.
  *
  * @param requestNanos when the request was invoked
  * @param acknowledgedNanos when the request was acknowledged
+ * @param seenNanos when the node was last known to have the value. Earlier faults have not taken it away
  * @param gapNanos when the first read that missed the value completed
  */
-record DiskEvidence(History history, String node, long requestNanos, long acknowledgedNanos, long gapNanos) {
-    /**
-     * The last change usually is the commit. Computing takes no virtual time, so several changes can be the last. A
-     * deletion is then the least likely cause, because undoing it only brings an old file back.
-     */
-    private static final Comparator<DiskEvent> LIKELIEST_CAUSE_FIRST = Comparator.comparingLong(DiskEvent::lastNanos)
-            .reversed()
-            .thenComparing(event -> event.kind() == DiskEvent.Kind.LOST_DELETION);
-
-    /** An event, and the completed op of the nemesis that lists it. */
-    record Fact(DiskEvent event, Op fault) {
+record DiskEvidence(
+        History history, String node, long requestNanos, long acknowledgedNanos, long seenNanos, long gapNanos) {
+    /** Some events of the node, and the completed op of the nemesis that lists them. */
+    record Fact(List<DiskEvent> events, Op fault) {
         String clause() {
-            return event.clause(fault.timeNanos());
+            return DiskWords.clause(events, fault.timeNanos());
+        }
+
+        boolean isLoss() {
+            return events.get(0).kind().isLoss();
         }
     }
 
     /**
-     * The I/O error and the loss that affected what the node did while it handled the request. Each is present at most
-     * once.
+     * The first I/O error that the node got while it handled the request, and all of its changes in that time that a
+     * power failure has undone.
      */
     List<Fact> duringRequest() {
         Predicate<DiskEvent> overlaps =
                 event -> event.firstNanos() <= acknowledgedNanos && event.lastNanos() >= requestNanos;
         List<Fact> found = new ArrayList<>();
-        facts(overlaps.and(event -> event.kind().isError())).stream().limit(1).forEach(found::add);
-        facts(overlaps.and(event -> event.kind().isLoss())).stream()
-                .filter(fact -> fact.fault.timeNanos() >= acknowledgedNanos)
+        facts(overlaps.and(event -> event.kind().isError())).stream()
                 .limit(1)
-                .forEach(found::add);
+                .forEach(errors -> found.add(new Fact(errors.events.subList(0, 1), errors.fault)));
+        damage(overlaps.and(event -> event.kind().isLoss())).stream().limit(1).forEach(found::add);
         return found;
     }
 
-    /** The later loss or corruption. Empty if several faults damaged the files, since each of them may be the cause. */
+    /** The later losses or corruption. Empty if several faults damaged the files, since each may be the cause. */
     List<Fact> afterRequest() {
-        List<Fact> later = facts(event -> !event.kind().isError() && event.lastNanos() >= acknowledgedNanos);
-        boolean isOneFault = later.stream().map(Fact::fault).distinct().count() == 1;
-        return isOneFault ? later.subList(0, 1) : List.of();
+        List<Fact> later = damage(event ->
+                (event.kind().isLoss() || event.kind().isCorruption()) && event.lastNanos() >= acknowledgedNanos);
+        return later.size() == 1 ? later : List.of();
     }
 
-    /** In the order of the faults. Within one fault, the likeliest cause comes first. */
+    private List<Fact> damage(Predicate<DiskEvent> wanted) {
+        return facts(wanted).stream()
+                .filter(fact -> fact.fault.timeNanos() >= seenNanos && fact.fault.timeNanos() < gapNanos)
+                .toList();
+    }
+
+    /** One fact for each op that lists such events. */
     private List<Fact> facts(Predicate<DiskEvent> wanted) {
-        List<Fact> facts = new ArrayList<>();
-        for (Op op : history.nemesisOps()) {
-            DiskEvent.of(op).stream()
-                    .filter(event -> event.node().equals(node) && wanted.test(event))
-                    .filter(event -> event.kind().isError() || op.timeNanos() < gapNanos)
-                    .sorted(LIKELIEST_CAUSE_FIRST)
-                    .forEach(event -> facts.add(new Fact(event, op)));
-        }
-        return facts;
+        return history.nemesisOps().stream()
+                .map(op ->
+                        new Fact(DiskEvent.of(op, node).stream().filter(wanted).toList(), op))
+                .filter(fact -> !fact.events.isEmpty())
+                .toList();
     }
 }

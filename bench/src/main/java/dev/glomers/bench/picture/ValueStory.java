@@ -1,6 +1,8 @@
 package dev.glomers.bench.picture;
 
 import dev.glomers.bench.picture.MessageJournal.Message;
+import dev.glomers.bench.sim.DiskEvent;
+import dev.glomers.bench.sim.DiskWords;
 import dev.glomers.bench.sim.NodeNames;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.sim.Seconds;
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class ValueStory {
     private static final int MAX_VALUE_LENGTH = 40;
     private static final int MAX_NAMES = 3;
+    private static final int MAX_KILLS = 3;
     /** What a server says when it takes over: etcd and others, Redis, and those with the Raft of HashiCorp. */
     private static final Pattern TAKES_OVER =
             Pattern.compile("became (the )?(leader|master|primary)|MASTER MODE enabled|entering leader state");
@@ -57,6 +60,9 @@ final class ValueStory {
     private final Map<String, Message> arrivals;
     /** The first completed read of each node from which on the value was missing. */
     private final Map<String, Op> gaps = new LinkedHashMap<>();
+
+    /** When the last read of each node began that showed the value. */
+    private final Map<String, Long> lastSeenNanos = new LinkedHashMap<>();
 
     /**
      * A part of the sentence, about an {@link Op}, a {@link Message} or a {@link LogLine}. The value is stuck if it got
@@ -144,6 +150,11 @@ final class ValueStory {
         return arrival == null ? otherwise : arrival.receivedNanos();
     }
 
+    /** When a node was last known to have the value; the largest number if it never had it. */
+    private long heldUntil(String node) {
+        return Math.max(heldSince(node), lastSeenNanos.getOrDefault(node, 0L));
+    }
+
     /** Finds the nodes that should have shown the value, and did not. */
     private void findGaps() {
         firstGap = missing.missed();
@@ -164,6 +175,8 @@ final class ValueStory {
             readers.add(read.node);
             if (read.hasValue) {
                 gaps.remove(read.node);
+                lastSeenNanos.put(
+                        read.node, history.invocation(read.op).orElse(read.op).timeNanos());
             } else {
                 gaps.putIfAbsent(read.node, read.op);
             }
@@ -177,12 +190,8 @@ final class ValueStory {
     }
 
     private void tell(List<LogLine> lines) {
-        String unsynced = diskEvidence().duringRequest().stream()
-                .map(DiskEvidence.Fact::clause)
-                .collect(Collectors.joining(", and "));
-        String acknowledged =
-                origin + " acknowledged it at " + seconds(missing.added().timeNanos());
-        add(unsynced.isEmpty() ? acknowledged : acknowledged + ", but " + unsynced, missing.added());
+        add(origin + " acknowledged it at " + seconds(missing.added().timeNanos()), missing.added());
+        diskEvidence().duringRequest().forEach(fact -> add(fact.clause(), null));
         List<String> without = scene.nodes().stream()
                 .filter(node -> heldSince(node) == Long.MAX_VALUE && (gaps.isEmpty() || gaps.containsKey(node)))
                 .toList();
@@ -322,14 +331,13 @@ final class ValueStory {
         Op added = missing.added();
         long requestNanos = scene.history().invocation(added).orElse(added).timeNanos();
         long gapNanos = firstGap.map(Op::timeNanos).orElse(Long.MAX_VALUE);
-        return new DiskEvidence(scene.history(), origin, requestNanos, added.timeNanos(), gapNanos);
+        return new DiskEvidence(scene.history(), origin, requestNanos, added.timeNanos(), heldUntil(origin), gapNanos);
     }
 
     /** Tells of later damage to the origin's files. Returns whether the story now names a fault that damaged them. */
     private boolean tellDisk() {
         DiskEvidence evidence = diskEvidence();
-        if (evidence.duringRequest().stream()
-                .anyMatch(fact -> fact.event().kind().isLoss())) {
+        if (evidence.duringRequest().stream().anyMatch(DiskEvidence.Fact::isLoss)) {
             return true;
         }
         List<DiskEvidence.Fact> later = gaps.containsKey(origin) ? evidence.afterRequest() : List.of();
@@ -337,18 +345,34 @@ final class ValueStory {
         return !later.isEmpty();
     }
 
-    /** Tells if a node was killed after it had the value, and before it did not show it. */
+    /**
+     * Tells of the kills of one node after it last had the value, and before it did not show it. Any of them may be the
+     * cause.
+     */
     private void tellKills() {
-        outages.stream()
-                .filter(outage -> outage.what().equals("killed") && outage.fromNanos() > heldSince(outage.node()))
+        List<Outage> all = outages.stream()
+                .filter(outage -> outage.what().equals("killed") && outage.fromNanos() > heldUntil(outage.node()))
                 .filter(outage -> Stream.ofNullable(gaps.get(outage.node()))
                         .anyMatch(gap -> outage.fromNanos() < gap.timeNanos()))
-                .findFirst()
-                .ifPresent(outage -> add(
-                        outage.node()
-                                + (outage.isPowerFailure() ? " lost power at " : " was killed at ")
-                                + seconds(outage.fromNanos()),
-                        null));
+                .toList();
+        List<Outage> kills = all.stream()
+                .filter(outage -> outage.node().equals(all.get(0).node()))
+                .toList();
+        for (Outage kill : kills.subList(0, Math.min(kills.size(), MAX_KILLS))) {
+            String how = kill.isPowerFailure() ? " lost power at " : " was killed at ";
+            add(kill.node() + how + seconds(kill.fromNanos()) + position(kill), null);
+        }
+        if (kills.size() > MAX_KILLS) {
+            add(kills.get(0).node() + " went down " + kills.size() + " times in all", null);
+        }
+    }
+
+    /** Between which changes of files a kill has struck. Empty if it was not aimed. */
+    private String position(Outage kill) {
+        return DiskWords.position(scene.history().nemesisOps().stream()
+                .filter(op -> op.timeNanos() == kill.fromNanos())
+                .flatMap(op -> DiskEvent.of(op, kill.node()).stream())
+                .toList());
     }
 
     private void tellGaps() {

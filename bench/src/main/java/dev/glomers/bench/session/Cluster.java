@@ -11,6 +11,7 @@ import dev.glomers.bench.process.RealTimeEventLoop;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.NodeProblem;
 import dev.glomers.bench.sim.PeerTraffic;
+import dev.glomers.bench.sim.RunningNode;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
 import dev.glomers.checkers.advice.Advice;
@@ -142,7 +143,7 @@ record Cluster(
                 });
     }
 
-    private Keyword kill(String id) {
+    Keyword kill(String id) {
         if (!node(id).isRunning()) {
             return Keyword.of("not-running");
         }
@@ -172,8 +173,14 @@ record Cluster(
             return;
         }
         MessageTransport transport = new MessageTransport(transports.clients().open());
+        Optional<RunningNode> life = node.running();
         new SetupRequests(this).initialize(id, transport, problem -> {
             transport.close();
+            if (!node.running().equals(life)) {
+                // A kill was aimed at this start.
+                done.accept(Keyword.of("killed"));
+                return;
+            }
             if (problem.isPresent()) {
                 boolean hasReason = node.hasExitedForItsDisk();
                 node.kill();

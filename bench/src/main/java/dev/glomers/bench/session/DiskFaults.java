@@ -8,6 +8,7 @@ import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.DiskEvent;
+import dev.glomers.bench.sim.DiskMoment;
 import dev.glomers.bench.sim.DiskOptions;
 import dev.glomers.bench.sim.NodeDisk;
 import dev.glomers.bench.sim.TestNode;
@@ -28,8 +29,8 @@ import java.util.function.LongSupplier;
 
 /** Carries out the faults of disks on the nodes of a cluster. */
 final class DiskFaults implements DiskControl {
-    /** A fault that is aimed at a sync strikes after this time at the latest. */
-    private static final Duration MAX_WAIT_FOR_SYNC = Duration.ofSeconds(1);
+    /** A fault that is aimed at a {@link DiskMoment} strikes after this time at the latest. */
+    private static final Duration MAX_WAIT = Duration.ofSeconds(1);
 
     /** A fault strikes late in a sync, so that other threads have had time to acknowledge and to write more. */
     private static final double POINT_IN_SYNC = 0.9;
@@ -70,35 +71,49 @@ final class DiskFaults implements DiskControl {
     }
 
     @Override
-    public void duringSync(List<String> nodes, long number, Runnable task) {
-        List<NodeDisk> disks = nodes.stream()
-                .map(cluster::node)
-                .filter(TestNode::isRunning)
-                .flatMap(node -> node.disk().stream())
+    public boolean changeFiles(List<String> nodes) {
+        return nodes.stream().flatMap(id -> cluster.node(id).disk().stream()).anyMatch(NodeDisk::changesFiles);
+    }
+
+    @Override
+    public void aim(List<String> nodes, DiskParameters parameters, Runnable task) {
+        Optional<DiskMoment> moment = parameters.moment();
+        List<String> watched = nodes.stream()
+                .filter(id ->
+                        cluster.node(id).isRunning() && cluster.node(id).disk().isPresent())
                 .toList();
-        if (disks.isEmpty()) {
+        if (moment.isEmpty() || watched.isEmpty()) {
             task.run();
             return;
         }
+        List<NodeDisk> disks =
+                watched.stream().flatMap(id -> cluster.node(id).disk().stream()).toList();
         Runnable strike = () -> {
-            disks.forEach(disk -> disk.onSync(null));
+            disks.forEach(NodeDisk::stopWatching);
             task.run();
         };
-        Timer giveUp = cluster.loop().schedule(MAX_WAIT_FOR_SYNC.toNanos(), strike);
-        long[] syncs = {0};
+        Timer giveUp = cluster.loop().schedule(MAX_WAIT.toNanos(), strike);
+        // The syncs of all nodes count together. Each node counts its own changes, and reports only the last one.
+        long[] left = {parameters.number(Key.DURING_SYNC).orElse(1)};
+        List<String> restarted = parameters.isSet(Key.RESTART) ? watched : List.of();
+        restarted.forEach(cluster::kill);
         for (NodeDisk disk : disks) {
-            disk.onSync(nanos -> {
-                syncs[0]++;
-                if (syncs[0] == number) {
+            disk.watch(moment.get(), nanos -> {
+                left[0]--;
+                if (left[0] == 0) {
                     giveUp.cancel();
                     cluster.loop().schedule((long) (nanos * POINT_IN_SYNC), strike);
                 }
             });
         }
+        restarted.forEach(id -> cluster.change(id, Fault.KILL, false, result -> {}));
     }
 
     @Override
     public Keyword begin(String id, Fault fault, DiskParameters parameters, Seed seed) {
+        if (fault == Fault.KILL) {
+            return cluster.kill(id);
+        }
         if (fault == Fault.POWER_FAILURE) {
             return cutPower(id, parameters.number(Key.SEED).orElse(NodeDisk.LOSE_EVERYTHING));
         }

@@ -236,11 +236,12 @@ final class NodeFactory implements AutoCloseable {
     }
 
     private Optional<TracedDisk> disk(String id, Path storage, NodeTime time) {
-        if (!simulatesDisks()) {
+        TracedDisk.Use use = new TracedDisk.Use(
+                simulatesDisks(), faults.stream().anyMatch(Fault::isOfDisk), faults.contains(Fault.KILL));
+        if (!use.isSimulated() && !use.watchesChanges()) {
             return Optional.empty();
         }
-        boolean canFail = faults.stream().anyMatch(Fault::isOfDisk);
-        return Optional.of(new TracedDisk(id, storage, plan.faults().disk(), temporary, loop, time, canFail));
+        return Optional.of(new TracedDisk(id, storage, plan.faults().disk(), temporary, loop, time, use));
     }
 
     /** Gives traced processes their {@code /etc/hosts}. Call this before they start. */

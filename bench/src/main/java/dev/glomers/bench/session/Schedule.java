@@ -71,6 +71,9 @@ final class Schedule {
     private final BehaviourLog behaviours;
     private long originNanos = Long.MAX_VALUE;
 
+    /** Present after {@link #createFaults}. */
+    private @Nullable DiskFaults disks;
+
     Schedule(
             TestPlan plan,
             EventLoop loop,
@@ -252,7 +255,7 @@ final class Schedule {
         Set<String> kinds = new LinkedHashSet<>(
                 isScripted() ? Fault.labels() : plan.faults().labels());
         double intervalSeconds = triggers == null ? plan.faults().intervalSeconds() : 0;
-        DiskFaults disks = new DiskFaults(cluster, this::originNanos);
+        disks = new DiskFaults(cluster, this::originNanos);
         return Faults.create(kinds, network, cluster, disks, plan.victims(), intervalSeconds, seed);
     }
 
@@ -262,7 +265,7 @@ final class Schedule {
             created.nemesis().invoke(op, done);
         };
         Nemesis triggered = triggers == null ? noted : triggers.of(noted);
-        Nemesis nemesis = episodes == null ? triggered : episodes.of(noted);
+        Nemesis nemesis = episodes == null ? triggered : episodes.of(noted, Objects.requireNonNull(disks));
         return (op, done) ->
                 nemesis.invoke(script == null ? op : script.aimed(op), value -> done.accept(completion(value)));
     }

@@ -13,10 +13,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** What the shrinker needs to know about the faults of disks. */
+/** What the shrinker needs to know about the faults that have {@link DiskParameters}. */
 final class DiskFaultShrinking {
-    /** A power failure is moved past at most this many ops at a time. */
+    /** An aimed fault is moved past at most this many ops at a time. */
     private static final int MAX_SKIPPED_OPS = 4;
+
+    /** Most ops make one sync, but up to this many changes of files. */
+    private static final int CHANGES_PER_OP = 5;
 
     private DiskFaultShrinking() {}
 
@@ -30,16 +33,20 @@ final class DiskFaultShrinking {
         DiskParameters parameters = DiskParameters.of(event.value());
         List<ScenarioRun> variants = new ArrayList<>();
         parameters.simpler(fault.get()).forEach(simpler -> variants.add(moved(run, index, 0, simpler)));
-        // The same sync has a lower number if the fault begins to wait later. The skipped ops can then be removed.
+        // The same moment has a lower number if the fault begins to wait later. The skipped ops can then be removed.
         List<Event> events = run.scenario().events();
-        long sync = parameters.number(Key.DURING_SYNC).orElse(0);
-        for (int skipped = 1; skipped < sync && skipped <= MAX_SKIPPED_OPS; skipped++) {
+        Key counter = DiskParameters.counter(fault.get());
+        long number = parameters.number(counter).orElse(0);
+        int perOp = fault.get() == Fault.KILL ? CHANGES_PER_OP : 1;
+        for (int skipped = 1; skipped < number && skipped <= MAX_SKIPPED_OPS; skipped++) {
             int next = index + skipped + 1;
             if (next >= events.size() || events.get(next - 1).isFault()) {
                 break;
             }
-            variants.add(moved(run, index, skipped, parameters.with(Key.DURING_SYNC, 1)));
-            variants.add(moved(run, index, skipped, parameters.with(Key.DURING_SYNC, sync - skipped)));
+            for (long lower = 1; lower < number && lower <= perOp; lower++) {
+                variants.add(moved(run, index, skipped, parameters.with(counter, lower)));
+            }
+            variants.add(moved(run, index, skipped, parameters.with(counter, number - skipped)));
         }
         return variants.stream();
     }

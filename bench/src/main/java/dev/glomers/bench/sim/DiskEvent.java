@@ -13,13 +13,25 @@ import org.jspecify.annotations.Nullable;
  * Something that a fault has done to a file. The completed ops of the nemesis list these events under {@code :disk}, so
  * that a stored history can explain its failure.
  *
- * @param file relative to the node's storage directory
+ * @param file relative to the node's storage directory, or absolute if the file lies elsewhere
  * @param firstNanos when the node made the first of the affected changes to this file, or when the file was corrupted
  * @param lastNanos when the node made the last of these changes
  * @param offset the position of a corruption in the file, and 0 for the other kinds
+ * @param call the system call on either side of a kill, and null for the other kinds
  */
-public record DiskEvent(String node, Kind kind, String file, long firstNanos, long lastNanos, long offset) {
+public record DiskEvent(
+        String node,
+        Kind kind,
+        String file,
+        long firstNanos,
+        long lastNanos,
+        long offset,
+        @Nullable FileCall call) {
     public static final Keyword KEY = Keyword.of("disk");
+
+    public DiskEvent(String node, Kind kind, String file, long firstNanos, long lastNanos, long offset) {
+        this(node, kind, file, firstNanos, lastNanos, offset, null);
+    }
 
     public enum Kind {
         LOST_WRITE("the write to"),
@@ -34,7 +46,11 @@ public record DiskEvent(String node, Kind kind, String file, long firstNanos, lo
         FAILED_WRITE("a write to"),
         FAILED_SYNC("a sync of"),
         FLIPPED_BIT("a bit of"),
-        TRUNCATED("the tail of");
+        TRUNCATED("the tail of"),
+        /** The last change of a file that the node made before it was killed. */
+        LAST_CALL("a change of"),
+        /** The change that the node was about to make when it was killed. */
+        NEXT_CALL("a change of");
 
         private final String subject;
 
@@ -44,7 +60,7 @@ public record DiskEvent(String node, Kind kind, String file, long firstNanos, lo
 
         /** Whether a power failure has undone a change. */
         public boolean isLoss() {
-            return !isError() && !isCorruption();
+            return !isError() && !isCorruption() && this != LAST_CALL && this != NEXT_CALL;
         }
 
         public boolean isError() {
@@ -68,12 +84,20 @@ public record DiskEvent(String node, Kind kind, String file, long firstNanos, lo
                 if (entry instanceof Map<?, ?> map && kind.keyword().equals(map.get(Keyword.of("event")))) {
                     String node = String.valueOf(map.get(Keyword.of("node")));
                     String file = String.valueOf(map.get(Keyword.of("file")));
+                    FileCall call = map.get(Keyword.of("call")) instanceof Keyword word
+                            ? FileCall.of(word.name()).orElse(null)
+                            : null;
                     events.add(new DiskEvent(
-                            node, kind, file, number(map, "first"), number(map, "last"), number(map, "offset")));
+                            node, kind, file, number(map, "first"), number(map, "last"), number(map, "offset"), call));
                 }
             }
         }
         return events;
+    }
+
+    /** The events of one node in a completed op of the nemesis. */
+    public static List<DiskEvent> of(Op op, String node) {
+        return of(op).stream().filter(event -> event.node.equals(node)).toList();
     }
 
     private static long number(Map<?, ?> map, String key) {
@@ -86,32 +110,20 @@ public record DiskEvent(String node, Kind kind, String file, long firstNanos, lo
         if (kind.isCorruption()) {
             edn.put(Keyword.of("offset"), offset);
         }
+        if (call != null) {
+            edn.put(Keyword.of("call"), Keyword.of(call.label()));
+        }
         return edn;
     }
 
     /** The same event with its times counted from this moment. */
     public DiskEvent since(long originNanos) {
-        return new DiskEvent(node, kind, file, firstNanos - originNanos, lastNanos - originNanos, offset);
+        return new DiskEvent(node, kind, file, firstNanos - originNanos, lastNanos - originNanos, offset, call);
     }
 
-    /**
-     * A clause such as {@code the write to wal/0001 was not synced when the power failed at 2.30 s}.
-     *
-     * @param faultNanos the time of the op that lists this event
-     */
-    public String clause(long faultNanos) {
-        String subject = kind.subject + " " + (file.equals(".") ? "the storage directory" : file);
-        String unsynced = subject + " was not synced when the power failed at " + Seconds.hundredths(faultNanos);
-        String time = Seconds.hundredths(firstNanos);
-        return switch (kind) {
-            case TORN_WRITE -> unsynced + ", and only a part of the data survived";
-            case DROPPED_WRITE ->
-                subject + ", whose sync had failed, was lost when the power failed at "
-                        + Seconds.hundredths(faultNanos);
-            case FAILED_WRITE, FAILED_SYNC -> subject + " failed with an I/O error at " + time;
-            case FLIPPED_BIT -> subject + " was flipped in byte " + offset + " at " + time;
-            case TRUNCATED -> subject + " was cut off after " + offset + " bytes at " + time;
-            default -> unsynced;
-        };
+    /** Words such as {@code the write to wal/0001}. */
+    String subject() {
+        return (call == null ? kind.subject : call.subject()) + " "
+                + (file.equals(".") ? "the storage directory" : file);
     }
 }

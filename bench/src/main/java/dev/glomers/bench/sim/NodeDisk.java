@@ -3,11 +3,11 @@ package dev.glomers.bench.sim;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The simulated disk of a node. It outlasts the node's lives, and so do its faults and its unsynced changes. All times
- * are those of the event loop.
+ * The disk of a node. It outlasts the node's lives, and so do its faults and its unsynced changes. All times
+ * are those of the event loop. In a test with kills and no fault of machines, a disk is only watched: it has no faults,
+ * and its syncs take no time.
  */
 public interface NodeDisk {
     /** The seed with which a power failure loses every change that was not synced. */
@@ -22,10 +22,15 @@ public interface NodeDisk {
     Path directory();
 
     /**
-     * Sets or removes the listener that is told how many nanoseconds a sync will take, whenever the node begins one that
-     * has something to make durable.
+     * Tells the listener whenever the node reaches such a moment, and how many nanoseconds that moment lasts. If the
+     * node is down, this applies to its next life.
      */
-    void onSync(@Nullable LongConsumer listener);
+    void watch(DiskMoment moment, LongConsumer listener);
+
+    void stopWatching();
+
+    /** Whether the node has changed a file after its startup, in any life. */
+    boolean changesFiles();
 
     /**
      * Ends the node's processes, if there are any, and undoes unsynced changes. The caller must then kill the node.

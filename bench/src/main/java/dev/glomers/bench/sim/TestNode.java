@@ -4,7 +4,6 @@ import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Warning;
 import dev.glomers.wire.Message;
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,7 +32,7 @@ public final class TestNode implements AskedNode {
     private @Nullable NodeProblem crashProblem;
     private boolean hasLastLifeExitedAfterDiskError;
 
-    /** What the last power failure or corruption has done to the files, as a clause. Empty if it has done nothing. */
+    /** What the last power failure, corruption or kill has done to the files, as a clause. Empty if it has done nothing. */
     private String lastDiskDamage = "";
 
     /** The {@link #lastDiskDamage} when the current life began. */
@@ -47,7 +46,7 @@ public final class TestNode implements AskedNode {
         /** Called after the node has handled a message, and after its end. */
         default void handled(boolean mayHaveWrittenFiles) {}
 
-        /** Empty unless the node is a process whose disk is simulated. */
+        /** Empty unless the node is a process whose disk is simulated, or whose changes of files are watched. */
         default Optional<? extends NodeDisk> disk() {
             return Optional.empty();
         }
@@ -169,10 +168,11 @@ public final class TestNode implements AskedNode {
 
     /** Notes what a fault has done to the files, so that the report of a crash in the next life can mention it. */
     public void noteDiskEvents(List<DiskEvent> events, long faultNanos) {
-        events.stream()
-                .filter(event -> !event.kind().isError())
-                .max(Comparator.comparingLong(DiskEvent::lastNanos))
-                .ifPresent(event -> lastDiskDamage = event.clause(faultNanos));
+        List<DiskEvent> damage =
+                events.stream().filter(event -> !event.kind().isError()).toList();
+        if (!damage.isEmpty()) {
+            lastDiskDamage = DiskWords.clause(damage, faultNanos);
+        }
     }
 
     /** Whether the node is down because it exited after an injected I/O error, which is a correct reaction. */

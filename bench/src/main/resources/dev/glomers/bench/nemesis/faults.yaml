@@ -144,6 +144,10 @@ kill:
       without `fsync`**, as it would in the page cache of a real kernel. Only data in the process's own buffers is lost.
       To find a missing `fsync`, use [`power-failure`](#power-failure).
     - >-
+      Once a node has changed a file after its first 100 ms, the nemesis [aims](#parameters) half of the kills **between
+      two calls that change files**, in any directory. Such a kill exposes a store that truncates its file and writes it
+      again, or that updates two files one after the other. This needs virtual time.
+    - >-
       A node starts again with the same command and the same storage directory, which `GLOMERS_STORAGE` names. Messages
       that it sent before the kill still arrive.
   messages: >-
@@ -174,7 +178,7 @@ power-failure:
       power fails.
     - >-
       A random instant seldom falls between a write and the end of its sync, so the nemesis aims two thirds of the power
-      failures into a sync. The [parameters](#parameters-of-disk-faults) `:during-sync` and `:seed` say which sync that
+      failures into a sync. The [parameters](#parameters) `:during-sync` and `:seed` say which sync that
       is, and which changes survive.
   messages: >-
     The node's files can lose their unsynced changes. Messages are treated as after a `kill`, and the node gets `init` again

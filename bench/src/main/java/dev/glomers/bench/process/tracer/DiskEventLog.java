@@ -1,6 +1,7 @@
 package dev.glomers.bench.process.tracer;
 
 import dev.glomers.bench.sim.DiskEvent;
+import dev.glomers.bench.sim.FileCall;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -17,6 +18,9 @@ final class DiskEventLog {
     private final String node;
     private final List<DiskEvent> errors = new ArrayList<>();
 
+    /** The calls on both sides of a kill. */
+    private final List<DiskEvent> calls = new ArrayList<>();
+
     /** One event for each kind of loss and file. */
     private final Map<String, DiskEvent> losses = new LinkedHashMap<>();
 
@@ -30,6 +34,10 @@ final class DiskEventLog {
         }
     }
 
+    void addCall(DiskEvent.Kind kind, FileCall call, String file, long nanos) {
+        calls.add(new DiskEvent(node, kind, file, nanos, nanos, 0, call));
+    }
+
     void addLoss(DiskEvent.Kind kind, String file, long firstNanos, long lastNanos) {
         losses.merge(kind + " " + file, new DiskEvent(node, kind, file, firstNanos, lastNanos, 0), (old, next) -> {
             long first = Math.min(old.firstNanos(), firstNanos);
@@ -37,13 +45,15 @@ final class DiskEventLog {
         });
     }
 
-    /** Returns the first errors and the latest losses, and forgets all events. */
+    /** Returns the first errors, the latest losses and the calls, and forgets all events. */
     List<DiskEvent> take() {
         List<DiskEvent> taken = new ArrayList<>(errors);
         losses.values().stream()
                 .sorted(Comparator.comparingLong(DiskEvent::lastNanos))
                 .skip(Math.max(0, losses.size() - MAX_LOSSES))
                 .forEach(taken::add);
+        taken.addAll(calls);
+        calls.clear();
         errors.clear();
         losses.clear();
         return taken;

@@ -3,14 +3,24 @@ package dev.glomers.bench.process.tracer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.glomers.bench.sim.DiskEvent.Kind;
+import dev.glomers.bench.sim.DiskMoment;
+import dev.glomers.bench.sim.FileCall;
 import dev.glomers.bench.sim.NodeDisk;
 import java.net.URLDecoder;
+import java.util.Optional;
 
 /** The part of the {@link TracerProtocol} for the disk. A fault has the same text in a command and in an option. */
 final class DiskProtocol {
-    static final String WATCH_SYNC = "watch-sync";
+    /** A life that begins with this can be held before a change of a file. */
+    static final String WATCH_CHANGES = "watch-changes";
 
     private DiskProtocol() {}
+
+    static String watch(DiskMoment moment) {
+        return moment instanceof DiskMoment.Change change
+                ? "hold-change " + change.number() + " " + (change.skipsWrites() ? 1 : 0)
+                : "watch-sync";
+    }
 
     static String powerFailure(long seed) {
         return seed == NodeDisk.LOSE_EVERYTHING ? "power-failure" : "power-failure " + seed;
@@ -34,11 +44,19 @@ final class DiskProtocol {
                         loss(words[0], words[1]), decoded(path), Long.parseLong(words[2]), !words[0].equals("mapped"));
             case "powered-off" -> new DiskReport.PoweredOff();
             case "syncing" -> new DiskReport.Syncing(Long.parseLong(words[0]));
+            case "changes-files" -> new DiskReport.ChangesFiles();
+            case "held" ->
+                new DiskReport.Held(call(words, 0), words.length > 3 ? Optional.of(call(words, 3)) : Optional.empty());
             case "failed" ->
                 new DiskReport.Failed(words[0].equals("sync") ? Kind.FAILED_SYNC : Kind.FAILED_WRITE, decoded(path));
             case "elsewhere" -> new DiskReport.Elsewhere(decoded(path), words[0].equals("synced"));
             default -> throw new IllegalArgumentException("unknown event");
         };
+    }
+
+    private static DiskReport.Call call(String[] words, int first) {
+        FileCall kind = FileCall.of(words[first]).orElseThrow(() -> new IllegalArgumentException("unknown call"));
+        return new DiskReport.Call(kind, Long.parseLong(words[first + 1]), decoded(words[first + 2]));
     }
 
     private static Kind loss(String change, String state) {

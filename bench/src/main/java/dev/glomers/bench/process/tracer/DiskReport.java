@@ -1,8 +1,10 @@
 package dev.glomers.bench.process.tracer;
 
 import dev.glomers.bench.sim.DiskEvent;
+import dev.glomers.bench.sim.FileCall;
+import java.util.Optional;
 
-/** What the tracer reports about the simulated disk of its node. Times are those of the node's clock. */
+/** What the tracer reports about the disk of its node. Times are those of the node's clock. */
 sealed interface DiskReport {
     /**
      * A power failure has undone a change.
@@ -14,8 +16,17 @@ sealed interface DiskReport {
     /** This is the last event of a power failure. */
     record PoweredOff() implements DiskReport {}
 
-    /** The sync that {@link DiskProtocol#WATCH_SYNC} asked for has begun, and will return at this time. */
+    /** The sync that {@link DiskProtocol#watch} asked for has begun, and will return at this time. */
     record Syncing(long endNanos) implements DiskReport {}
+
+    /** The node has changed a file after its startup. Each life reports this once. */
+    record ChangesFiles() implements DiskReport {}
+
+    /** The node waits before the change that {@link DiskProtocol#watch} asked for. */
+    record Held(Call next, Optional<Call> last) implements DiskReport {}
+
+    /** A system call that changes the file with this absolute path. */
+    record Call(FileCall kind, long atNanos, String path) {}
 
     /** A write or a sync has failed with an injected I/O error. */
     record Failed(DiskEvent.Kind kind, String file) implements DiskReport {}

@@ -2,6 +2,7 @@ package dev.glomers.bench.process.tracer;
 
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.sim.DiskEvent;
+import dev.glomers.bench.sim.DiskMoment;
 import dev.glomers.bench.sim.DiskOptions;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.NodeDisk;
@@ -23,6 +24,18 @@ import org.jspecify.annotations.Nullable;
  * not yet durable in a state file. This class carries that file and the faults from one life to the next.
  */
 public final class TracedDisk implements NodeDisk {
+    /**
+     * Says what a test needs of the disk.
+     *
+     * @param isSimulated whether the disk knows what is durable, and its syncs take time
+     * @param canFail whether faults hit this disk, so that data outside the directory is worth a warning
+     * @param watchesChanges whether a kill can be aimed between two changes of files
+     */
+    public record Use(boolean isSimulated, boolean canFail, boolean watchesChanges) {}
+
+    private record Watch(DiskMoment moment, LongConsumer listener) {}
+
+    private final Use use;
     private final Path directory;
     private final DiskOptions options;
     private final TemporaryDirectory temporary;
@@ -34,12 +47,15 @@ public final class TracedDisk implements NodeDisk {
 
     private Errors errors = Errors.NONE;
     private long slowdownNanos;
-    private @Nullable LongConsumer syncListener;
+    private @Nullable Watch watch;
+    private boolean changesFiles;
+
+    /** The paths under which the tracer may know the storage directory. */
+    private List<Path> storagePaths = List.of();
 
     /** The node's current or last life. */
     private @Nullable TracedNode node;
 
-    /** @param warnsOfOtherFiles whether faults hit this disk, so that data outside the directory is worth a warning */
     public TracedDisk(
             String id,
             Path directory,
@@ -47,7 +63,8 @@ public final class TracedDisk implements NodeDisk {
             TemporaryDirectory temporary,
             EventLoop loop,
             NodeTime time,
-            boolean warnsOfOtherFiles) {
+            Use use) {
+        this.use = use;
         this.id = id;
         this.directory = directory;
         this.options = options;
@@ -55,7 +72,7 @@ public final class TracedDisk implements NodeDisk {
         this.loop = loop;
         this.time = time;
         this.events = new DiskEventLog(id);
-        this.elsewhere = new DataElsewhere(directory, temporary, warnsOfOtherFiles);
+        this.elsewhere = new DataElsewhere(directory, temporary, use.canFail());
     }
 
     /**
@@ -65,6 +82,16 @@ public final class TracedDisk implements NodeDisk {
      */
     List<String> tracerFlags(Path storage) throws IOException {
         List<String> flags = new ArrayList<>();
+        if (use.watchesChanges()) {
+            storagePaths = List.of(storage, directory.toRealPath());
+            Collections.addAll(flags, "-F", DiskProtocol.WATCH_CHANGES);
+        }
+        if (watch != null) {
+            Collections.addAll(flags, "-F", DiskProtocol.watch(watch.moment()));
+        }
+        if (!use.isSimulated()) {
+            return flags;
+        }
         Collections.addAll(flags, "-d", storage.toString());
         Collections.addAll(flags, "-D", stateFile().toString());
         Collections.addAll(flags, "-E", options.fileSystem().name().toLowerCase(Locale.ROOT));
@@ -85,6 +112,10 @@ public final class TracedDisk implements NodeDisk {
         return options.syncDelayNanos() + slowdownNanos;
     }
 
+    boolean isSimulated() {
+        return use.isSimulated();
+    }
+
     void noteImage() {
         elsewhere.noteImage();
     }
@@ -95,15 +126,34 @@ public final class TracedDisk implements NodeDisk {
 
     /** Handles an event of the tracer in this life. */
     void accept(DiskReport report, NodeLife life) {
-        if (report instanceof DiskReport.Syncing syncing && syncListener != null) {
-            syncListener.accept(Math.max(0, time.loopTimeNanos(syncing.endNanos()) - loop.nowNanos()));
-            changeDisk(DiskProtocol.WATCH_SYNC);
+        if (report instanceof DiskReport.Syncing syncing
+                && watch != null
+                && watch.moment() instanceof DiskMoment.Sync sync) {
+            watch.listener().accept(Math.max(0, time.loopTimeNanos(syncing.endNanos()) - loop.nowNanos()));
+            changeDisk(DiskProtocol.watch(sync));
+        } else if (report instanceof DiskReport.Held held && watch != null) {
+            held.last().ifPresent(last -> addCall(DiskEvent.Kind.LAST_CALL, last));
+            addCall(DiskEvent.Kind.NEXT_CALL, held.next());
+            watch.listener().accept(0);
+        } else if (report instanceof DiskReport.ChangesFiles) {
+            changesFiles = true;
         } else if (report instanceof DiskReport.Failed failed) {
             life.noteDiskError();
             events.addError(failed.kind(), failed.file(), loop.nowNanos());
         } else if (report instanceof DiskReport.Elsewhere file) {
             elsewhere.add(file, life);
         }
+    }
+
+    private void addCall(DiskEvent.Kind kind, DiskReport.Call call) {
+        // The path stays a string, because the locale may not allow its characters in a Path.
+        String file = storagePaths.stream()
+                .map(storage -> storage + "/")
+                .filter(call.path()::startsWith)
+                .map(prefix -> call.path().substring(prefix.length()))
+                .findFirst()
+                .orElse(temporary.withoutName(call.path()));
+        events.addCall(kind, call.kind(), file, Math.min(time.loopTimeNanos(call.atNanos()), loop.nowNanos()));
     }
 
     private void changeDisk(String fault) {
@@ -118,11 +168,19 @@ public final class TracedDisk implements NodeDisk {
     }
 
     @Override
-    public void onSync(@Nullable LongConsumer listener) {
-        syncListener = listener;
-        if (listener != null) {
-            changeDisk(DiskProtocol.WATCH_SYNC);
-        }
+    public void watch(DiskMoment moment, LongConsumer listener) {
+        watch = new Watch(moment, listener);
+        changeDisk(DiskProtocol.watch(moment));
+    }
+
+    @Override
+    public void stopWatching() {
+        watch = null;
+    }
+
+    @Override
+    public boolean changesFiles() {
+        return changesFiles;
     }
 
     @Override

@@ -414,7 +414,7 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
             recordCpuTime();
         }
         // An idle node changes no more files, but a simulated disk goes on to work with them.
-        if (isBetweenSteps && program.disk().isEmpty()) {
+        if (isBetweenSteps && program.disk().filter(TracedDisk::isSimulated).isEmpty()) {
             tracer.killInBackground(program.temporary());
         } else {
             tracer.killAndWait();

@@ -29,7 +29,7 @@ import java.util.random.RandomGenerator;
  * @param storage the directory whose files survive a crash of the node
  * @param temporary the test's temporary directory, which also holds the node's /tmp
  * @param seeds gives each life the seed of its random numbers
- * @param disk empty if the disk is not simulated, which makes each write faster
+ * @param disk empty if the disk is neither simulated nor watched, which makes each write faster
  */
 public record TracedProgram(
         NodeCommand node,

@@ -113,7 +113,7 @@ final class TracerProtocol {
             case "lookup" -> new TracerEvent.LooksUpName();
             case "network" -> new TracerEvent.NeedsNetwork();
             case "sockets" -> new TracerEvent.UsesSockets();
-            case "lost", "powered-off", "syncing", "failed", "elsewhere" ->
+            case "lost", "powered-off", "syncing", "changes-files", "held", "failed", "elsewhere" ->
                 new TracerEvent.OfDisk(DiskProtocol.parse(word, text));
             case "threads", "site", "preempted", "frame", "overtaken" ->
                 new TracerEvent.OfThreads(RaceProtocol.parse(word, text));

@@ -1,0 +1,119 @@
+package dev.glomers.bench;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.glomers.bench.nemesis.DiskParameters;
+import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.nemesis.FaultTiming;
+import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.shrink.FailureCriterion;
+import dev.glomers.bench.shrink.Shrinking;
+import dev.glomers.bench.simulation.Outcome;
+import dev.glomers.bench.simulation.Simulation;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A kill can strike between any two calls that change a file. */
+class AimedKillIT {
+    private static final String STORE = DiskRuns.fixture("unsynced_snapshot.py");
+
+    private static final String EPISODES = "--node-count 1 --concurrency 50 --rate 50 --time-limit 2 --seed 2"
+            + " --nemesis kill --nemesis-interval 0.2 --nemesis-timing episodes";
+
+    @TempDir
+    Path directory;
+
+    private static String killDuringSecondAdd(String parameters) {
+        return "1000 client 0 add 1\n2000 kill n0 " + parameters + "\n2100 client 0 add 2\n3000 start n0\n";
+    }
+
+    private static void assertSays(BenchRun run, String words) {
+        assertTrue(run.console().replaceAll("\\s+", " ").contains(words), run::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "truncate | {:before-change 2} | 2.10 s, after the truncation of set.json and before a write to set.json",
+                "truncate-and-crash | {:before-change 2} | 2.10 s, after the truncation of set.json and before a write",
+                "delete-then-rename | {:before-change 4} | 2.10 s, after the deletion of set.json and before the rename",
+                "rewrite-at-init | {:before-change 2, :restart true} | 2.00 s, after the truncation of set.json and"
+            })
+    void theFailureNamesTheCallsOnBothSidesOfTheKill(String way, String parameters, String words) {
+        BenchRun run = DiskRuns.scenario(directory, killDuringSecondAdd(parameters), STORE, way);
+
+        assertTrue(run.exitCode() != 0, run::toString);
+        assertSays(run, "n0 was killed at " + words);
+    }
+
+    @Test
+    void filesOutsideTheStorageDirectoryCountToo() {
+        BenchRun run =
+                DiskRuns.scenario(directory, killDuringSecondAdd("{:before-change 2}"), STORE, "truncate", "/var/tmp");
+
+        assertEquals(1, run.exitCode(), run::toString);
+        assertSays(run, "/set.json and before a write to /");
+    }
+
+    @Test
+    void aRenameWithoutASyncSurvivesRandomKills() {
+        BenchRun run = DiskRuns.test(directory, EPISODES, STORE, "rename");
+
+        assertEquals(0, run.exitCode(), run::toString);
+        assertEquals(List.of(), run.warnings());
+        assertFalse(DiskRuns.events(run).isEmpty(), run::toString);
+    }
+
+    @Test
+    void randomKillsFindARewriteInPlaceAndTheScenarioReplaysIt() {
+        Simulation simulation = Simulation.of(DiskRuns.WORKLOAD, DiskRuns.PYTHON, STORE, "truncate")
+                .nodes(1)
+                .clients(50)
+                .rate(50)
+                .timeLimit(Duration.ofSeconds(2))
+                .nemesis(Fault.KILL)
+                .nemesisInterval(Duration.ofMillis(200))
+                .nemesisTiming(FaultTiming.EPISODES)
+                .seed(2);
+
+        Outcome first = simulation.run();
+
+        first.assertInvalid();
+        Scenario recorded = Scenario.read("recorded", simulation.decided().text());
+        assertEquals(
+                first.history().ops(),
+                simulation.scenario(recorded).run().history().ops());
+    }
+
+    @Test
+    @Tag("long")
+    void shrinkingAimsAtAnEarlierChange() {
+        Scenario scenario = Scenario.read(
+                "late",
+                "100 kill n0 {:before-change 6}\n200 client 0 add 1\n300 client 0 add 2\n"
+                        + "400 client 0 add 3\n3000 start n0\n13000 client 0 read nil {:final? true}");
+        Outcome first = Simulation.of(DiskRuns.WORKLOAD, DiskRuns.PYTHON, STORE, "truncate")
+                .nodes(1)
+                .scenario(scenario)
+                .run();
+
+        Shrinking shrinking = new Shrinking(
+                first.plan(), Optional.of(scenario), FailureCriterion.ONCE, run -> {}, trials -> trials < 30);
+
+        List<DiskParameters> aims = shrinking.run().scenario().events().stream()
+                .filter(event -> event.f().equals(Fault.KILL.begins()))
+                .map(event -> DiskParameters.of(event.value()))
+                .toList();
+        assertEquals(List.of(DiskParameters.NONE.with(DiskParameters.Key.BEFORE_CHANGE, 4)), aims);
+    }
+}
