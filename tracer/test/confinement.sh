@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Checks that a program reaches nothing but its own processes, by comparing it with one in namespaces of Linux. All runs
-# are those of an unprivileged user inside new namespaces, so a guard that fails cannot reach this machine.
+# Checks that a program reaches neither other processes nor the host, partly by comparing it with one in a container. All
+# runs are those of an unprivileged user inside new namespaces, so a guard that fails cannot reach this machine.
 # shellcheck disable=SC2016 # The nodes expand the variables.
 set -uo pipefail
 cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.." || exit
@@ -10,7 +10,8 @@ source test/checks.bash
 copies=$(mktemp -d)
 trap 'rm -r "$copies"' EXIT
 chmod 755 "$copies"
-cp "${TRACER:-build/virtual-time}" build/bystanders build/confined "$copies"
+cp "${TRACER:-build/virtual-time}" build/bystanders build/confined build/host_calls "$copies"
+expected=$PWD/test
 cd "$copies" || exit
 
 unprivileged=()
@@ -21,9 +22,14 @@ if ! "${unprivileged[@]}" "${namespaces[@]}" true 2>/dev/null; then
   exit
 fi
 
-on_machine() { timeout $((60 * ${SLOWER:-1})) "${unprivileged[@]}" "${namespaces[@]}" ./bystanders "$@" </dev/null 2>&1; }
+# The tracer runs as root of those namespaces, unless `as` has a command that changes that.
+as=()
+on_machine() {
+  timeout $((60 * ${SLOWER:-1})) "${unprivileged[@]}" "${namespaces[@]}" ./bystanders \
+    sh -c 'mount -t tmpfs none /mnt && mknod /mnt/device c 0 0 && exec "$@"' sh "$@" </dev/null 2>&1
+}
 in_container() { on_machine unshare --pid --fork --mount-proc --ipc setsid setpriv --bounding-set -all "$@"; }
-traced() { on_machine ./virtual-time "$@"; }
+traced() { on_machine "${as[@]}" ./virtual-time "$@"; }
 in_node() { traced -n -H n1 "$@" | sed -n 's/^output //p; /^log \|^doubt \|^virtual-time\|machine ha\|now it has\|undisturbed/p'; }
 undisturbed='the machine is undisturbed'
 
@@ -36,5 +42,33 @@ expect 'the processes of a command that is not a node' "$reference" "$(traced ./
 expect 'a command shares its group with others, which get no signal' $'own\n'"$undisturbed" \
   "$(traced sh -c 'trap "echo own" WINCH; kill -WINCH 0')"
 expect 'the parent of a node exists' $'0\n'"$undisturbed" "$(in_node sh -c 'kill -0 $PPID && kill -WINCH $PPID; echo $?')"
+expect 'process 1 takes the output of its children' $'hello\n'"$undisturbed" "$(in_node sh -c '(echo hello >/proc/1/fd/1) >/dev/null')"
+
+check_host_calls() { # WHO
+  for kind in host files ipc privileges; do
+    expect "$1: $kind" "$(cat "$expected/host-calls-$kind.txt")" "$(in_node -a 198.18.0.1 -l ./host_calls $kind)"
+  done
+}
+check_host_calls root
+ordinary=(unshare --map-user 1000 --map-group 1000)
+as=("${ordinary[@]}" nice -n 5 sh -c 'umask 077; trap "" HUP; exec "$@"' sh)
+check_host_calls 'an ordinary user with other settings'
+# Docker mounts the sysctls in this way.
+as=(sh -c 'mount --bind /proc/sys /proc/sys && mount -o remount,bind,ro /proc/sys && exec "$@"' sh "${ordinary[@]}")
+expect 'port 80 with read-only sysctls' '1' "$(in_node -a 198.18.0.1 -l ./host_calls privileges | grep -c '^bind.*: ok')"
+as=("${ordinary[@]}")
+expect 'IPC without a namespace' "$(cat "$expected/host-calls-ipc.txt")" "$(in_node ./host_calls ipc)"
+
+# Prints a checksum of each file that a node can read in /proc and /sys, apart from the host's fixed settings.
+as=()
+survey='exec 3< <(:); cd /proc && ls . self/ self/net/ /sys /sys/devices; readlink self/fd/3
+  for file in [a-z]* self/* self/net/* self/fdinfo/* sys/fs/*-{nr,state} $PPID/cmdline; do
+    [[ -f $file && $file != */@(mem|clear_refs|exe) ]] && cksum $file
+  done; head -c 8 //dev/./urandom | cksum'
+if ! is_emulated && setarch -R true 2>/dev/null; then
+  first=$(in_node -a 198.18.0.1 -l bash -O extglob -c "$survey")
+  expect 'the survey reads files' 1 "$(grep -c ' self/net/tcp$' <<<"$first")"
+  expect '/proc and /sys are the same in two runs' "$first" "$(in_node -a 198.18.0.1 -l bash -O extglob -c "$survey")"
+fi
 
 summarize

@@ -12,6 +12,7 @@
 //   struct registers     The general registers of a stopped thread.
 //   SYSCALL_INSTRUCTION  The machine code of a syscall, as a string.
 //   MAX_JUMP_DISTANCE    The number of bytes that a direct jump can safely span.
+//   NATIVE_AUDIT_ARCH    The value by which a seccomp filter recognizes syscalls of 64-bit programs.
 //   REG_*                The syscall number, its result, the program counter, the stack pointer, and the syscall
 //                        argument with an index from 0 to 5. All of them can be assigned to.
 #ifdef __x86_64__
@@ -21,6 +22,7 @@ struct registers {
 };
 #define SYSCALL_INSTRUCTION "\x0f\x05"
 #define MAX_JUMP_DISTANCE 0x70000000
+#define NATIVE_AUDIT_ARCH AUDIT_ARCH_X86_64
 #define REG_SYSCALL(r) ((r)->all.orig_rax)
 #define REG_RESULT(r) ((r)->all.rax)
 #define REG_PC(r) ((r)->all.rip)
@@ -37,6 +39,7 @@ struct registers {
 };
 #define SYSCALL_INSTRUCTION "\x01\x00\x00\xd4"
 #define MAX_JUMP_DISTANCE 0x7000000
+#define NATIVE_AUDIT_ARCH AUDIT_ARCH_AARCH64
 #define REG_SYSCALL(r) ((r)->number)
 #define REG_RESULT(r) ((r)->all.regs[0])
 #define REG_PC(r) ((r)->all.pc)
@@ -61,6 +64,7 @@ enum {
     SYS_signalfd,
     SYS_creat,
     SYS_mkdir,
+    SYS_mknod,
     SYS_rmdir,
     SYS_unlink,
     SYS_rename,

@@ -5,13 +5,9 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <linux/capability.h>
 #include <sched.h>
-#include <stdint.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/prctl.h>
-#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -74,24 +70,3 @@ static bool enter_as(int flags, struct identity inside) {
 bool enter_user_namespace(int flags) { return enter_as(flags, (struct identity){geteuid(), getegid()}); }
 
 bool enter_user_namespace_as(uid_t user, gid_t group) { return enter_as(0, (struct identity){user, group}); }
-
-void drop_user_namespace_capabilities(void) {
-    struct __user_cap_header_struct header = {_LINUX_CAPABILITY_VERSION_3, 0};
-    struct __user_cap_data_struct none[_LINUX_CAPABILITY_U32S_3] = {0};
-    if (has_user_namespace && geteuid() && syscall(SYS_capset, &header, none)) fail("capset");
-}
-
-void keep_container_capabilities(void) {
-    const uint32_t kept = 1u << CAP_CHOWN | 1u << CAP_DAC_OVERRIDE | 1u << CAP_FOWNER | 1u << CAP_FSETID
-                          | 1u << CAP_KILL | 1u << CAP_SETGID | 1u << CAP_SETUID | 1u << CAP_SETPCAP
-                          | 1u << CAP_NET_BIND_SERVICE | 1u << CAP_NET_RAW | 1u << CAP_SYS_CHROOT
-                          | 1u << CAP_AUDIT_WRITE | 1u << CAP_SETFCAP;
-    for (int capability = 0; prctl(PR_CAPBSET_READ, capability) >= 0; capability++)
-        if ((capability >= 32 || !(kept >> capability & 1)) && prctl(PR_CAPBSET_DROP, capability)) fail("prctl");
-    struct __user_cap_header_struct header = {_LINUX_CAPABILITY_VERSION_3, 0};
-    struct __user_cap_data_struct sets[_LINUX_CAPABILITY_U32S_3];
-    if (syscall(SYS_capget, &header, sets)) fail("capget");
-    sets[0] = (struct __user_cap_data_struct){sets[0].permitted & kept, sets[0].permitted & kept, 0};
-    sets[1] = (struct __user_cap_data_struct){0};
-    if (syscall(SYS_capset, &header, sets)) fail("capset");
-}

@@ -12,12 +12,3 @@ bool enter_user_namespace(int flags);
 // Creates a user namespace in which the tracer's own ids appear as these. That changes no right of access. Returns
 // false, with errno set, if the machine forbids it.
 bool enter_user_namespace_as(uid_t user, gid_t group);
-
-// Gives up the capabilities of the user namespace, once all other namespaces are set up. A program may copy a file
-// descriptor of the tracer, as syscalls/readiness.c needs, only if the tracer has no more capabilities than the
-// program. Programs of users other than root have none.
-void drop_user_namespace_capabilities(void);
-
-// Leaves the tracer, and all programs that it starts as root, the capabilities that Docker grants by default, except
-// that for creating devices.
-void keep_container_capabilities(void);

@@ -1,8 +1,8 @@
 // Parses the options of virtual-time, which README.md describes, and runs the command in virtual time.
+#include "base/capabilities.h"
 #include "base/host_files.h"
 #include "base/log.h"
 #include "base/run.h"
-#include "base/user_namespace.h"
 #include "cli/report.h"
 #include "cli/service.h"
 #include "control/controller.h"
@@ -15,8 +15,10 @@
 #include "machine/accounts.h"
 #include "machine/file_status.h"
 #include "machine/files.h"
+#include "machine/host_access.h"
 #include "machine/identity.h"
 #include "machine/image.h"
+#include "machine/ipc_ids.h"
 #include "machine/mounts.h"
 #include "net/namespace.h"
 #include "record/compare.h"
@@ -207,8 +209,10 @@ int main(int argc, char **argv) {
     if (options.host_name) seal_machine(&options);
     if (options.disk_directory) simulate_disk_in(options.disk_directory);
     if (options.needs_test_network || options.needs_loopback) enter_namespace(options.needs_test_network);
-    drop_user_namespace_capabilities();
+    if (options.host_name || has_namespace) enter_ipc_namespace();
+    find_kernel_file_systems();
     if (options.image) confine_image();
+    else drop_host_capabilities(has_namespace);
     start_disk();
     start_watchdog(options.report_path);
     if (options.startup_cpu != ANY_CPU) use_startup_cpu(options.startup_cpu);

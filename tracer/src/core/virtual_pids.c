@@ -39,7 +39,7 @@ int to_virtual_pid(pid_t pid) {
 }
 
 pid_t to_former_pid(int id) {
-    if (id <= 0 || (id != INIT_PID && find_thread(id))) return id;
+    if (id <= 0 || (id != INIT_PID && id <= MAX_REAL_PID && is_own_pid(id))) return id;
     int i = id == INIT_PID ? 1 : id - first_vpid();
     bool is_known = i > 0 && i < count && to_virtual_pid(real_pids[i]) == first_vpid() + i;
     return is_known ? real_pids[i] : UNUSED_PID;
@@ -60,7 +60,9 @@ pid_t to_real_pid(int id) {
     return pid <= 0 || is_own_pid(pid) ? pid : UNUSED_PID;
 }
 
-pid_t to_visible_pid(int id) { return id == first_vpid() ? getpid() : to_real_pid(id); }
+pid_t to_visible_pid(int id) {
+    return id == first_vpid() || (id == getpid() && id != INIT_PID) ? getpid() : to_real_pid(id);
+}
 
 // The kernel does not reuse the id of a group that has a member.
 pid_t to_real_group(int id) {

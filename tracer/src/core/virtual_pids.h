@@ -20,7 +20,7 @@ int assign_vpid(pid_t pid);
 int to_virtual_pid(pid_t pid);
 
 // Returns the kernel's id for an id that a program has named, or UNUSED_PID unless that is a thread, a process or a
-// zombie child of this run. The kernel's ids of its threads are accepted too, because C libraries get them from clone.
+// zombie child of this run. The kernel's ids of these are accepted too, because C libraries get them from clone.
 // 0 and negative values are returned unchanged.
 pid_t to_real_pid(int id);
 

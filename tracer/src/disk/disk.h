@@ -84,9 +84,6 @@ void on_name_change(struct thread *t);
 // not resume the thread, and does nothing unless the disk is simulated.
 void before_open(struct thread *t, int dirfd, uint64_t name, uint64_t flags);
 
-// Handles creat and openat2.
-void on_other_open(struct thread *t);
-
 // Prepares for a request of io_submit, and may shorten it. Returns a negative errno if the request must fail, and 0
 // otherwise. This does nothing unless the disk is simulated.
 long before_async_request(struct thread *t, struct iocb *request);

@@ -88,14 +88,6 @@ void before_open(struct thread *t, int dirfd, uint64_t name_address, uint64_t fl
     close_file(&opened);
 }
 
-void on_other_open(struct thread *t) {
-    uint64_t flags;
-    if (syscall_number(t) == SYS_creat) before_open(t, AT_FDCWD, syscall_arg(t, 0), O_CREAT | O_TRUNC);
-    else if (read_memory(t, syscall_arg(t, 2), &flags, sizeof flags))
-        before_open(t, (int) syscall_arg(t, 0), syscall_arg(t, 1), flags);
-    resume_thread(t);
-}
-
 static long execute(struct thread *t) {
     uint64_t args[6];
     for (int i = 0; i < 6; i++) args[i] = syscall_arg(t, i);

@@ -67,17 +67,23 @@ void on_sysinfo(struct thread *t) {
 
 void on_set_clock(struct thread *t) { return_from_syscall(t, -EPERM); }
 
+// The clock appears to be synchronized and exact, whatever the host's NTP daemon does.
 void on_adjtimex(struct thread *t) {
-    struct timex found;
+    enum { MAX_FREQUENCY = 500 << 16, TICK_MICROSECONDS = 10000 };
+    struct timex given;
     int index = syscall_number(t) == SYS_clock_adjtime;
-    if (!read_memory(t, syscall_arg(t, index), &found, sizeof found)) return return_from_syscall(t, -EFAULT);
-    if (found.modes) return return_from_syscall(t, -EPERM);
-    long result = inject_syscall(t, syscall_number(t), (uint64_t[6]){syscall_arg(t, 0), syscall_arg(t, 1)});
+    if (!read_memory(t, syscall_arg(t, index), &given, sizeof given)) return return_from_syscall(t, -EFAULT);
+    if (index && (int) syscall_arg(t, 0) != CLOCK_REALTIME) return return_from_syscall(t, -EOPNOTSUPP);
+    if (given.modes && given.modes != ADJ_OFFSET_SS_READ) return return_from_syscall(t, -EPERM);
     struct timespec time = to_timespec(read_clock(CLOCK_REALTIME));
-    read_memory(t, syscall_arg(t, index), &found, sizeof found);
-    found.time = (struct timeval){time.tv_sec, found.status & STA_NANO ? time.tv_nsec : time.tv_nsec / 1000};
-    write_memory(t, syscall_arg(t, index), &found, sizeof found);
-    return_from_syscall(t, result);
+    struct timex state = {.modes = given.modes,
+                          .status = STA_PLL,
+                          .constant = 2,
+                          .precision = 1,
+                          .tolerance = MAX_FREQUENCY,
+                          .time = {time.tv_sec, time.tv_nsec / 1000},
+                          .tick = TICK_MICROSECONDS};
+    return_from_syscall(t, write_memory(t, syscall_arg(t, index), &state, sizeof state) ? TIME_OK : -EFAULT);
 }
 
 void virtualize_rusage(struct thread *t, uint64_t address, bool is_own) {

@@ -27,6 +27,7 @@ static void translate_signal_senders(struct thread *t, long size) {
     for (uint64_t at = syscall_arg(t, 1), end = at + (uint64_t) size; at + sizeof info <= end; at += sizeof info) {
         if (!read_memory(t, at, &info, sizeof info)) return;
         info.ssi_pid = (uint32_t) to_virtual_pid((int) info.ssi_pid);
+        info.ssi_utime = info.ssi_stime = 0;
         write_memory(t, at, &info, sizeof info);
     }
 }

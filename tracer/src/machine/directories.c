@@ -9,7 +9,7 @@
 #include "core/memory.h"
 #include "core/resume.h"
 #include "machine/file_status.h"
-#include "machine/identity.h"
+#include "machine/hidden_paths.h"
 
 #include <dirent.h>
 #include <errno.h>

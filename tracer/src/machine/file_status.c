@@ -106,7 +106,7 @@ static int stamp_if_recent(const char *path, const struct stat *s, int type, str
     return is_own ? FTW_CONTINUE : FTW_SKIP_SUBTREE;
 }
 
-static uint64_t device_of(const char *path) {
+uint64_t device_of(const char *path) {
     struct stat s;
     return stat(path, &s) ? 0 : s.st_dev;
 }
@@ -114,8 +114,6 @@ static uint64_t device_of(const char *path) {
 void seal_file_status(void) {
     for (int i = 0; i < own_place_count; i++)
         if (!own_places[i].is_layer) nftw(own_places[i].path, stamp_if_recent, 16, FTW_PHYS | FTW_ACTIONRETVAL);
-    shared->sealed.proc_device = device_of("/proc/self");
-    shared->sealed.sys_device = device_of("/sys/kernel");
     // The host's /dev/shm may hold the node's storage, which has to look the same wherever it is.
     for (int i = 0; i < own_place_count; i++)
         if (!strcmp(own_places[i].path, "/dev/shm")) shared->sealed.shm_device = device_of("/dev/shm");

@@ -38,6 +38,9 @@ enum file_change record_if_changed(int fd);
 // Stores the path by which the tracer reaches what `name`, relative to `dirfd`, means to the thread.
 void path_for_tracer(struct thread *t, int dirfd, const char *name, char *path, size_t size);
 
+// Returns the host's device number of the file system that has this path, or 0.
+uint64_t device_of(const char *path);
+
 // Returns whether an open file or directory belongs to the node alone.
 bool is_own_file(int fd);
 

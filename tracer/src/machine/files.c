@@ -7,8 +7,11 @@
 #include "core/other_users.h"
 #include "core/resume.h"
 #include "disk/disk.h"
+#include "machine/hidden_paths.h"
+#include "machine/host_access.h"
 #include "machine/identity.h"
 #include "machine/mounts.h"
+#include "machine/proc_files.h"
 #include "machine/proc_paths.h"
 #include "machine/randomness.h"
 #include "machine/written_files.h"
@@ -16,6 +19,7 @@
 #include "patch/redirect.h"
 #include "shared/replaced_files.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <string.h>
 #include <sys/syscall.h>
@@ -42,30 +46,51 @@ static bool creates_in_tmp(const char *name, uint64_t flags) {
     return flags & O_CREAT && starts_with(name, "/tmp/") && !strchr(name + strlen("/tmp/"), '/');
 }
 
-void on_open(struct thread *t) {
-    int index = syscall_number(t) == SYS_open ? 0 : 1;
-    char name[MAX_PATH_LENGTH];
-    if (redirect_to_shim(t)) return;
-    read_string(t, syscall_arg(t, index), name, sizeof name);
-    if (!creates_in_tmp(name, syscall_arg(t, index + 1))) import_host_entry(name);
-    inspect_last_library(t, name);
-    counters.written_files += (syscall_arg(t, index + 1) & O_ACCMODE) != O_RDONLY && strcmp(name, "/dev/null");
-    before_open(t, index ? (int) syscall_arg(t, 0) : AT_FDCWD, syscall_arg(t, index), syscall_arg(t, index + 1));
-    const char *path = proc_substitute(t, index);
+// Returns the flags of open, openat, openat2 or creat.
+static uint64_t open_flags(struct thread *t, int path_index) {
+    uint64_t flags = syscall_arg(t, path_index + 1);
+    if (syscall_number(t) == SYS_creat) return O_WRONLY | O_CREAT | O_TRUNC;
+    // The flags are the first member of struct open_how.
+    return syscall_number(t) != SYS_openat2 || read_memory(t, flags, &flags, sizeof flags) ? flags : 0;
+}
+
+// Returns the path of the substitute for a file, or null if it needs none. The result is valid until the next call.
+static const char *find_substitute(struct thread *t, const char *path) {
+    const char *substitute = sealed_substitute(path);
+    if (substitute) return substitute;
     for (int i = 0; i < REPLACED_FILE_COUNT; i++) {
         size_t length = strlen(replaced_files[i]);
         // An entry that ends with an underscore is a prefix.
-        if (starts_with(name, replaced_files[i]) && (!name[length] || name[length - 1] == '_'))
-            path = replacements[i](t);
+        if (starts_with(path, replaced_files[i]) && (!path[length] || path[length - 1] == '_'))
+            return replacements[i](t);
     }
-    const char *sealed = starts_with(name, "/proc/") ? NULL : sealed_substitute(name);
-    if (sealed) path = sealed;
-    bool is_watched = shared->sealed.is_enabled && !path && syscall_arg(t, index + 1) & O_ACCMODE;
-    if (is_watched && open_watched_file(t, index, name)) return;
-    if (path && open_for_other_user(t, path, (int) syscall_arg(t, index + 1))) return;
-    if (path) {
-        write_memory(t, scratch_address(t), path, strlen(path) + 1);
-        set_syscall_arg(t, index, scratch_address(t));
-    }
-    resume_thread(t);
+    return starts_with(path, "/proc/") ? rewrite_proc_file(path) : NULL;
+}
+
+static void open_instead(struct thread *t, int index, uint64_t flags, const char *path) {
+    // The rules of openat2 for resolving a path would not allow that of a substitute. Programs fall back to openat.
+    if (syscall_number(t) == SYS_openat2) return return_from_syscall(t, -ENOSYS);
+    if (open_for_other_user(t, path, (int) flags)) return;
+    if (replace_path_arg(t, index, path)) resume_thread(t);
+    else return_from_syscall(t, -ENAMETOOLONG);
+}
+
+void on_open(struct thread *t) {
+    int index = syscall_number(t) == SYS_openat || syscall_number(t) == SYS_openat2;
+    char name[MAX_PATH_LENGTH];
+    struct open_target target;
+    if (redirect_to_shim(t)) return;
+    uint64_t flags = open_flags(t, index);
+    read_string(t, syscall_arg(t, index), name, sizeof name);
+    if (!creates_in_tmp(name, flags)) import_host_entry(name);
+    inspect_last_library(t, name);
+    counters.written_files += (flags & O_ACCMODE) != O_RDONLY && strcmp(name, "/dev/null");
+    find_open_target(t, index, flags, &target);
+    if (target.error || is_hidden_path(target.path))
+        return return_from_syscall(t, target.error ? -target.error : -ENOENT);
+    const char *path = find_substitute(t, target.path);
+    if (!path && flags & (O_ACCMODE | O_TRUNC) && is_host_setting(target.path)) return return_from_syscall(t, -EROFS);
+    before_open(t, index ? (int) syscall_arg(t, 0) : AT_FDCWD, syscall_arg(t, index), flags);
+    if (path || target.has_virtual_id) return open_instead(t, index, flags, path ? path : target.path);
+    if (!shared->sealed.is_enabled || !(flags & O_ACCMODE) || !open_watched_file(t, index, name)) resume_thread(t);
 }

@@ -9,5 +9,5 @@ extern const char *hosts_path;
 // Handles execve on a sealed machine, where the program may have to be imported from the host, and resumes the thread.
 void on_execve(struct thread *t);
 
-// Handles open and openat, and resumes the thread.
+// Handles open, openat, openat2 and creat, and resumes the thread.
 void on_open(struct thread *t);

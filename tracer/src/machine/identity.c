@@ -8,6 +8,7 @@
 #include "base/run.h"
 #include "core/memory.h"
 #include "core/resume.h"
+#include "core/virtual_pids.h"
 #include "machine/kernel_settings.h"
 #include "machine/processor.h"
 #include "shared/clock.h"
@@ -15,12 +16,14 @@
 
 #include <ctype.h>
 #include <errno.h>
+#include <fnmatch.h>
 #include <limits.h>
 #include <netinet/in.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/utsname.h>
+#include <unistd.h>
 
 static const char *host_name, *host_address, *more_hosts_path;
 
@@ -130,6 +133,8 @@ static const struct substitute {
     {"/sys/devices/system/cpu/present", .text = "0\n"},
     {"/sys/devices/system/cpu/offline", .text = "\n"},
     {"/proc/mounts", .text = mounts},
+    {"/proc/cmdline", .text = "root=/dev/sda1\n"},
+    {"/proc/modules", .text = ""},
     {"/proc/cgroups", .text = "#subsys_name\thierarchy\tnum_cgroups\tenabled\n"},
     {"/proc/diskstats", .text = "   8       1 sda1 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0\n"},
     {"/proc/partitions", .text = "major minor  #blocks  name\n\n   8        1  268435456 sda1\n"},
@@ -144,40 +149,14 @@ static const struct substitute {
     {"schedstat", .text = "0 0 0\n"},
     {"numa_maps", .text = ""},
     {"oom_score", .text = "0\n"},
+    {"oom_score_adj", .text = "0\n"},
+    {"oom_adj", .text = "0\n"},
+    {"cpuset", .text = "/\n"},
+    {"wchan", .text = "0"},
+    {"loginuid", .text = "4294967295"},
+    {"sessionid", .text = "4294967295"},
     {"io", .text = "rchar: 0\nwchar: 0\nsyscr: 0\nsyscw: 0\nread_bytes: 0\nwrite_bytes: 0\ncancelled_write_bytes: 0\n"},
 };
-
-// These directories and files describe the host's disks, memory, limits and load.
-static const char *const hidden[] = {
-    "/sys/block",
-    "/sys/class/block",
-    "/sys/dev/block",
-    "/sys/devices/virtual/block",
-    "/sys/devices/system/node",
-    "/sys/fs",
-    "/sys/kernel/mm",
-    "/sys/class/dmi",
-    "/sys/devices/virtual/dmi",
-    "/sys/devices/system/memory",
-    "/proc/pressure",
-    "/proc/zoneinfo",
-    "/proc/buddyinfo",
-    "/proc/slabinfo",
-    "/proc/interrupts",
-    "/proc/softirqs",
-    "/proc/schedstat",
-    "/proc/fs",
-};
-
-bool is_hidden_path(const char *path) {
-    if (!host_name) return false;
-    if (is_host_processor_path(path)) return true;
-    for (size_t i = 0; i < sizeof hidden / sizeof *hidden; i++) {
-        size_t length = strlen(hidden[i]);
-        if (starts_with(path, hidden[i]) && (!path[length] || path[length] == '/')) return true;
-    }
-    return false;
-}
 
 static const char *create_substitute(const struct substitute *substitute) {
     static char path[40];
@@ -192,14 +171,26 @@ static const char *create_substitute(const struct substitute *substitute) {
     return path;
 }
 
+static const struct substitute *find_substitute(const char *name) {
+    for (size_t i = 0; i < sizeof substitutes / sizeof *substitutes; i++)
+        if (!strcmp(name, substitutes[i].name)) return &substitutes[i];
+    return NULL;
+}
+
+bool has_substitute(const char *name) { return find_substitute(name); }
+
 const char *sealed_substitute(const char *path) {
-    if (!host_name) return NULL;
-    if (is_hidden_path(path)) return "/proc/none";
+    if (!host_name || *path != '/') return NULL;
     const char *setting = kernel_setting(path);
     if (setting) return create_substitute(&(struct substitute){.text = setting});
-    bool is_of_process = starts_with(path, "/proc/") && isdigit((unsigned char) path[strlen("/proc/")]);
+    pid_t pid = starts_with(path, "/proc/") ? atoi(path + strlen("/proc/")) : 0;
+    // A path through the links of a process leads to files that only happen to have such a name.
+    bool is_of_process =
+        pid && (!fnmatch("/proc/*/*", path, FNM_PATHNAME) || !fnmatch("/proc/*/task/*/*", path, FNM_PATHNAME));
     const char *name = is_of_process ? strrchr(path, '/') + 1 : path;
-    for (size_t i = 0; *path == '/' && i < sizeof substitutes / sizeof *substitutes; i++)
-        if (!strcmp(name, substitutes[i].name)) return create_substitute(&substitutes[i]);
-    return NULL;
+    // The tracer's arguments have the names of temporary directories.
+    if (pid == getpid() && !strcmp(name, "cmdline"))
+        return create_substitute(&(struct substitute){.text = "virtual-time"});
+    const struct substitute *substitute = pid == UNUSED_PID ? NULL : find_substitute(name);
+    return substitute ? create_substitute(substitute) : NULL;
 }

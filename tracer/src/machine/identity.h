@@ -12,8 +12,8 @@ void seal_identity(const char *name, const char *address, const char *more_hosts
 // is not sealed. A path in /proc must contain real ids. The result is valid until the next call.
 const char *sealed_substitute(const char *path);
 
-// Returns whether the path describes the host's hardware, and must appear to be missing.
-bool is_hidden_path(const char *path);
+// Returns whether there is a substitute for this absolute path, or for this name in the directory of a process.
+bool has_substitute(const char *name);
 
 // Handles uname, and resumes the thread.
 void on_uname(struct thread *t);

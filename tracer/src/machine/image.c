@@ -1,6 +1,7 @@
 // Runs a node in the file system of a container image. image.h describes the interface.
 #include "machine/image.h"
 
+#include "base/capabilities.h"
 #include "base/host_files.h"
 #include "base/log.h"
 #include "base/permissions.h"
@@ -109,11 +110,8 @@ static void mount_tmpfs_in_image(const char *target, const char *options) {
     close(point);
 }
 
-// Unlike a remount, mount_setattr also reaches the mounts below. Older C libraries do not declare it.
 static void make_read_only(const char *target) {
-    enum { MOUNT_SETATTR_NUMBER = 442, IS_RECURSIVE = 0x8000, IS_READ_ONLY = 1 };
-    uint64_t attributes[4] = {IS_READ_ONLY};
-    if (!syscall(MOUNT_SETATTR_NUMBER, AT_FDCWD, target, IS_RECURSIVE, attributes, sizeof attributes)) return;
+    if (try_to_make_read_only(target)) return;
     if (errno == ENOSYS) fail_without_overlay();
     fail(target);
 }

@@ -22,6 +22,7 @@
 #include <sys/mount.h>
 #include <sys/sendfile.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -178,6 +179,22 @@ static void mount_tmpfs(const char *target, const char *options) {
     if (mount("tmpfs", target, "tmpfs", MS_NOSUID | MS_NODEV, options)) fail(target);
 }
 
+// Unlike a remount, mount_setattr also reaches the mounts below. Older C libraries do not declare it.
+bool try_to_make_read_only(const char *target) {
+    enum { MOUNT_SETATTR_NUMBER = 442, IS_RECURSIVE = 0x8000, IS_READ_ONLY = 1 };
+    uint64_t attributes[4] = {IS_READ_ONLY};
+    return !syscall(MOUNT_SETATTR_NUMBER, AT_FDCWD, target, IS_RECURSIVE, attributes, sizeof attributes);
+}
+
+// Through these directories, a node would reach the host's cgroups, the user's terminals and POSIX message queues. Not
+// every host has them, so failures are ignored.
+static void cover_kernel_directories(void) {
+    try_to_make_read_only("/sys");
+    mount("tmpfs", "/dev/mqueue", "tmpfs", MS_RDONLY, NULL);
+    if (!mount("devpts", "/dev/pts", "devpts", MS_NOSUID | MS_NOEXEC, "newinstance,ptmxmode=0666,mode=0620"))
+        mount("/dev/pts/ptmx", "/dev/ptmx", NULL, MS_BIND, NULL);
+}
+
 void open_given_directories(void) {
     for (int i = 0; i < given_count; i++)
         if ((given_fds[i] = open_path(given[i])) < 0) fail(given[i]);
@@ -232,6 +249,7 @@ void enter_mount_namespace(const char *directory, char **command) {
     char *working_directory = getcwd(NULL, 0);
     find_node_directories(directory, command);
     mount_directories(directory);
+    cover_kernel_directories();
     // Otherwise a node that starts in /tmp would reach the host's /tmp through relative paths.
     if (working_directory && chdir(working_directory)) log_line("%s: %s", working_directory, strerror(errno));
     free(working_directory);

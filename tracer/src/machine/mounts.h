@@ -19,6 +19,9 @@ void give_directory(const char *path);
 void open_given_directories(void);
 void mount_given_directories(void);
 
+// Makes a mount and all mounts below it read-only. Returns false, with errno set, if that fails.
+bool try_to_make_read_only(const char *target);
+
 // Copies a regular file with this status to a new path. Does nothing if the file cannot be read.
 void copy_file(const char *from, const char *to, const struct stat *s);
 

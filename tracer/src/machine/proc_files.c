@@ -6,14 +6,18 @@
 #include "base/proc.h"
 #include "core/threads.h"
 #include "core/virtual_pids.h"
+#include "machine/limits.h"
+#include "machine/socket_tables.h"
 #include "shared/clock.h"
 #include "shared/nanos.h"
 #include "shared/state.h"
 
 #include <ctype.h>
+#include <fnmatch.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -28,7 +32,7 @@ static bool write_sealed_usage(FILE *to, const char *line) {
     bool is_resident = starts_with(line, "VmHWM") || starts_with(line, "VmRSS") || starts_with(line, "RssAnon");
     if (strstr(line, "ctxt_switches:")) fprintf(to, "%.*s:\t0\n", length, line);
     else if (starts_with(line, "Cpus_allowed")) fprintf(to, "%.*s:\t%d\n", length, line, !strstr(line, "_list"));
-    else if (starts_with(line, "SigQ")) fputs("SigQ:\t0/65536\n", to);
+    else if (starts_with(line, "SigQ")) fputs("SigQ:\t0/18446744073709551615\n", to);
     else if (starts_with(line, "Vm") || starts_with(line, "Rss"))
         fprintf(to, "%.*s:\t%8d kB\n", length, line, is_size ? SEALED_SIZE_KB : is_resident ? SEALED_RESIDENT_KB : 0);
     else return false;
@@ -61,7 +65,18 @@ static void write_status(FILE *to, char *text, pid_t pid) {
 
 // The constants are field numbers from proc(5).
 static void write_stat(FILE *to, char *text, pid_t pid) {
-    enum { STATE = 3, PARENT, GROUP, SESSION, TERMINAL, GROUP_OF_TERMINAL, USER_TIME = 14, PRIORITY = 18, START = 22 };
+    enum {
+        STATE = 3,
+        PARENT,
+        GROUP,
+        SESSION,
+        TERMINAL,
+        GROUP_OF_TERMINAL,
+        USER_TIME = 14,
+        PRIORITY = 18,
+        NICE,
+        START = 22
+    };
     char *name = strchr(text, ' '), *rest = strrchr(text, ')');
     if (!name || !rest) return;
     struct thread *t = find_thread(pid);
@@ -71,6 +86,7 @@ static void write_stat(FILE *to, char *text, pid_t pid) {
         bool is_id = field == GROUP || field == SESSION || field == GROUP_OF_TERMINAL;
         if (field == PARENT) fprintf(to, " %d", virtual_parent(pid, atoi(value)));
         else if (is_id) fprintf(to, " %d", to_virtual_pid(atoi(value)));
+        else if (field == PRIORITY || field == NICE) fprintf(to, " %d", atoi(value) - getpriority(PRIO_PROCESS, 0));
         else if (field == START)
             fprintf(to, " %ld",
                     clock_ticks(clock_origin(CLOCK_MONOTONIC) + (t && t->process ? t->process->start_time : 0)));
@@ -113,14 +129,39 @@ static void write_zero_counters(FILE *to, char *text, pid_t pid) {
     }
 }
 
-// Only a measurement has a name that ends with a colon. The other lines describe the mappings.
-static void write_smaps(FILE *to, char *text, pid_t pid) {
+// Writes a line that describes a mapping. The host's inode numbers become the count of the files so far.
+static void write_mapping(FILE *to, const char *line, unsigned long *last_inode, int *files) {
+    enum { NAME_COLUMN = 73 };
+    unsigned long inode;
+    int device_start = 0, name_start = 0;
+    if (sscanf(line, "%*s %*s %*s %n%*s %lu %n", &device_start, &inode, &name_start) != 1 || !inode) {
+        fprintf(to, "%s\n", line);
+        return;
+    }
+    *files += inode != *last_inode;
+    *last_inode = inode;
+    int length = fprintf(to, "%.*s%02x:%02x %d ", device_start, line, DISK_MAJOR, DISK_MINOR, *files);
+    fprintf(to, "%*s%s\n", length < NAME_COLUMN ? NAME_COLUMN - length : 0, "", line + name_start);
+}
+
+// In smaps, the lines that describe a mapping alternate with fields, whose names end with a colon.
+static void write_maps(FILE *to, char *text, pid_t pid) {
+    unsigned long last_inode = 0;
+    int files = 0;
     for (char *line = strtok(text, "\n"); line; line = strtok(NULL, "\n")) {
-        int length = (int) strcspn(line, " ");
-        bool is_usage = length && line[length - 1] == ':' && strstr(line, " kB") && !strstr(line, "Size:");
-        if (is_usage) fprintf(to, "%.*s 0 kB\n", length, line);
+        int length = (int) strcspn(line, " \t");
+        if (!length || line[length - 1] != ':') write_mapping(to, line, &last_inode, &files);
+        else if (strstr(line, " kB") && !strstr(line, "Size:")) fprintf(to, "%.*s 0 kB\n", length, line);
         else fprintf(to, "%s\n", line);
     }
+}
+
+// The other lines have the host's inode numbers, and the real state of timers.
+static void write_fdinfo(FILE *to, char *text, pid_t pid) {
+    for (char *line = strtok(text, "\n"); line; line = strtok(NULL, "\n"))
+        if (starts_with(line, "Pid:")) fprintf(to, "Pid:\t%d\n", to_virtual_pid(atoi(line + strlen("Pid:"))));
+        else if (starts_with(line, "pos:") || starts_with(line, "flags:") || starts_with(line, "eventfd-count:"))
+            fprintf(to, "%s\n", line);
 }
 
 static int compare_lines(const void *a, const void *b) { return strcmp(*(char *const *) a, *(char *const *) b); }
@@ -136,16 +177,24 @@ static void write_sorted_lines(FILE *to, char *text, pid_t pid) {
     for (size_t i = 0; i < count; i++) fprintf(to, "%s\n", lines[i]);
 }
 
-// On a sealed machine, the files whose paths end like this are rewritten too. The counters of the network depend on
-// TCP's timers, which count real time, and some include the sockets of the host.
+// On a sealed machine, these files in the directory of a process or thread are rewritten too. The counters of the
+// network depend on TCP's timers, which count real time, and some include the sockets of the host.
 static const struct {
-    const char *ending;
+    const char *pattern;
     void (*write)(FILE *to, char *text, pid_t pid);
 } measurements[] = {
-    {"/net/dev", write_zero_counters},       {"/net/snmp", write_zero_counters},
-    {"/net/netstat", write_zero_counters},   {"/net/sockstat", write_zero_counters},
-    {"/net/sockstat6", write_zero_counters}, {"/smaps", write_smaps},
-    {"/smaps_rollup", write_smaps},          {"/net/if_inet6", write_sorted_lines},
+    {"net/dev", write_zero_counters},
+    {"net/snmp", write_zero_counters},
+    {"net/netstat", write_zero_counters},
+    {"net/sockstat*", write_zero_counters},
+    {"net/if_inet6", write_sorted_lines},
+    {"net/tcp*", write_ip_sockets},
+    {"net/udp*", write_ip_sockets},
+    {"net/unix", write_unix_sockets},
+    {"maps", write_maps},
+    {"smaps*", write_maps},
+    {"fdinfo/[0-9]*", write_fdinfo},
+    {"limits", write_limits},
 };
 
 static const struct {
@@ -163,23 +212,26 @@ static const char *rewrite(const char *below_proc, void (*write)(FILE *to, char 
     if (!read_proc(text, sizeof text, "%s", below_proc)) return NULL;
     // The program has opened the previous file by now.
     if (last) fclose(last);
-    last = fdopen(create_memory_file("proc", copy), "w");
+    // A record recognizes a memory map by this name.
+    last = fdopen(create_memory_file(write == write_maps ? "maps" : "proc", copy), "w");
     if (!last) fail("fdopen");
     write(last, text, atoi(below_proc));
     fflush(last);
     return copy;
 }
 
-static bool ends_with(const char *text, const char *ending) {
-    return strlen(text) >= strlen(ending) && !strcmp(text + strlen(text) - strlen(ending), ending);
+// Returns what follows the directory of a process or thread in a path below /proc, or the whole path if it has none.
+static const char *skip_process_directory(const char *below_proc) {
+    int end = 0;
+    sscanf(below_proc, "%*[0-9]/%ntask/%*[0-9]/%n", &end, &end);
+    return below_proc + end;
 }
 
 const char *rewrite_proc_file(const char *path) {
-    const char *below_proc = path + strlen("/proc/"), *file = strrchr(path, '/') + 1;
+    const char *below_proc = path + strlen("/proc/"), *file = skip_process_directory(below_proc);
     for (size_t i = 0; i < sizeof measurements / sizeof *measurements && shared->sealed.is_enabled; i++)
-        if (ends_with(path, measurements[i].ending)) return rewrite(below_proc, measurements[i].write);
-    bool is_of_process = isdigit((unsigned char) *below_proc);
-    if (!is_of_process && file != below_proc) return NULL;
+        if (!fnmatch(measurements[i].pattern, file, FNM_PATHNAME)) return rewrite(below_proc, measurements[i].write);
+    bool is_of_process = file != below_proc;
     for (size_t i = 0; i < sizeof rewritten / sizeof *rewritten; i++)
         if (!strcmp(file, rewritten[i].name) && is_of_process == rewritten[i].is_of_process)
             return rewrite(below_proc, rewritten[i].write);

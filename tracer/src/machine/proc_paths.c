@@ -8,38 +8,40 @@
 #include "core/virtual_pids.h"
 #include "machine/directories.h"
 #include "machine/file_status.h"
-#include "machine/identity.h"
+#include "machine/hidden_paths.h"
 #include "machine/mounts.h"
-#include "machine/proc_files.h"
 #include "patch/redirect.h"
 #include "shared/replaced_files.h"
 
 #include <ctype.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <fnmatch.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
-// Reads the path in the argument at `index`. A path that is relative to an open directory in /proc is made absolute.
+// Reads the path in the argument at `index`. A path that is relative to a directory in /proc or /sys is made absolute.
 static void read_path_arg(struct thread *t, int index, char *name, size_t size) {
-    char link[48], found[64] = "";
+    char link[48], found[MAX_PATH_LENGTH] = "";
     read_string(t, syscall_arg(t, index), name, size);
-    int dirfd = index ? (int) syscall_arg(t, 0) : AT_FDCWD;
-    if (!*name || *name == '/' || dirfd == AT_FDCWD) return;
-    snprintf(link, sizeof link, "/proc/%d/fd/%d", t->process->pid, dirfd);
+    if (!*name || *name == '/') return;
+    path_for_tracer(t, index ? (int) syscall_arg(t, 0) : AT_FDCWD, "", link, sizeof link);
     ssize_t length = readlink(link, found, sizeof found - 2);
-    if (length < 5 || strncmp(found, "/proc", 5)) return;
+    if (length < 0) return;
     found[length++] = '/';
-    memmove(name + length, name, size - length - 1);
+    if ((!starts_with(found, "/proc/") && !starts_with(found, "/sys/")) || strlen(name) + length >= size) return;
+    memmove(name + length, name, strlen(name) + 1);
     memcpy(name, found, length);
 }
 
-// Returns whether the first `length` bytes of a path are a directory whose entries are processes or threads.
-static bool is_process_directory(const char *path, size_t length) {
-    return length == strlen("/proc/") || !strncmp(path + length - strlen("/task/"), "/task/", strlen("/task/"));
+// Returns whether the entries of a directory are processes or threads. The path ends with a slash.
+static bool is_process_directory(const char *path) {
+    return !strcmp(path, "/proc/") || !fnmatch("/proc/*/task/", path, FNM_PATHNAME);
 }
 
 // Replaces virtual ids and "self" in a path with real ids. Returns whether there was a virtual id.
@@ -47,7 +49,6 @@ static bool translate_path(struct thread *t, const char *name, char *path, size_
     bool has_vpid = false;
     size_t length = 0;
     path[0] = 0;
-    if (strncmp(name, "/proc/", 6)) return false;
     if (!strncmp(name, "/proc/self/", 11)) {
         length = (size_t) snprintf(path, size, "/proc/%d", t->process->pid);
         name += 10;
@@ -58,54 +59,65 @@ static bool translate_path(struct thread *t, const char *name, char *path, size_
     while (*name && length + 12 < size) {
         char *end;
         int number = isdigit((unsigned char) *name) && name[-1] == '/' ? (int) strtol(name, &end, 10) : 0;
-        if (number && (*end == '/' || !*end) && to_visible_pid(number) != number
-            && is_process_directory(path, length)) {
+        if (number && (*end == '/' || !*end) && to_visible_pid(number) != number && is_process_directory(path)) {
             length += (size_t) snprintf(path + length, size - length, "%d", to_visible_pid(number));
             name = end;
             has_vpid = true;
         } else {
             path[length++] = *name++;
+            path[length] = 0;
         }
     }
-    path[length] = 0;
     return has_vpid;
 }
 
-const char *proc_substitute(struct thread *t, int index) {
-    static char path[320];
-    char name[MAX_PATH_LENGTH];
+bool read_real_path(struct thread *t, int index, char *path, size_t size) {
+    char name[PATH_MAX];
     read_path_arg(t, index, name, sizeof name);
-    if (!starts_with(name, "/proc/")) return NULL;
-    bool has_vpid = translate_path(t, name, path, sizeof path);
-    const char *copy = sealed_substitute(path);
-    if (!copy) copy = rewrite_proc_file(path);
-    if (copy) return copy;
-    return has_vpid ? path : NULL;
+    if (starts_with(name, "/proc/")) return translate_path(t, name, path, size);
+    snprintf(path, size, "%s", name);
+    return false;
+}
+
+bool replace_path_arg(struct thread *t, int index, const char *path) {
+    // A longer path would overwrite the thread's stack.
+    enum { MAX_SIZE = 512 };
+    if (strlen(path) >= MAX_SIZE) return false;
+    write_memory(t, scratch_address(t), path, strlen(path) + 1);
+    set_syscall_arg(t, index, scratch_address(t));
+    return true;
+}
+
+// Stores the target of a link in /proc if that has a process id or an inode number. Returns whether it has.
+static bool read_virtual_link(struct thread *t, const char *path, char *text, size_t size) {
+    struct stat s;
+    if (!strcmp(path, "/proc/self")) return snprintf(text, size, "%d", t->vpid);
+    if (!strcmp(path, "/proc/thread-self")) return snprintf(text, size, "%d/task/%d", t->vpid, t->vtid);
+    memset(text, 0, size);
+    if (!shared->sealed.is_enabled || !starts_with(path, "/proc/") || readlink(path, text, size - 1) < 0) return false;
+    if ((!starts_with(text, "socket:[") && !starts_with(text, "pipe:[")) || stat(path, &s)) return false;
+    char *number = strchr(text, '[') + 1;
+    return snprintf(number, size - (size_t) (number - text), "%lu]", virtual_inode(find_file(s.st_dev, s.st_ino)));
 }
 
 void on_path_call(struct thread *t) {
-    char name[256], path[320], text[32];
-    bool has_only_name = syscall_number(t) == SYS_stat || syscall_number(t) == SYS_lstat
-                         || syscall_number(t) == SYS_access || syscall_number(t) == SYS_readlink
-                         || syscall_number(t) == SYS_chdir;
+    char path[PATH_MAX], text[48];
+    long number = syscall_number(t);
+    bool has_only_name = number == SYS_stat || number == SYS_lstat || number == SYS_access || number == SYS_readlink
+                         || number == SYS_chdir;
     // The other syscalls take a directory first.
     int index = !has_only_name;
     if (redirect_to_shim(t)) return;
-    read_path_arg(t, index, name, sizeof name);
-    if (is_hidden_path(name)) return return_from_syscall(t, -ENOENT);
-    import_host_entry(name);
-    bool is_process = !strcmp(name, "/proc/self"), is_thread = !strcmp(name, "/proc/thread-self");
-    if ((is_process || is_thread) && (syscall_number(t) == SYS_readlink || syscall_number(t) == SYS_readlinkat)) {
-        size_t length = (size_t) snprintf(text, sizeof text, is_thread ? "%d/task/%d" : "%d", t->vpid, t->vtid);
-        if (length > syscall_arg(t, index + 2)) length = syscall_arg(t, index + 2);
+    bool has_vpid = read_real_path(t, index, path, sizeof path);
+    if (is_hidden_path(path)) return return_from_syscall(t, -ENOENT);
+    import_host_entry(path);
+    if ((number == SYS_readlink || number == SYS_readlinkat) && read_virtual_link(t, path, text, sizeof text)) {
+        size_t length = strlen(text) < syscall_arg(t, index + 2) ? strlen(text) : syscall_arg(t, index + 2);
         return return_from_syscall(t,
                                    write_memory(t, syscall_arg(t, index + 1), text, length) ? (long) length : -EFAULT);
     }
-    if (translate_path(t, name, path, sizeof path)) {
-        write_memory(t, scratch_address(t), path, strlen(path) + 1);
-        set_syscall_arg(t, index, scratch_address(t));
-    }
-    if (shared->sealed.is_enabled && status_arg_index(syscall_number(t)) >= 0) return return_file_status(t, index);
+    if (has_vpid && !replace_path_arg(t, index, path)) return return_from_syscall(t, -ENAMETOOLONG);
+    if (shared->sealed.is_enabled && status_arg_index(number) >= 0) return return_file_status(t, index);
     resume_thread(t);
 }
 
@@ -126,7 +138,9 @@ static size_t translate_entries(const char *read, size_t length, char *written, 
         from = (const struct linux_dirent64 *) read;
         struct linux_dirent64 *to = (struct linux_dirent64 *) (written + size);
         int pid = atoi(from->d_name);
-        if (pid && pid != getpid() && !is_own_pid(pid)) continue;
+        char path[sizeof "/proc/" + NAME_MAX];
+        snprintf(path, sizeof path, "/proc/%s", from->d_name);
+        if (pid ? pid != getpid() && !is_own_pid(pid) : is_hidden_path(path)) continue;
         *to = *from;
         if (shared->sealed.is_enabled)
             to->d_ino = inode_of_entry(-1, "", shared->sealed.proc_device, from->d_ino, false);

@@ -4,9 +4,16 @@
 
 #include "shared/state.h"
 
-// Returns the path that `t` must open in place of the one in its argument at `index`, or null if that is not a special
-// file in /proc. The result is valid until the next call.
-const char *proc_substitute(struct thread *t, int index);
+#include <stdbool.h>
+#include <stddef.h>
+
+// Reads the path in the thread's argument at `index`. A path in /proc gets the kernel's ids in place of virtual ids and
+// of "self", and the id of a process outside the run becomes one that does not exist. Returns whether an id has
+// changed.
+bool read_real_path(struct thread *t, int index, char *path, size_t size);
+
+// Makes a copy of `path` the thread's argument at `index`. Returns false if it is too long for that.
+bool replace_path_arg(struct thread *t, int index, const char *path);
 
 // Handles stat, access, readlink, their variants, and chdir, and resumes the thread.
 void on_path_call(struct thread *t);

@@ -40,8 +40,6 @@ void enter_namespace(bool with_test_network) {
     uid_t user = geteuid();
     if (unshare(CLONE_NEWNET) && !enter_user_namespace(CLONE_NEWNET))
         fail_without_network(geteuid() == user ? "unshare" : "root has no capability SETFCAP");
-    // PostgreSQL takes the key of its shared memory from an inode number, which is the same on all sealed machines.
-    if (unshare(CLONE_NEWIPC)) log_line("System V IPC stays that of the host: %s", strerror(errno));
     if (with_test_network) connect_wire(own_address);
     set_loopback_up();
     set_network_sysctls();

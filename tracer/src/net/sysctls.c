@@ -26,6 +26,8 @@ static const struct sysctl of_namespace[] = {
     // The defaults of these depend on the host's memory or on the version of Linux.
     {"ipv4/tcp_max_syn_backlog", "4096"},
     {"core/somaxconn", "4096"},
+    // As in Docker, every user may listen on every port.
+    {"ipv4/ip_unprivileged_port_start", "0"},
     // TIME-WAIT would keep a port busy for a minute of real time.
     {"ipv4/tcp_max_tw_buckets", "0"},
     // The kernel would give up on a closed socket whose peer does not read after two minutes of real time.

@@ -91,7 +91,7 @@ static bool read_target(struct thread *t, int fd, char target[PATH_MAX]) {
 
 bool is_memory_map(struct thread *t, int fd) {
     char target[PATH_MAX];
-    return read_target(t, fd, target) && !fnmatch("/proc/*/maps", target, 0);
+    return read_target(t, fd, target) && (!fnmatch("/proc/*/maps", target, 0) || !fnmatch("/memfd:maps*", target, 0));
 }
 
 void add_descriptor(struct text *text, struct thread *t, int fd) {

@@ -8,6 +8,7 @@
 #include "core/observer.h"
 #include "core/threads.h"
 #include "machine/accounts.h"
+#include "machine/limits.h"
 #include "patch/cycle_counter.h"
 #include "sched/scheduler.h"
 #include "sched/stops.h"
@@ -24,7 +25,6 @@
 #include <string.h>
 #include <sys/personality.h>
 #include <sys/ptrace.h>
-#include <sys/resource.h>
 #include <unistd.h>
 
 // These are the exit codes that a shell would give.
@@ -47,15 +47,6 @@ static void sort_environment(void) {
     qsort(environ, count, sizeof *environ, compare_variables);
 }
 
-// Servers size their tables by this limit, and some programs close every possible descriptor.
-static void limit_open_files(void) {
-    enum { MAX_OPEN_FILES = 65536 };
-    struct rlimit limit;
-    if (getrlimit(RLIMIT_NOFILE, &limit)) return;
-    limit.rlim_cur = limit.rlim_max = limit.rlim_max < MAX_OPEN_FILES ? limit.rlim_max : MAX_OPEN_FILES;
-    setrlimit(RLIMIT_NOFILE, &limit);
-}
-
 // Runs in the child. It waits for a byte on `may_start`, which says that the tracer has attached.
 static void execute(char **command, int may_start) {
     char byte;
@@ -67,7 +58,7 @@ static void execute(char **command, int may_start) {
     disable_go_aes_hash();
     if (shared->sealed.is_enabled) {
         sort_environment();
-        limit_open_files();
+        reset_inherited_settings();
     }
     if (read(may_start, &byte, 1) != 1) _exit(NOT_STARTED);
     switch_user(command);

@@ -70,9 +70,9 @@ bool shim_path_call(struct thread *t, struct syscall *call, int index) {
         if (from && !copy_from_program(&name[i], from + i, 1)) return false;
         is_in_proc = name[i] == PROC[i];
     }
-    // A number may be a process id, relative to an open /proc.
+    // A number or "self" may name a process, relative to /proc.
     bool starts_with_number = name[0] >= '0' && name[0] <= '9';
-    if (is_in_proc || starts_with_number) return false;
+    if (is_in_proc || starts_with_number || has_prefix(from, "self")) return false;
     return shared->sealed.is_enabled ? sealed_path_call(t, call, from) : execute_polling_call(t, call, -ENOENT);
 }
 
@@ -100,6 +100,10 @@ bool shim_open(struct syscall *call, int index) {
         !raw_syscall(&(struct syscall){SYS_newfstatat, {(uint64_t) AT_FDCWD, (uint64_t) name, (uint64_t) &found}});
     if (!is_there && shared->sealed.is_enabled && may_be_imported(name)) return false;
     if (is_there && !S_ISREG(found.st_mode) && !S_ISDIR(found.st_mode)) return false;
+    // A link or a relative path may also lead into /proc or /sys, where a missing number may be a virtual id.
+    if (is_there && (found.st_dev == shared->sealed.proc_device || found.st_dev == shared->sealed.sys_device))
+        return false;
+    if (!is_there && *name >= '0' && *name <= '9') return false;
     call->number = raw_syscall(call);
     return true;
 }

@@ -65,11 +65,18 @@ static nanos deadline_of(struct thread *t) {
     return is_queue ? to_virtual_time(CLOCK_REALTIME, to_nanos(time)) : shared->now + to_nanos(time);
 }
 
+static bool is_system_v(long number) {
+    return number == SYS_semop || number == SYS_semtimedop || number == SYS_msgsnd || number == SYS_msgrcv;
+}
+
 void on_lock_or_queue(struct thread *t) {
     uint64_t args[6];
-    translate_ipc_id(t);
     for (int i = 0; i < 6; i++) args[i] = syscall_arg(t, i);
-    if (!may_block(t)) return resume_thread(t);
+    if (is_system_v(syscall_number(t))) args[0] = (uint64_t) to_real_ipc_id((int) args[0]);
+    if (!may_block(t)) {
+        set_syscall_arg(t, 0, args[0]);
+        return resume_thread(t);
+    }
     nanos deadline = t->restart_deadline ? t->restart_deadline : deadline_of(t);
     int would_block = make_nonblocking(t, args);
     // The kernel's own timeout would count real time.

@@ -14,6 +14,7 @@
 #include "machine/files.h"
 #include "machine/identity.h"
 #include "machine/ipc_ids.h"
+#include "machine/limits.h"
 #include "machine/pids.h"
 #include "machine/priorities.h"
 #include "machine/proc_paths.h"
@@ -22,12 +23,14 @@
 #include "patch/fault_handler.h"
 #include "syscalls/async_io.h"
 #include "syscalls/copies.h"
+#include "syscalls/defaults.h"
 #include "syscalls/futex.h"
 #include "syscalls/handlers.h"
 #include "syscalls/timers.h"
 
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/audit.h>
 #include <linux/filter.h>
 #include <linux/fs.h>
 #include <linux/seccomp.h>
@@ -38,6 +41,7 @@
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
@@ -104,6 +108,7 @@ static const struct rule rules[] = {
     {SYS_times, on_times},
     {SYS_sysinfo, on_sysinfo},
     {SYS_getrusage, on_getrusage},
+    {SYS_mincore, on_mincore},
 
     // These concern children and signals.
     {SYS_wait4, on_wait_for_child},
@@ -126,6 +131,8 @@ static const struct rule rules[] = {
     {SYS_getrandom, on_getrandom},
     {SYS_open, on_open},
     {SYS_openat, on_open},
+    {SYS_openat2, on_open},
+    {SYS_creat, on_open},
     {SYS_getdents64, on_getdents},
     {SYS_getdents, on_getdents},
     {SYS_newfstatat, on_path_call},
@@ -164,7 +171,7 @@ static const struct rule rules[] = {
     {SYS_ioprio_get, on_priority},
     {SYS_ioprio_set, on_priority},
     {SYS_pidfd_open, on_pid_args},
-    {SYS_prlimit64, on_pid_args},
+    {SYS_prlimit64, on_resource_limit},
     {SYS_process_vm_readv, on_pid_args},
     {SYS_process_vm_writev, on_pid_args},
     {SYS_kcmp, on_pid_args},
@@ -190,6 +197,8 @@ static const struct rule rules[] = {
     {SYS_msgctl, on_ipc_use},
     {SYS_shmctl, on_ipc_use},
     {SYS_shmat, on_ipc_use},
+    {SYS_mq_open, on_queue_name},
+    {SYS_mq_unlink, on_queue_name},
 };
 
 // These syscalls stop only if the disk is simulated, or if they change files and such changes are watched.
@@ -217,8 +226,6 @@ static const struct rule disk_rules[] = {
     {SYS_sync_file_range, on_sync_file_range},
 
     // These change names.
-    {SYS_creat, on_other_open},
-    {SYS_openat2, on_other_open},
     {SYS_mkdir, on_name_change},
     {SYS_mkdirat, on_name_change},
     {SYS_rmdir, on_name_change},
@@ -235,8 +242,15 @@ static const struct rule disk_rules[] = {
 
 // These syscalls stop only on a sealed machine.
 static const struct rule sealed_rules[] = {
-    {SYS_uname, on_uname},   {SYS_fstat, on_fstat},   {SYS_statfs, on_statfs}, {SYS_fstatfs, on_statfs},
-    {SYS_execve, on_execve}, {SYS_getcpu, on_getcpu}, {SYS_rseq, on_rseq},
+    {SYS_uname, on_uname},
+    {SYS_fstat, on_fstat},
+    {SYS_statfs, on_statfs},
+    {SYS_fstatfs, on_statfs},
+    {SYS_execve, on_execve},
+    {SYS_getcpu, on_getcpu},
+    {SYS_rseq, on_rseq},
+    {SYS_getrlimit, on_resource_limit},
+    {SYS_setrlimit, on_resource_limit},
 };
 
 // These syscalls stop only if accounts are simulated.
@@ -263,6 +277,12 @@ static const struct rule account_rules[] = {
     {SYS_fchownat, on_chown},
 };
 
+// Older headers lack the name of the prctl by which processes share a core.
+enum { SCHED_CORE_OPTION = 62 };
+
+#define NEW_NAMESPACES \
+    (CLONE_NEWNS | CLONE_NEWCGROUP | CLONE_NEWUTS | CLONE_NEWIPC | CLONE_NEWUSER | CLONE_NEWPID | CLONE_NEWNET)
+
 // Programs make these syscalls often, so they stop only if the low 32 bits of one argument match.
 static const struct conditional_rule {
     int number, arg_index;
@@ -270,6 +290,19 @@ static const struct conditional_rule {
     unsigned value;
     void (*handle)(struct thread *t);
 } conditional_rules[] = {
+    // These forms would reach the host. The mode of a block device also has the bit S_IFCHR.
+    {SYS_mknod, 1, HAS_ANY_BIT, S_IFCHR, fail_with_eperm},
+    {SYS_mknodat, 2, HAS_ANY_BIT, S_IFCHR, fail_with_eperm},
+    {SYS_clone, 0, HAS_ANY_BIT, NEW_NAMESPACES, fail_with_eperm},
+    {SYS_unshare, 0, HAS_ANY_BIT, NEW_NAMESPACES, fail_with_eperm},
+    {SYS_ioctl, 1, EQUALS, TIOCSTI, fail_with_eperm},
+    {SYS_ioctl, 1, EQUALS, TIOCLINUX, fail_with_eperm},
+    {SYS_prctl, 0, EQUALS, SCHED_CORE_OPTION, fail_with_einval},
+
+    // The results of these would depend on the host's pool of huge pages, and on its page cache.
+    {SYS_mmap, 3, HAS_ANY_BIT, MAP_HUGETLB, fail_with_enomem},
+    {SYS_preadv2, 5, HAS_ANY_BIT, RWF_NOWAIT, fail_with_eopnotsupp},
+
     {SYS_mmap, 3, HAS_ANY_BIT, MAP_SHARED, on_shared_mmap},
     {SYS_ioctl, 1, EQUALS, FICLONE, on_clone_ioctl},
     {SYS_ioctl, 1, EQUALS, FICLONERANGE, on_clone_ioctl},
@@ -293,12 +326,8 @@ static const struct conditional_rule {
 };
 
 // For a node, these syscalls succeed at once. Its files need not survive a crash of this machine, and disks are slow.
-static const int skipped[] = {SYS_fsync, SYS_fdatasync, SYS_sync, SYS_syncfs};
-
-// These syscalls fail with ENOSYS, and programs fall back to others. Older headers lack the names of the futex calls.
-enum { FUTEX_WAITV_NUMBER = 449, FUTEX_WAKE_NUMBER = 454, FUTEX_WAIT_NUMBER = 455, FUTEX_REQUEUE_NUMBER = 456 };
-static const int refused[] = {SYS_io_uring_setup, SYS_perf_event_open, FUTEX_WAITV_NUMBER,
-                              FUTEX_WAKE_NUMBER,  FUTEX_WAIT_NUMBER,   FUTEX_REQUEUE_NUMBER};
+// Locking would take memory from the user's other programs, and would succeed or fail depending on the user.
+static const int skipped[] = {SYS_fsync, SYS_fdatasync, SYS_sync, SYS_syncfs, SYS_mlock, SYS_mlock2, SYS_mlockall};
 
 static void call_handler(struct thread *t) {
     long number = syscall_number(t);
@@ -312,7 +341,8 @@ static void call_handler(struct thread *t) {
         if (disk_rules[i].number == number) return is_disk_simulated() ? disk_rules[i].handle(t) : resume_thread(t);
     for (size_t i = 0; i < COUNT(conditional_rules); i++) {
         const struct conditional_rule *rule = &conditional_rules[i];
-        bool matches = rule->match == HAS_ANY_BIT || rule->value == (unsigned) syscall_arg(t, rule->arg_index);
+        unsigned arg = (unsigned) syscall_arg(t, rule->arg_index);
+        bool matches = rule->match == HAS_ANY_BIT ? arg & rule->value : arg == rule->value;
         if (rule->number == number && matches) return rule->handle(t);
     }
     resume_thread(t);
@@ -344,8 +374,7 @@ void dispatch_syscall(struct thread *t) {
 
 // Holds a BPF program while it is being built.
 struct filter {
-    struct sock_filter code[2 * (COUNT(rules) + COUNT(refused) + COUNT(disk_rules) + COUNT(skipped))
-                            + 2 * (COUNT(sealed_rules) + COUNT(account_rules)) + 5 * COUNT(conditional_rules) + 5];
+    struct sock_filter code[BPF_MAXINSNS];
     unsigned short length;
 };
 
@@ -367,34 +396,80 @@ static void add_return_if_equal(struct filter *f, unsigned value, unsigned actio
     add_return(f, action);
 }
 
+static void add_conditional_rules(struct filter *f) {
+    for (size_t i = 0; i < COUNT(conditional_rules); i++) {
+        const struct conditional_rule *rule = &conditional_rules[i];
+        if (rule->handle == on_shared_mmap && !is_disk_simulated()) continue;
+        add_test(f, BPF_JEQ, rule->number, 4);
+        add_load(f, offsetof(struct seccomp_data, args) + sizeof(uint64_t) * rule->arg_index);
+        add_test(f, rule->match == HAS_ANY_BIT ? BPF_JSET : BPF_JEQ, rule->value, 1);
+        add_return(f, SECCOMP_RET_TRACE);
+        add_load(f, offsetof(struct seccomp_data, nr));
+    }
+}
+
+// Only the ioctls of terminals and sockets reach the kernel. Those of file systems and devices would change the host,
+// or tell where it has put a file, so they fail as they do for a file that does not know them.
+static void add_ioctl_rule(struct filter *f) {
+    enum { TYPE_MASK = _IOC_TYPEMASK << _IOC_TYPESHIFT, LENGTH = 7 };
+    add_test(f, BPF_JEQ, SYS_ioctl, LENGTH);
+    add_load(f, offsetof(struct seccomp_data, args[1]));
+    f->code[f->length++] = (struct sock_filter) BPF_STMT(BPF_ALU | BPF_AND | BPF_K, TYPE_MASK);
+    add_return_if_equal(f, TCGETS & TYPE_MASK, SECCOMP_RET_ALLOW);
+    add_return_if_equal(f, SIOCATMARK & TYPE_MASK, SECCOMP_RET_ALLOW);
+    add_return(f, SECCOMP_RET_ERRNO | ENOTTY);
+}
+
+static bool has_rule(const struct rule *table, size_t count, int number) {
+    for (size_t i = 0; i < count; i++)
+        if (table[i].number == number) return true;
+    return false;
+}
+
+// Returns what the filter does with a syscall that matches no conditional rule.
+static unsigned action_for(int number) {
+    if (has_rule(rules, COUNT(rules), number)
+        || ((is_disk_simulated() || is_watched_call(number)) && has_rule(disk_rules, COUNT(disk_rules), number))
+        || (shared->sealed.is_enabled && has_rule(sealed_rules, COUNT(sealed_rules), number))
+        || (shared->sealed.simulates_accounts && has_rule(account_rules, COUNT(account_rules), number)))
+        return SECCOMP_RET_TRACE;
+    // An errno of 0 makes the syscall succeed.
+    for (size_t i = 0; i < COUNT(skipped) && is_controlled; i++)
+        if (skipped[i] == number) return SECCOMP_RET_ERRNO;
+    int error = default_error(number);
+    return error ? SECCOMP_RET_ERRNO | (unsigned) error : SECCOMP_RET_ALLOW;
+}
+
+// Adds one test for each range of numbers that have the same action. The last range also has the syscalls of x32.
+static void add_actions(struct filter *f) {
+    unsigned action = action_for(0);
+    for (int number = 1; number <= SYSCALL_LIMIT; number++) {
+        unsigned next = action_for(number);
+        if (next == action) continue;
+        f->code[f->length++] = (struct sock_filter) BPF_JUMP(BPF_JMP | BPF_JGE | BPF_K, (unsigned) number, 1, 0);
+        add_return(f, action);
+        action = next;
+    }
+    // The tracer skips a syscall by giving it the number -1, and the filter must not replace its result.
+    add_return_if_equal(f, (unsigned) -1, SECCOMP_RET_ALLOW);
+    add_return(f, action);
+}
+
 bool install_seccomp_filter(void) {
-    struct filter f = {.length = 0};
+    static struct filter f;
     // The shim's own syscalls never stop. The upper half of the address identifies it.
     add_load(&f, offsetof(struct seccomp_data, instruction_pointer) + 4);
     add_return_if_equal(&f, SHIM_ADDRESS >> 32, SECCOMP_RET_ALLOW);
 
+    // The syscalls of 32-bit programs have other numbers, so no rule would apply to them.
+    add_load(&f, offsetof(struct seccomp_data, arch));
+    f.code[f.length++] = (struct sock_filter) BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, NATIVE_AUDIT_ARCH, 1, 0);
+    add_return(&f, SECCOMP_RET_ERRNO | ENOSYS);
+
     add_load(&f, offsetof(struct seccomp_data, nr));
-    for (size_t i = 0; i < COUNT(rules); i++) add_return_if_equal(&f, rules[i].number, SECCOMP_RET_TRACE);
-    for (size_t i = 0; i < COUNT(refused); i++) add_return_if_equal(&f, refused[i], SECCOMP_RET_ERRNO | ENOSYS);
-    for (size_t i = 0; i < COUNT(disk_rules); i++)
-        if (is_disk_simulated() || is_watched_call(disk_rules[i].number))
-            add_return_if_equal(&f, disk_rules[i].number, SECCOMP_RET_TRACE);
-    for (size_t i = 0; i < COUNT(sealed_rules) && shared->sealed.is_enabled; i++)
-        add_return_if_equal(&f, sealed_rules[i].number, SECCOMP_RET_TRACE);
-    for (size_t i = 0; i < COUNT(account_rules) && shared->sealed.simulates_accounts; i++)
-        add_return_if_equal(&f, account_rules[i].number, SECCOMP_RET_TRACE);
-    // An errno of 0 makes the syscall succeed.
-    for (size_t i = 0; i < COUNT(skipped) && is_controlled; i++) add_return_if_equal(&f, skipped[i], SECCOMP_RET_ERRNO);
-    for (size_t i = 0; i < COUNT(conditional_rules); i++) {
-        const struct conditional_rule *rule = &conditional_rules[i];
-        if (rule->handle == on_shared_mmap && !is_disk_simulated()) continue;
-        add_test(&f, BPF_JEQ, rule->number, 4);
-        add_load(&f, offsetof(struct seccomp_data, args) + sizeof(uint64_t) * rule->arg_index);
-        add_test(&f, rule->match == HAS_ANY_BIT ? BPF_JSET : BPF_JEQ, rule->value, 1);
-        add_return(&f, SECCOMP_RET_TRACE);
-        add_load(&f, offsetof(struct seccomp_data, nr));
-    }
-    add_return(&f, SECCOMP_RET_ALLOW);
+    add_conditional_rules(&f);
+    add_ioctl_rule(&f);
+    add_actions(&f);
 
     struct sock_fprog program = {f.length, f.code};
     return prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 && prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &program) == 0;

@@ -1,6 +1,6 @@
 // Says which syscalls stop for the tracer, and which function handles each. Both the seccomp filter and the dispatch
 // are derived from the tables here. To intercept another syscall, write a handler as handlers.h describes, and add a
-// row.
+// row. defaults.h says what happens to all other syscalls.
 #pragma once
 
 #include "shared/state.h"
