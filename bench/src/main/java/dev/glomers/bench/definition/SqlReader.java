@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Reads the statements of a request, and turns their variables into parameters. */
 final class SqlReader {
@@ -16,18 +15,10 @@ final class SqlReader {
     private static final String ROW = "row";
     private static final List<String> TRANSACTION_CONTROL =
             List.of("BEGIN", "START", "COMMIT", "END", "ROLLBACK", "ABORT", "PREPARE", "XA");
-    private static final Pattern VARIABLE = Pattern.compile("\\$(?:\\{([^}]*+)}|(\\w++(?:\\.\\w++)*+))");
-    private static final String WORD_OR_VARIABLE = "|(?<word>\\w[\\w$]*+)|" + VARIABLE.pattern();
-    private static final Pattern POSTGRES_TOKEN = Pattern.compile(
-            "(?<comment>--[^\\n]*+|/\\*.*?\\*/)"
-                    + "|(?<quoted>[eE]'(?:[^'\\\\]++|\\\\.|'')*+'|'[^']*+'|\"[^\"]*+\"|(?<tag>\\$(?:[A-Za-z_]\\w*+)?\\$).*?\\k<tag>)"
-                    + WORD_OR_VARIABLE,
-            Pattern.DOTALL);
-    private static final Pattern MYSQL_TOKEN = Pattern.compile(
-            "(?<comment>(?:--\\s|#)[^\\n]*+|/\\*.*?\\*/)"
-                    + "|(?<quoted>'(?:[^'\\\\]++|\\\\.)*+'|\"(?:[^\"\\\\]++|\\\\.)*+\"|`[^`]*+`)"
-                    + WORD_OR_VARIABLE,
-            Pattern.DOTALL);
+    /** PostgreSQL counts the parameters of a statement in 16 bits. */
+    private static final int MAX_VARIABLES = 65_535;
+
+    private static final int MAX_VARIABLE_LENGTH = 1000;
 
     private final TemplateReader reader;
     private final SqlDialect dialect;
@@ -57,14 +48,24 @@ final class SqlReader {
         List<SqlTransaction.Parameter> parameters = new ArrayList<>();
         StringBuilder bound = new StringBuilder();
         String verb = "";
-        Matcher token = (dialect == SqlDialect.MYSQL ? MYSQL_TOKEN : POSTGRES_TOKEN).matcher(sql);
-        while (token.find()) {
-            if (token.group("quoted") != null || token.group("word") != null) {
-                refuseVariablesIn(token.group(), source);
-                verb = verb.isEmpty() ? token.group().toUpperCase(Locale.ROOT) : verb;
-            } else if (token.group("comment") == null) {
-                parameters.add(parameter(token.group().replaceAll("[${}]", ""), source, isFirst));
-                token.appendReplacement(bound, Matcher.quoteReplacement(dialect.placeholder(parameters.size())));
+        int copied = 0;
+        for (SqlTokens.Token token : SqlTokens.of(sql, dialect)) {
+            String text = sql.substring(token.start(), token.end());
+            switch (token.kind()) {
+                case WORD, QUOTED -> {
+                    refuseVariablesIn(text, source);
+                    verb = verb.isEmpty() ? text.toUpperCase(Locale.ROOT) : verb;
+                }
+                case VARIABLE -> {
+                    parameters.add(parameter(name(text), source, isFirst));
+                    bound.append(sql, copied, token.start()).append(dialect.placeholder(parameters.size()));
+                    copied = token.end();
+                }
+                case UNTERMINATED ->
+                    source.refuse(
+                            text + " without an end, at character " + (token.start() + 1) + " of the statement",
+                            "a statement whose quotes and comments end",
+                            "close it, and put the statement in YAML's quotes if it has a comma or a #");
             }
         }
         if (TRANSACTION_CONTROL.contains(verb)) {
@@ -75,14 +76,22 @@ final class SqlReader {
             source.refuse("a statement other than COPY", "use INSERT or SELECT");
         } else if (sql.contains("\0")) {
             source.refuse("a statement without a null character", "");
+        } else if (dialect == SqlDialect.POSTGRES && parameters.size() > MAX_VARIABLES) {
+            source.refuse(parameters.size() + " variables in a statement", "at most " + MAX_VARIABLES, "");
         }
-        return new SqlTransaction.Statement(token.appendTail(bound).toString(), verb, parameters);
+        return new SqlTransaction.Statement(
+                bound.append(sql, copied, sql.length()).toString(), verb, parameters);
+    }
+
+    /** The variable without its dollar sign and its braces. */
+    private static String name(String variable) {
+        return variable.startsWith("${") ? variable.substring(2, variable.length() - 1) : variable.substring(1);
     }
 
     private void refuseVariablesIn(String text, Yaml source) {
-        Matcher variable = VARIABLE.matcher(text);
+        Matcher variable = SqlTokens.VARIABLE.matcher(text);
         while (variable.find()) {
-            String name = variable.group().replaceAll("[${}]", "").split("\\.", 2)[0];
+            String name = name(variable.group()).split("\\.", 2)[0];
             if ((name.equals(ROW) || reader.names().contains(name)) && !text.startsWith("$", variable.end())) {
                 source.refuse(
                         variable.group() + " inside quotes or a name",
@@ -101,7 +110,9 @@ final class SqlReader {
             }
             return new SqlTransaction.OfRow(name.substring(ROW.length() + 1));
         }
-        if (name.matches("[A-Za-z].*")) {
+        if (name.length() > MAX_VARIABLE_LENGTH) {
+            source.refuse("$" + name, "a variable of at most " + MAX_VARIABLE_LENGTH + " characters", "");
+        } else if (name.matches("[A-Za-z].*")) {
             values.add(reader.read(new Yaml.Scalar(source.place(), "${" + name + "}", Yaml.Kind.TEXT)));
         } else {
             source.refuse("$" + name, "a variable such as $value or $key", "draw random numbers below value");
