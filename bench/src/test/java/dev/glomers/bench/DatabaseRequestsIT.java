@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Workloads whose requests go to real PostgreSQL and Redis servers. */
+/** Workloads whose requests go to real PostgreSQL, MariaDB and Redis servers. */
 class DatabaseRequestsIT {
     private static final String KILLS = "--nemesis kill --nemesis-interval 0.7";
     /** The users plain and hashed log in with the methods password and md5, and all others with SCRAM. */
@@ -145,6 +145,35 @@ class DatabaseRequestsIT {
         assertTrue(run.completions().stream()
                 .anyMatch(op -> op.type() == OpType.FAIL
                         && String.valueOf(BenchRun.error(op)).contains("Duplicate entry")));
+    }
+
+    @Tag("long")
+    @Test
+    void aMariaDbWithBinaryKeysAndWithoutAutocommitIsValid() throws IOException {
+        BenchRun run = test("""
+            services: {db: {use: mariadb}}
+            workload:
+              databases: {db: {protocol: mysql}}
+              setup:
+                sql: db
+                query:
+                  - CREATE TABLE accounts AS SELECT UNHEX('9f3c81d2aa5b4e07b1c6e4f08d7a2c95') AS id, 0 AS n
+                  - CREATE TABLE tickets (id BINARY(16) PRIMARY KEY)
+                  - CREATE SEQUENCE numbers START WITH 128
+                  - CREATE TABLE notes (id INT PRIMARY KEY)
+                  - SET GLOBAL autocommit = 0
+              requests:
+                add:
+                  value: $1..5
+                  sql: db
+                  query: [SELECT id FROM accounts FOR UPDATE, UPDATE accounts SET n = n + $value WHERE id = $row.id]
+                read: {read-only: true, at-end: also, sql: db, query: SELECT n FROM accounts}
+                generate: {sql: db, query: "INSERT INTO tickets VALUES (UNHEX(LPAD(HEX(NEXTVAL(numbers)), 32, '0'))) RETURNING id"}
+                note: {value: $unique, sql: db, query: INSERT INTO notes VALUES ($value)}
+                notes: {read-only: true, at-end: only, sql: db, query: SELECT id FROM notes}
+              check: [counter, unique-ids, set: {add: note, read: notes}]
+            """, "");
+        assertEquals(Bench.VALID, run.exitCode(), run::toString);
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -28,22 +29,31 @@ public final class JsonEdn {
 
     /** Converts a value. The keys of objects stay strings. */
     public static @Nullable Object value(JsonNode node) {
+        return value(node, JsonEdn::number);
+    }
+
+    /** Converts a value without rounding its decimals to doubles, since those of a database can have more digits. */
+    public static @Nullable Object exactValue(JsonNode node) {
+        return value(node, number -> number.isBigDecimal() ? number.decimalValue() : number(number));
+    }
+
+    private static @Nullable Object value(JsonNode node, Function<JsonNode, Object> numbers) {
         return switch (node.getNodeType()) {
             case NULL, MISSING -> null;
             case BOOLEAN -> node.booleanValue();
             case STRING -> node.stringValue();
-            case NUMBER -> number(node);
+            case NUMBER -> numbers.apply(node);
             case ARRAY -> {
                 List<@Nullable Object> list = new ArrayList<>(node.size());
                 for (JsonNode element : node) {
-                    list.add(value(element));
+                    list.add(value(element, numbers));
                 }
                 yield list;
             }
             case OBJECT -> {
                 Map<String, @Nullable Object> map = new LinkedHashMap<>();
                 for (Map.Entry<String, JsonNode> entry : node.properties()) {
-                    map.put(entry.getKey(), value(entry.getValue()));
+                    map.put(entry.getKey(), value(entry.getValue(), numbers));
                 }
                 yield map;
             }

@@ -86,24 +86,24 @@ sealed interface DefinedResponse {
             }
             ArrayNode values = Json.array();
             rows.forEach(row -> values.add(row.size() == 1 ? row.iterator().next() : row));
-            return JsonEdn.value(isOneValue && values.size() <= 1 ? values.path(0) : values);
+            return JsonEdn.exactValue(isOneValue && values.size() <= 1 ? values.path(0) : values);
         }
 
         @Override
         public void addVariables(Map<String, @Nullable Object> variables) {
-            variables.put(DefinedClient.REPLY, JsonEdn.value(rows));
+            variables.put(DefinedClient.REPLY, JsonEdn.exactValue(rows));
         }
     }
 
     record OfRedis(JsonNode reply) implements DefinedResponse {
         @Override
         public @Nullable Object defaultResult(@Nullable Object sent) {
-            return JsonEdn.value(reply);
+            return JsonEdn.exactValue(reply);
         }
 
         @Override
         public void addVariables(Map<String, @Nullable Object> variables) {
-            variables.put(DefinedClient.REPLY, JsonEdn.value(reply));
+            variables.put(DefinedClient.REPLY, JsonEdn.exactValue(reply));
         }
     }
 

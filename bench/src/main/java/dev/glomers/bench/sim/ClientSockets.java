@@ -5,14 +5,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The TCP connections of a client whose protocol only needs a stream of bytes. */
-public final class ClientSockets {
+public final class ClientSockets implements Connector {
     private static final int FIRST_PORT = 60_000;
     private static final int PORTS = 5_000;
 
     private final Connections connections;
     private final String address;
     /** By their local endpoints. */
-    private final Map<String, Socket> open = new TreeMap<>();
+    private final Map<String, SimulatedSocket> open = new TreeMap<>();
 
     private int opened;
 
@@ -26,22 +26,30 @@ public final class ClientSockets {
     }
 
     /** One connection. Its listener hears nothing after {@link #close}. */
-    public final class Socket {
+    public interface Socket {
+        void send(byte[] bytes);
+
+        void close();
+    }
+
+    private final class SimulatedSocket implements Socket {
         private final String from;
         private final String to;
         private final Listener listener;
 
-        private Socket(String from, String to, Listener listener) {
+        private SimulatedSocket(String from, String to, Listener listener) {
             this.from = from;
             this.to = to;
             this.listener = listener;
         }
 
+        @Override
         public void send(byte[] bytes) {
             connections.send(new Segment(
                     from, to, Segment.Kind.BYTES, Base64.getEncoder().encodeToString(bytes)));
         }
 
+        @Override
         public void close() {
             if (open.remove(from, this)) {
                 connections.send(new Segment(from, to, Segment.Kind.END));
@@ -55,9 +63,10 @@ public final class ClientSockets {
         this.address = address;
     }
 
+    @Override
     public Socket connect(String node, int port, Listener listener) {
         String from = address + ":" + (FIRST_PORT + opened++ % PORTS);
-        Socket socket = new Socket(from, connections.addressOf(node) + ":" + port, listener);
+        SimulatedSocket socket = new SimulatedSocket(from, connections.addressOf(node) + ":" + port, listener);
         open.put(from, socket);
         connections.send(new Segment(from, socket.to, Segment.Kind.CONNECT));
         return socket;
@@ -65,7 +74,7 @@ public final class ClientSockets {
 
     /** Ignores a segment that belongs to none of these connections. */
     public void receive(Segment segment) {
-        Socket socket = open.get(segment.to());
+        SimulatedSocket socket = open.get(segment.to());
         if (socket == null) {
             return;
         }

@@ -3,6 +3,7 @@ package dev.glomers.bench.client.database;
 import dev.glomers.bench.client.Cause;
 import dev.glomers.bench.client.Reply;
 import dev.glomers.bench.sim.ClientSockets;
+import dev.glomers.bench.sim.Connector;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.Seconds;
 import dev.glomers.node.Timer;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -23,14 +25,17 @@ import tools.jackson.databind.JsonNode;
  * {@link #send} and {@link #read}. It ends a request itself after a timeout or a lost connection, and never repeats one.
  */
 final class DatabaseConnection implements ClientSockets.Listener {
-    private static final int MAX_RESPONSE_BYTES = 16 << 20;
+    private static final int MAX_RESPONSE_MIB = 64;
+    /** A value of one byte in a response takes up to 200 bytes of memory. */
+    private static final int MAX_RESPONSE_VALUES = 1_000_000;
     /** Shorter than the pause before the final requests, so these never use a connection that broke unnoticed. */
     private static final Duration MAX_IDLE = Duration.ofSeconds(4);
 
     private final EventLoop loop;
-    private final ClientSockets.Socket socket;
+    private final Supplier<ClientSockets.Socket> connect;
     private final String server;
     private final List<Timer> timers = new ArrayList<>();
+    private ClientSockets.Socket socket;
     private ByteBuffer input = ByteBuffer.allocate(0);
     private boolean isConnected;
     private boolean isLoggedIn;
@@ -49,10 +54,11 @@ final class DatabaseConnection implements ClientSockets.Listener {
     /** A request that has not ended yet. */
     private static final class Call {
         private final DatabaseRequest request;
-        private final Runnable start;
         private final Consumer<Reply<JsonNode>> done;
+        private Runnable start;
         private boolean isSent;
-        private int receivedBytes;
+        private long receivedBytes;
+        private long receivedValues;
         /** Decodes the next message, and returns what to do with it. */
         private @Nullable Function<ByteBuffer, Runnable> reader;
 
@@ -63,10 +69,19 @@ final class DatabaseConnection implements ClientSockets.Listener {
         }
     }
 
-    DatabaseConnection(EventLoop loop, ClientSockets sockets, String node, int port) {
+    DatabaseConnection(EventLoop loop, Connector sockets, String node, int port) {
         this.loop = loop;
         this.server = node + ":" + port;
-        this.socket = sockets.connect(node, port, this);
+        this.connect = () -> sockets.connect(node, port, this);
+        this.socket = connect.get();
+    }
+
+    /** Replaces the socket during the login, and runs {@code start} as soon as the new one is connected. */
+    void reconnect(Runnable start) {
+        socket.close();
+        input = ByteBuffer.allocate(0);
+        current().start = start;
+        socket = connect.get();
     }
 
     /** Runs {@code start} as soon as the connection is established, and calls {@code done} once. */
@@ -112,6 +127,15 @@ final class DatabaseConnection implements ClientSockets.Listener {
         };
     }
 
+    /** Counts values of the response before they are converted, and ends the request if there are too many. */
+    void countValues(int count) {
+        Call receiving = current();
+        receiving.receivedValues += count;
+        if (receiving.receivedValues > MAX_RESPONSE_VALUES) {
+            throw new MalformedException("the response has more than " + MAX_RESPONSE_VALUES + " values");
+        }
+    }
+
     /** Runs a task later, unless the request ends first. */
     void after(Duration delay, Runnable task) {
         timers.add(loop.schedule(delay.toNanos(), task));
@@ -130,6 +154,7 @@ final class DatabaseConnection implements ClientSockets.Listener {
         } else if (!isClosed) {
             after(MAX_IDLE, this::close);
         }
+        input = ByteBuffer.allocate(0);
         ended.done.accept(reply);
     }
 
@@ -179,21 +204,28 @@ final class DatabaseConnection implements ClientSockets.Listener {
             close();
             return;
         }
-        input = ByteBuffer.allocate(input.remaining() + bytes.length)
-                .put(input)
-                .put(bytes)
-                .flip();
         receiving.receivedBytes += bytes.length;
         try {
-            if (receiving.receivedBytes > MAX_RESPONSE_BYTES) {
-                throw new MalformedException("the response is larger than 16 MiB");
+            if (receiving.receivedBytes > MAX_RESPONSE_MIB << 20) {
+                throw new MalformedException("the response is larger than " + MAX_RESPONSE_MIB + " MiB");
             }
+            append(bytes);
             readMessages(receiving);
         } catch (MalformedException e) {
             String why = String.valueOf(e.getMessage());
             receiving.request.mistakes().record(receiving.request.name(), server + ": " + why);
             lost(why);
         }
+    }
+
+    /** The buffer grows by a factor, so that a large value in many segments is not copied once for each of them. */
+    private void append(byte[] bytes) {
+        if (input.capacity() - input.limit() < bytes.length) {
+            int needed = input.remaining() + bytes.length;
+            input = ByteBuffer.allocate(needed + needed / 2).put(input).flip();
+        }
+        int end = input.limit();
+        input.limit(end + bytes.length).put(end, bytes);
     }
 
     private void readMessages(Call receiving) {

@@ -3,7 +3,7 @@ package dev.glomers.bench.client.database;
 import dev.glomers.bench.client.Reply;
 import dev.glomers.bench.client.Transport;
 import dev.glomers.bench.random.Seed;
-import dev.glomers.bench.sim.ClientSockets;
+import dev.glomers.bench.sim.Connector;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.wire.ErrorCode;
 import java.util.LinkedHashMap;
@@ -17,10 +17,13 @@ import tools.jackson.databind.JsonNode;
 public final class DatabaseTransport implements Transport<DatabaseRequest, JsonNode> {
     private final String clientId;
     private final EventLoop loop;
-    private final ClientSockets sockets;
+    private final Connector sockets;
     private final Services services;
-    private final Map<List<Object>, DatabaseConnection> connections = new LinkedHashMap<>();
+    private final Map<List<Object>, Client> clients = new LinkedHashMap<>();
     private Seed seed;
+
+    /** @param session empty for Redis */
+    private record Client(DatabaseConnection connection, Optional<SqlSession> session) {}
 
     /**
      * What requests can name.
@@ -42,7 +45,7 @@ public final class DatabaseTransport implements Transport<DatabaseRequest, JsonN
         }
     }
 
-    public DatabaseTransport(String clientId, EventLoop loop, ClientSockets sockets, Services services, Seed seed) {
+    public DatabaseTransport(String clientId, EventLoop loop, Connector sockets, Services services, Seed seed) {
         this.clientId = clientId;
         this.loop = loop;
         this.sockets = sockets;
@@ -66,11 +69,10 @@ public final class DatabaseTransport implements Transport<DatabaseRequest, JsonN
             done.accept(DatabaseConnection.failed(ErrorCode.NODE_NOT_FOUND, error));
             return;
         }
-        connections.values().removeIf(DatabaseConnection::isClosed);
-        DatabaseConnection connection = connections.computeIfAbsent(
-                List.of(node, database, request.operation().getClass()),
-                key -> new DatabaseConnection(loop, sockets, node, database.port()));
-        connection.begin(request, () -> start(connection, request), reply -> {
+        clients.values().removeIf(client -> client.connection.isClosed());
+        Client client = clients.computeIfAbsent(
+                List.of(node, database, request.operation().getClass()), key -> open(node, request));
+        client.connection.begin(request, () -> start(client, request), reply -> {
             if (reply instanceof Reply.Succeeded) {
                 request.mistakes().recordWorking(request.name());
             }
@@ -78,29 +80,36 @@ public final class DatabaseTransport implements Transport<DatabaseRequest, JsonN
         });
     }
 
-    private void start(DatabaseConnection connection, DatabaseRequest request) {
+    private Client open(String node, DatabaseRequest request) {
+        DatabaseConnection connection =
+                new DatabaseConnection(loop, sockets, node, request.database().port());
+        if (!(request.operation() instanceof SqlTransaction transaction)) {
+            return new Client(connection, Optional.empty());
+        }
+        SqlSession session = switch (transaction.dialect()) {
+            case POSTGRES -> new PostgresSession(connection);
+            case MYSQL -> new MysqlSession(connection);
+        };
+        return new Client(connection, Optional.of(session));
+    }
+
+    private void start(Client client, DatabaseRequest request) {
         if (request.operation() instanceof SqlTransaction transaction) {
-            boolean isMysql = transaction.dialect() == SqlDialect.MYSQL;
-            Runnable call = isMysql
-                    ? new MysqlCall(connection, request, transaction)::start
-                    : new PostgresCall(connection, request, transaction)::start;
-            if (connection.isLoggedIn()) {
-                call.run();
-                return;
-            }
-            seed = seed.next();
-            if (isMysql) {
-                new MysqlLogin(connection, request.database(), seed, call).start();
+            SqlSession session = client.session.orElseThrow();
+            SqlCall call = new SqlCall(client.connection, session, request, transaction);
+            if (client.connection.isLoggedIn()) {
+                call.start();
             } else {
-                new PostgresLogin(connection, request.database(), seed, call).start();
+                seed = seed.next();
+                session.logIn(request.database(), seed, call::start);
             }
         } else {
-            new RedisCall(connection, request, (RedisCommands) request.operation()).start();
+            new RedisCall(client.connection, request, (RedisCommands) request.operation()).start();
         }
     }
 
     @Override
     public void close() {
-        connections.values().forEach(DatabaseConnection::close);
+        clients.values().forEach(client -> client.connection.close());
     }
 }

@@ -32,6 +32,9 @@ final class MysqlLogin {
     /** A wrong user, password or database. */
     private static final List<String> MISTAKES = List.of("28", "42");
 
+    /** A change of the method, a request for the server's key and the encrypted password make four. */
+    private static final int MAX_ANSWERS = 4;
+
     private static final int HOST_NOT_PRIVILEGED = 1130;
 
     private final DatabaseConnection connection;
@@ -40,6 +43,7 @@ final class MysqlLogin {
     private final Seed seed;
     private final Runnable next;
     private byte[] nonce = new byte[NONCE_BYTES];
+    private int answers;
 
     MysqlLogin(DatabaseConnection connection, Database database, Seed seed, Runnable next) {
         this.connection = connection;
@@ -80,7 +84,7 @@ final class MysqlLogin {
                         | SECURE_CONNECTION
                         | MULTI_RESULTS
                         | PLUGIN_AUTH)
-                .putInt(1 << 24) // The largest packet.
+                .putInt(1 << 30) // The largest packet.
                 .put(UTF8MB4)
                 .array());
         response.writeBytes(name(database.user().isEmpty() ? "root" : database.user()));
@@ -97,6 +101,9 @@ final class MysqlLogin {
     }
 
     private void answer(MysqlPacket packet, byte[] body) {
+        if (++answers > MAX_ANSWERS) {
+            throw MysqlPacket.malformed();
+        }
         connection.send(MysqlPacket.encode(packet.sequence() + 1, body));
         connection.read(MysqlPacket::decode, this::handle);
     }

@@ -4,6 +4,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,9 @@ record MysqlPacket(int sequence, ByteBuffer body) {
     static final int ERROR = 0xff;
 
     private static final int NULL = 0xfb;
+
+    /** A part of this length is followed by another, which may be empty. */
+    private static final int MAX_PART_BYTES = 0xffffff;
 
     /** A row can also begin with the byte of an EOF packet, but is then at least this long. */
     private static final int MIN_LONG_ROW_BYTES = 9;
@@ -30,25 +34,41 @@ record MysqlPacket(int sequence, ByteBuffer body) {
     }
 
     static byte[] encode(int sequence, byte[] body) {
-        return ByteBuffer.allocate(Integer.BYTES + body.length)
-                .order(ByteOrder.LITTLE_ENDIAN)
-                .putInt(body.length | sequence << 24)
-                .put(body)
-                .array();
+        int parts = parts(body.length);
+        ByteBuffer packets =
+                ByteBuffer.allocate(parts * Integer.BYTES + body.length).order(ByteOrder.LITTLE_ENDIAN);
+        for (int i = 0; i < parts; i++) {
+            int length = Math.min(MAX_PART_BYTES, body.length - i * MAX_PART_BYTES);
+            packets.putInt(length | (sequence + i) << 24).put(body, i * MAX_PART_BYTES, length);
+        }
+        return packets.array();
     }
 
+    /** How many sequence numbers a body of this length uses. */
+    static int parts(int length) {
+        return length / MAX_PART_BYTES + 1;
+    }
+
+    /** Joins the parts of a long packet. It has the sequence number of the last one. */
     static MysqlPacket decode(ByteBuffer input) {
-        int header = Integer.reverseBytes(input.getInt());
-        int length = header & 0xffffff;
-        if (length == 0) {
+        List<ByteBuffer> parts = new ArrayList<>();
+        int header;
+        do {
+            header = Integer.reverseBytes(input.getInt());
+            int length = header & MAX_PART_BYTES;
+            if (length > input.remaining()) {
+                throw new BufferUnderflowException();
+            }
+            parts.add(input.slice(input.position(), length));
+            input.position(input.position() + length);
+        } while ((header & MAX_PART_BYTES) == MAX_PART_BYTES);
+        ByteBuffer body = ByteBuffer.allocate(
+                parts.stream().mapToInt(ByteBuffer::remaining).sum());
+        if (body.capacity() == 0) {
             throw malformed();
         }
-        if (length > input.remaining()) {
-            throw new BufferUnderflowException();
-        }
-        byte[] body = new byte[length];
-        input.get(body);
-        return new MysqlPacket(header >>> 24, ByteBuffer.wrap(body));
+        parts.forEach(body::put);
+        return new MysqlPacket(header >>> 24, body.flip());
     }
 
     static DatabaseConnection.MalformedException malformed() {
@@ -104,13 +124,12 @@ record MysqlPacket(int sequence, ByteBuffer body) {
     }
 
     /** The next value of a row. */
-    @Nullable
-    String value() {
+    byte @Nullable [] value() {
         if (body.hasRemaining() && Byte.toUnsignedInt(body.get(body.position())) == NULL) {
             body.get();
             return null;
         }
-        return text();
+        return bytes(count());
     }
 
     /** A string that ends with a null character, or with the packet. */

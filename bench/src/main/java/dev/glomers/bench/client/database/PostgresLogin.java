@@ -4,9 +4,11 @@ import dev.glomers.bench.random.Seed;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Opens a session on a new connection to PostgreSQL, without TLS. */
 final class PostgresLogin {
@@ -20,13 +22,23 @@ final class PostgresLogin {
     /** A wrong user, password or database. */
     private static final List<String> MISTAKES = List.of("28", "3D", "42");
 
+    private static final String PROTOCOL_VIOLATION = "08P01";
+    /** With a value below 1, the server rounds floating-point numbers, so that different ones look the same. */
+    private static final String FLOAT_DIGITS = "extra_float_digits";
+
     private final DatabaseConnection connection;
     private final Database database;
     private final String user;
-    private final Scram scram;
-    private final Runnable next;
+    private final Consumer<List<String>> next;
+    /** The settings that the session still needs, as {@code name = value}. */
+    private final List<String> missingSettings = new ArrayList<>();
 
-    PostgresLogin(DatabaseConnection connection, Database database, Seed seed, Runnable next) {
+    private Scram scram;
+    private boolean isRetry;
+    private boolean isAuthenticated;
+
+    /** @param next gets the settings that the session still needs */
+    PostgresLogin(DatabaseConnection connection, Database database, Seed seed, Consumer<List<String>> next) {
         this.connection = connection;
         this.database = database;
         this.user = database.user().isEmpty() ? "postgres" : database.user();
@@ -37,25 +49,49 @@ final class PostgresLogin {
     void start() {
         PostgresMessage.Builder startup = new PostgresMessage.Builder().int32(PROTOCOL_3);
         String name = database.name().isEmpty() ? user : database.name();
-        List.of("user", user, "database", name, "client_encoding", "UTF8", "").forEach(startup::string);
-        connection.send(startup.as(""));
+        List.of("user", user, "database", name, "client_encoding", "UTF8").forEach(startup::string);
+        if (isRetry) {
+            missingSettings.add(FLOAT_DIGITS + " = 3");
+        } else {
+            startup.string(FLOAT_DIGITS).string("3");
+        }
+        connection.send(startup.string("").as(""));
         connection.read(PostgresMessage::decode, this::handle);
     }
 
     private void handle(PostgresMessage message) {
-        if (message.type() == 'Z') {
-            next.run();
-        } else if (message.type() == 'E') {
-            PostgresMessage.ServerError error = message.error();
-            if (error.isIn(MISTAKES)) {
-                connection.abandonForMistake(error.text());
-            } else {
-                connection.lost(error.text());
+        Runnable proceed = () -> connection.read(PostgresMessage::decode, this::handle);
+        switch (message.type()) {
+            case 'R' -> authenticate(message).ifPresentOrElse(connection::abandonForMistake, proceed);
+            case 'E' -> endAfter(message.error());
+            case 'S' -> {
+                // Other styles abbreviate time zones, so that a time that is sent back can mean another instant.
+                if (message.string().equals("DateStyle") && !message.string().startsWith("ISO")) {
+                    missingSettings.add("DateStyle = ISO");
+                }
+                proceed.run();
             }
+            case 'K', 'N', 'v' -> proceed.run();
+            default -> {
+                if (message.type() != 'Z' || !isAuthenticated) {
+                    throw PostgresMessage.malformed();
+                }
+                next.accept(missingSettings);
+            }
+        }
+    }
+
+    private void endAfter(PostgresMessage.ServerError error) {
+        if (error.isIn(MISTAKES)) {
+            connection.abandonForMistake(error.text());
+        } else if (error.sqlState().equals(PROTOCOL_VIOLATION) && !isRetry) {
+            // PgBouncer accepts only a few settings in the StartupMessage.
+            isRetry = true;
+            isAuthenticated = false;
+            scram = scram.again();
+            connection.reconnect(this::start);
         } else {
-            Optional<String> problem = message.type() == 'R' ? authenticate(message) : Optional.empty();
-            problem.ifPresentOrElse(
-                    connection::abandonForMistake, () -> connection.read(PostgresMessage::decode, this::handle));
+            connection.lost(error.text());
         }
     }
 
@@ -63,6 +99,7 @@ final class PostgresLogin {
     private Optional<String> authenticate(PostgresMessage request) {
         int method = request.int32();
         if (method == OK) {
+            isAuthenticated = true;
             return Optional.empty();
         }
         if (database.password().isEmpty()) {
@@ -72,7 +109,8 @@ final class PostgresLogin {
         switch (method) {
             case CLEARTEXT -> answer.string(database.password());
             case MD5 -> answer.string("md5" + md5(md5(database.password() + user, new byte[0]), request.bytes(4)));
-            case SASL -> answer.string(Scram.MECHANISM).value(scram.clientFirst());
+            case SASL ->
+                answer.string(Scram.MECHANISM).value(scram.clientFirst().getBytes(StandardCharsets.UTF_8));
             case SASL_CONTINUE -> answer.bytes(scram.clientFinal(request.rest()).getBytes(StandardCharsets.UTF_8));
             case SASL_FINAL -> {
                 return scram.accepts(request.rest())

@@ -52,12 +52,8 @@ record PostgresMessage(char type, ByteBuffer body) {
         }
 
         /** A value after its length. */
-        Builder value(@Nullable String text) {
-            if (text == null) {
-                return int32(-1);
-            }
-            byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-            return int32(bytes.length).bytes(bytes);
+        Builder value(byte @Nullable [] value) {
+            return value == null ? int32(-1) : int32(value.length).bytes(value);
         }
 
         /** @param type a letter; empty for the StartupMessage */
@@ -102,7 +98,7 @@ record PostgresMessage(char type, ByteBuffer body) {
     }
 
     int int16() {
-        return ByteBuffer.wrap(bytes(Short.BYTES)).getShort();
+        return Short.toUnsignedInt(ByteBuffer.wrap(bytes(Short.BYTES)).getShort());
     }
 
     int int32() {
@@ -117,10 +113,9 @@ record PostgresMessage(char type, ByteBuffer body) {
         return text.toString(StandardCharsets.UTF_8);
     }
 
-    @Nullable
-    String value() {
+    byte @Nullable [] value() {
         int length = int32();
-        return length == -1 ? null : new String(bytes(length), StandardCharsets.UTF_8);
+        return length == -1 ? null : bytes(length);
     }
 
     String rest() {

@@ -3,12 +3,16 @@ package dev.glomers.bench.client.database;
 import dev.glomers.bench.client.Reply;
 import dev.glomers.wire.ErrorCode;
 import dev.glomers.wire.Json;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 
 /** Runs one request to Redis. It waits for each reply, since commands after a rejected MULTI would run one by one. */
 final class RedisCall {
@@ -33,69 +37,88 @@ final class RedisCall {
 
     void start() {
         Database database = request.database();
-        List<List<String>> login = new ArrayList<>();
+        List<List<JsonNode>> login = new ArrayList<>();
         if (!database.password().isEmpty()) {
             login.add(
                     database.user().isEmpty()
-                            ? List.of("AUTH", database.password())
-                            : List.of("AUTH", database.user(), database.password()));
+                            ? command("AUTH", database.password())
+                            : command("AUTH", database.user(), database.password()));
         }
         if (!database.name().isEmpty()) {
-            login.add(List.of("SELECT", database.name()));
+            login.add(command("SELECT", database.name()));
         }
-        prepare(connection.isLoggedIn() ? List.of() : login, this::run);
+        prepare(connection.isLoggedIn() ? List.of() : login, "OK", this::run);
     }
 
     private void run() {
         connection.beginSending();
-        List<List<String>> commands = new ArrayList<>();
-        request.values()
-                .forEach(words ->
-                        commands.add(words.valueStream().map(TextValues::text).toList()));
+        List<List<JsonNode>> commands = request.values()
+                .valueStream()
+                .map(words -> words.valueStream().toList())
+                .toList();
         if (operation.isTransaction()) {
-            commands.add(0, List.of("MULTI"));
-            prepare(commands, () -> execute(List.of("EXEC")));
+            Runnable exec = () -> send(command("EXEC"), reply -> connection.end(outcomeOfExec(commands, reply)));
+            prepare(List.of(command("MULTI")), "OK", () -> prepare(commands, "QUEUED", exec));
         } else {
-            execute(commands.get(0));
+            send(commands.get(0), reply -> connection.end(outcome(name(commands.get(0)), reply)));
         }
     }
 
-    /** Sends commands that have no effect on the data yet. */
-    private void prepare(List<List<String>> commands, Runnable next) {
+    /** Sends commands that have no effect on the data yet, and that the server acknowledges with this status. */
+    private void prepare(List<List<JsonNode>> commands, String status, Runnable next) {
         if (commands.isEmpty()) {
             next.run();
             return;
         }
         send(commands.get(0), reply -> {
-            String error = reply.error().orElse(null);
-            if (error == null) {
-                prepare(commands.subList(1, commands.size()), next);
-            } else if (UNAVAILABLE.contains(code(error))) {
-                connection.abandon(DatabaseConnection.failed(ErrorCode.TEMPORARILY_UNAVAILABLE, error));
+            if (reply.kind() == RedisReply.Kind.STATUS && reply.text().equals(status)) {
+                prepare(commands.subList(1, commands.size()), status, next);
+            } else if (reply.kind() != RedisReply.Kind.ERROR) {
+                throw RedisReply.malformed();
+            } else if (UNAVAILABLE.contains(code(reply.text()))) {
+                connection.abandon(DatabaseConnection.failed(ErrorCode.TEMPORARILY_UNAVAILABLE, reply.text()));
             } else {
-                connection.abandonForMistake(error);
+                connection.abandonForMistake(reply.text());
             }
         });
     }
 
-    private void execute(List<String> command) {
-        send(command, reply -> connection.end(outcome(command.get(0).toUpperCase(Locale.ROOT), reply)));
+    private Reply<JsonNode> outcome(String command, RedisReply reply) {
+        Optional<String> error = reply.error();
+        if (error.isPresent()) {
+            return outcomeOfError(error.get(), reply.kind() == RedisReply.Kind.ARRAY || SCRIPTS.contains(command));
+        }
+        JsonNode value = RedisValues.json(command, reply);
+        String text = Json.text(value);
+        return operation.refusals().stream().map(Json::text).anyMatch(text::equals)
+                ? DatabaseConnection.failed(ErrorCode.PRECONDITION_FAILED, "the reply was " + text)
+                : new Reply.Succeeded<>(value);
     }
 
-    private Reply<JsonNode> outcome(String command, RedisReply reply) {
-        String error = reply.error().orElse(null);
-        if (error == null) {
-            String text = Json.text(reply.value());
-            return operation.refusals().stream().map(Json::text).anyMatch(text::equals)
-                    ? DatabaseConnection.failed(ErrorCode.PRECONDITION_FAILED, "the reply was " + text)
-                    : new Reply.Succeeded<>(reply.value());
+    private Reply<JsonNode> outcomeOfExec(List<List<JsonNode>> commands, RedisReply reply) {
+        if (reply.kind() == RedisReply.Kind.NIL) {
+            return DatabaseConnection.failed(ErrorCode.TXN_CONFLICT, "the server aborted the transaction");
         }
+        Optional<String> error = reply.error();
+        if (error.isPresent()) {
+            // Redis does not roll back the other commands of a transaction.
+            return outcomeOfError(error.get(), reply.kind() == RedisReply.Kind.ARRAY);
+        }
+        if (reply.elements().size() != commands.size()) {
+            throw RedisReply.malformed();
+        }
+        ArrayNode values = Json.array();
+        for (int i = 0; i < commands.size(); i++) {
+            values.add(RedisValues.json(name(commands.get(i)), reply.elements().get(i)));
+        }
+        return new Reply.Succeeded<>(values);
+    }
+
+    private Reply<JsonNode> outcomeOfError(String error, boolean mayHaveRun) {
         boolean isUnavailable = UNAVAILABLE.contains(code(error));
         if (!isUnavailable) {
             request.mistakes().record(request.name(), error);
         }
-        // Redis does not roll back the other commands of a transaction.
-        boolean mayHaveRun = reply.value().isArray() || SCRIPTS.contains(command);
         return !mayHaveRun && (isUnavailable || REJECTED.contains(code(error)))
                 ? DatabaseConnection.failed(ErrorCode.ABORT, error)
                 : DatabaseConnection.indeterminate(error);
@@ -105,11 +128,28 @@ final class RedisCall {
         return error.split(" ", 2)[0];
     }
 
-    private void send(List<String> words, Consumer<RedisReply> next) {
-        StringBuilder command = new StringBuilder("*" + words.size() + "\r\n");
-        words.forEach(
-                word -> command.append("$" + word.getBytes(StandardCharsets.UTF_8).length + "\r\n" + word + "\r\n"));
-        connection.send(command.toString().getBytes(StandardCharsets.UTF_8));
-        connection.read(RedisReply::decode, next);
+    private static List<JsonNode> command(String... words) {
+        return Arrays.stream(words).map(TextValues::ofString).toList();
+    }
+
+    private static String name(List<JsonNode> command) {
+        return TextValues.text(command.get(0)).toUpperCase(Locale.ROOT);
+    }
+
+    private void send(List<JsonNode> words, Consumer<RedisReply> next) {
+        ByteArrayOutputStream command = new ByteArrayOutputStream();
+        command.writeBytes(line("*" + words.size()));
+        for (JsonNode word : words) {
+            byte[] bytes = TextValues.bytes(word);
+            command.writeBytes(line("$" + bytes.length));
+            command.writeBytes(bytes);
+            command.writeBytes(line(""));
+        }
+        connection.send(command.toByteArray());
+        RedisReply.read(connection, next);
+    }
+
+    private static byte[] line(String text) {
+        return (text + "\r\n").getBytes(StandardCharsets.US_ASCII);
     }
 }

@@ -30,6 +30,11 @@ final class Scram {
         this.nonce = nonce;
     }
 
+    /** A new exchange with the same password. */
+    Scram again() {
+        return new Scram(password, nonce + "2");
+    }
+
     /** PostgreSQL takes the user's name from the StartupMessage. */
     String clientFirst() {
         return "n,,n=,r=" + nonce;
@@ -37,7 +42,8 @@ final class Scram {
 
     String clientFinal(String serverFirst) {
         Matcher fields = SERVER_FIRST.matcher(serverFirst);
-        if (!fields.matches()
+        if (expectedServerFinal.isPresent()
+                || !fields.matches()
                 || !fields.group(1).startsWith(nonce)
                 || fields.group(2).length() % 4 != 0) {
             throw PostgresMessage.malformed();

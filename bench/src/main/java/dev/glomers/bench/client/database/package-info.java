@@ -1,4 +1,4 @@
-/** Clients of PostgreSQL and Redis on the simulated network. Start at {@link dev.glomers.bench.client.database.DatabaseTransport}. */
+/** Clients of PostgreSQL, MySQL and Redis on the simulated network. Start at {@link dev.glomers.bench.client.database.DatabaseTransport}. */
 @NullMarked
 package dev.glomers.bench.client.database;
 

@@ -1,0 +1,245 @@
+package dev.glomers.bench.client.database;
+
+import dev.glomers.bench.random.Seed;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** A session in the text protocol of MySQL and MariaDB. */
+final class MysqlSession implements SqlSession {
+    /**
+     * A server can ignore the character set of the login, and its defaults or its {@code init_connect} can change what
+     * a single statement and a COMMIT do.
+     */
+    private static final String SETTINGS = "SET NAMES utf8mb4, autocommit = 1, completion_type = 0";
+
+    private static final int UNKNOWN_VARIABLE = 1193;
+
+    private static final String SERIALIZATION_FAILURE = "40001";
+
+    /** Conflicts without an SQLSTATE: a record has changed since it was read, a lock wait timeout, and NOWAIT. */
+    private static final List<Integer> CONFLICTS = List.of(1020, 1205, 3572);
+
+    /** The classes of errors that the server raises before it commits. */
+    private static final List<String> BEFORE_COMMIT = List.of("21", "22", "23", "25", "42", "44", "45");
+
+    /**
+     * The same, without a class: safe updates, a truncated value, a read-only server (two codes), a missing default, an
+     * incorrect value, and MySQL's CHECK constraint.
+     */
+    private static final List<Integer> CODES_BEFORE_COMMIT = List.of(1175, 1265, 1290, 1836, 1364, 1366, 3819);
+
+    /** Errors in the statement or in its values. */
+    private static final List<String> MISTAKES = List.of("22", "3D", "42");
+
+    /** Any other statement may commit the transaction so far, as CREATE TABLE does, and as a procedure can. */
+    private static final List<String> ROW_VERBS = List.of("SELECT", "INSERT", "UPDATE", "DELETE", "REPLACE", "WITH");
+
+    private static final String QUERY = "\3";
+    private static final int BINARY_CHARACTER_SET = 63;
+
+    // The flags of the server's status.
+    private static final int IN_TRANSACTION = 1;
+    private static final int AUTOCOMMIT = 1 << 1;
+    private static final int MORE_RESULTS = 1 << 3;
+
+    private final DatabaseConnection connection;
+
+    /** That of the latest result. An error has none. */
+    private long status;
+
+    private boolean isInTransaction;
+
+    MysqlSession(DatabaseConnection connection) {
+        this.connection = connection;
+    }
+
+    @Override
+    public void logIn(Database database, Seed seed, Runnable next) {
+        new MysqlLogin(connection, database, seed, () -> configure(next)).start();
+    }
+
+    private void configure(Runnable next) {
+        Consumer<MysqlPacket.ServerError> afterError = error -> {
+            // A server that only imitates MySQL may lack a setting. Its status still shows an open transaction.
+            if (error.code() == UNKNOWN_VARIABLE || error.isIn(MISTAKES)) {
+                next.run();
+            } else {
+                connection.lost(error.text());
+            }
+        };
+        new Query(done -> next.run(), afterError).send(SETTINGS);
+    }
+
+    @Override
+    public void begin(Optional<String> isolation, Consumer<Result> next) {
+        Runnable start = () -> control("START TRANSACTION", next);
+        if (isolation.isEmpty()) {
+            start.run();
+        } else {
+            new Query(done -> start.run(), rejecting(next)).send("SET TRANSACTION ISOLATION LEVEL " + isolation.get());
+        }
+    }
+
+    @Override
+    public void execute(SqlTransaction.Statement statement, List<SqlValue> parameters, Consumer<Result> next) {
+        String[] parts = statement.sql().split(SqlDialect.MYSQL_PLACEHOLDER, -1);
+        StringBuilder sql = new StringBuilder(parts[0]);
+        for (int i = 1; i < parts.length; i++) {
+            sql.append(MysqlValues.literal(parameters.get(i - 1))).append(parts[i]);
+        }
+        boolean isAboutRows = ROW_VERBS.contains(statement.verb());
+        new Query(done -> next.accept(new Completed(done.rows, isAboutRows && done.foundRows == 0)), rejecting(next))
+                .send(sql.toString());
+    }
+
+    @Override
+    public void commit(Consumer<Result> next) {
+        control("COMMIT", next);
+    }
+
+    /** The server warns if the transaction has changed a table that cannot roll back, such as one of MyISAM. */
+    @Override
+    public void rollBack(Consumer<Boolean> next) {
+        new Query(done -> next.accept(done.warnings == 0), error -> connection.lost(error.text())).send("ROLLBACK");
+    }
+
+    @Override
+    public boolean isInTransaction() {
+        return isInTransaction;
+    }
+
+    @Override
+    public boolean mayCommitAPart(SqlTransaction.Statement statement) {
+        return !ROW_VERBS.contains(statement.verb());
+    }
+
+    private void control(String sql, Consumer<Result> next) {
+        new Query(done -> next.accept(new Completed(Optional.empty(), false)), rejecting(next)).send(sql);
+    }
+
+    private static Consumer<MysqlPacket.ServerError> rejecting(Consumer<Result> next) {
+        return error -> {
+            boolean isConflict = error.sqlState().equals(SERIALIZATION_FAILURE) || CONFLICTS.contains(error.code());
+            boolean precedesCommit =
+                    isConflict || error.isIn(BEFORE_COMMIT) || CODES_BEFORE_COMMIT.contains(error.code());
+            next.accept(new Rejected(error.text(), error.isIn(MISTAKES), isConflict, precedesCommit));
+        };
+    }
+
+    /** One statement, and the results that it has had so far. A procedure can have several. */
+    private final class Query {
+        private final Consumer<Query> afterResults;
+        private final Consumer<MysqlPacket.ServerError> afterError;
+        private Optional<SqlRows> rows = Optional.empty();
+        private long foundRows;
+        private long warnings;
+        private int nextSequence;
+
+        Query(Consumer<Query> afterResults, Consumer<MysqlPacket.ServerError> afterError) {
+            this.afterResults = afterResults;
+            this.afterError = afterError;
+        }
+
+        void send(String sql) {
+            byte[] body = (QUERY + sql).getBytes(StandardCharsets.UTF_8);
+            nextSequence = MysqlPacket.parts(body.length);
+            connection.send(MysqlPacket.encode(0, body));
+            readResult();
+        }
+
+        /** An error can take the place of any packet. */
+        private void read(Consumer<MysqlPacket> next) {
+            connection.read(MysqlPacket::decode, packet -> {
+                nextSequence += MysqlPacket.parts(packet.body().limit());
+                boolean isInSequence = (byte) packet.sequence() == (byte) (nextSequence - 1);
+                if (packet.type() == MysqlPacket.ERROR && !isInSequence) {
+                    // It is no answer to the statement. Servers say so why they close a connection.
+                    connection.lost(packet.error().text());
+                } else if (!isInSequence) {
+                    throw MysqlPacket.malformed();
+                } else if (packet.type() == MysqlPacket.ERROR) {
+                    isInTransaction |= (status & AUTOCOMMIT) == 0;
+                    afterError.accept(packet.error());
+                } else {
+                    next.accept(packet);
+                }
+            });
+        }
+
+        private void readResult() {
+            read(packet -> {
+                if (packet.type() == MysqlPacket.OK) {
+                    packet.bytes(1);
+                    foundRows = packet.count();
+                    packet.count(); // The last generated id.
+                    status = packet.integer(2);
+                    warnings = packet.integer(2);
+                    endResult();
+                } else {
+                    foundRows = 0;
+                    readColumns(packet.count(), new ArrayList<>());
+                }
+            });
+        }
+
+        private void endResult() {
+            isInTransaction = (status & IN_TRANSACTION) != 0;
+            if ((status & MORE_RESULTS) != 0) {
+                readResult();
+            } else {
+                afterResults.accept(this);
+            }
+        }
+
+        private void readColumns(long count, List<SqlRows.Column> columns) {
+            read(packet -> {
+                if (packet.isEof() != (columns.size() == count)) {
+                    throw MysqlPacket.malformed();
+                }
+                if (packet.isEof()) {
+                    SqlRows set = new SqlRows(connection, columns, MysqlValues::json);
+                    rows = Optional.of(set);
+                    readRows(set);
+                } else {
+                    connection.countValues(1);
+                    columns.add(column(packet));
+                    readColumns(count, columns);
+                }
+            });
+        }
+
+        private void readRows(SqlRows set) {
+            read(packet -> {
+                if (packet.isEof()) {
+                    packet.bytes(1);
+                    warnings = packet.integer(2);
+                    status = packet.integer(2);
+                    endResult();
+                    return;
+                }
+                set.add(packet::value);
+                if (packet.body().hasRemaining()) {
+                    throw MysqlPacket.malformed();
+                }
+                foundRows++;
+                readRows(set);
+            });
+        }
+    }
+
+    private static SqlRows.Column column(MysqlPacket definition) {
+        for (int i = 0; i < 4; i++) {
+            definition.text(); // The catalog, the schema, the table's alias, and the table.
+        }
+        String name = definition.text();
+        definition.text(); // The column without its alias.
+        definition.bytes(1); // The size of the rest.
+        boolean isBinary = definition.integer(2) == BINARY_CHARACTER_SET;
+        definition.bytes(4); // The column's width.
+        int type = (int) definition.integer(1);
+        return new SqlRows.Column(name, MysqlValues.typeOfValues(type, definition.integer(2)), isBinary);
+    }
+}
