@@ -15,7 +15,9 @@ enum Target {
     /** The bench's reader of what nodes print: lines. */
     STDOUT(StdoutAttack::run),
     /** The archive's readers of what another archive may hold: a JSON file. */
-    ARCHIVE(ArchiveAttack::run);
+    ARCHIVE(ArchiveAttack::run),
+    /** The clients of PostgreSQL, MySQL and Redis: see {@link DatabaseAttack} for the input's form. */
+    DATABASE(DatabaseAttack::run);
 
     private final Attack attack;
 
