@@ -60,11 +60,11 @@ class Sql:
                 cursor.execute(statement.replace("?", "%s"), request["values"] if "?" in statement else None)
                 rows = self.last_rows(cursor, rows)
             if len(statements) > 1 or self.is_in_transaction(connection):
-                cursor.execute(self.commit)
+                cursor.execute("COMMIT" + self.ending)
             return {"value": rows}
         except self.driver.Error as error:
             try:
-                connection.cursor().execute("ROLLBACK")
+                connection.cursor().execute("ROLLBACK" + self.ending)
             except self.driver.Error:
                 pass
             return {"error": repr(error)}
@@ -72,7 +72,7 @@ class Sql:
 
 class Postgres(Sql):
     socket = HOME + "/.s.PGSQL.5432"
-    commit = "COMMIT"
+    ending = ""
 
     def start(self):
         import psycopg2.extras
@@ -103,7 +103,7 @@ class Postgres(Sql):
 
 class Mysql(Sql):
     socket = HOME + "/socket"
-    commit = "COMMIT AND NO CHAIN NO RELEASE"
+    ending = " AND NO CHAIN NO RELEASE"
 
     def start(self):
         import pymysql
@@ -113,7 +113,7 @@ class Mysql(Sql):
         options = ["--no-defaults", "--datadir=" + HOME + "/data", "--innodb-use-native-aio=0", "--innodb-flush-log-at-trx-commit=0"]
         # Oracle's MySQL is used if it is on the PATH. MariaDB also installs a mysqld, but has no ibd2sdi.
         if shutil.which("ibd2sdi"):
-            server = ["mysqld", *options, "--mysqlx=off", "--skip-log-bin"]
+            server = [os.path.dirname(shutil.which("ibd2sdi")) + "/mysqld", *options, "--mysqlx=off", "--skip-log-bin"]
             subprocess.run([*server, "--initialize-insecure"], check=True, **QUIET)
         else:
             options.append("--innodb-log-file-size=32M")
