@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Reads an experiment's {@code node}, or one entry of its {@code nodes}, which have the same keys: the commands, the
@@ -36,8 +35,6 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
     private static final String CHALLENGES = "challenges";
     private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
     /** Files that an interpreter runs. */
-    private static final Pattern SCRIPT =
-            Pattern.compile("(?!-).*\\.(bash|cjs|clj|exs?|jar|jl|js|lua|mjs|php|pl|py|rb|sh|ts)");
 
     /** The experiment's directory. */
     Path folder() {
@@ -198,11 +195,14 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
             if (!program.contains("/") && SearchPath.ours().find(program).isEmpty() && isFile(home.folder(), program)) {
                 words.set(0, "./" + program);
             }
-            Optional<String> missing = missing(words, home.folder());
-            if (!place.isHandedIn()) {
-                check(first, words.get(0), home.folder(), missing);
-            } else if (missing.isPresent()) {
-                return Optional.of(Case.Node.missing(first.place(), home.node() + " has no " + missing.get() + "."));
+            if (place.isHandedIn()) {
+                Optional<String> missing = missing(words, home.folder());
+                if (missing.isPresent()) {
+                    return Optional.of(
+                            Case.Node.missing(first.place(), home.node() + " has no " + missing.get() + "."));
+                }
+            } else {
+                check(line, words, home.folder());
             }
         }
         NodeSpec spec = new NodeSpec.Command(Path.of(words.get(0)), words.subList(1, words.size()), Optional.of(home));
@@ -229,13 +229,18 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
         if (!Files.isDirectory(directory)) {
             return Optional.of("directory " + directory);
         }
-        Stream<String> own = words.get(0).contains("/")
-                ? words.stream().limit(1)
-                : words.stream().skip(1).filter(word -> SCRIPT.matcher(word).matches());
-        return own.findFirst().filter(word -> !isFile(directory, word));
+        if (words.get(0).contains("/")) {
+            return Optional.of(words.get(0)).filter(program -> !isFile(directory, program));
+        }
+        return ScriptArgument.missingIn(words, directory).stream()
+                .mapToObj(words::get)
+                .findFirst();
     }
 
-    private void check(Yaml.Scalar first, String program, Path directory, Optional<String> missing) {
+    /** @param words the line, with paths from the node's directory */
+    private void check(List<Yaml.Scalar> line, List<String> words, Path directory) {
+        Yaml.Scalar first = line.get(0);
+        String program = words.get(0);
         if (program.contains("/")) {
             boolean unused = nodeReader.isExecutable(
                     first, NodeReader.path(directory, program).orElseThrow());
@@ -244,7 +249,8 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
             first.place().warn("\"" + program + "\", which is not in the PATH here", fix);
         } else {
             String fix = "write its path from there, or from the experiment's directory";
-            missing.ifPresent(file -> first.place().warn("no file " + file + " in " + directory, fix));
+            ScriptArgument.missingIn(words, directory)
+                    .ifPresent(i -> line.get(i).place().warn("no file " + words.get(i) + " in " + directory, fix));
         }
     }
 }

@@ -1,0 +1,73 @@
+package dev.glomers.runner.experiment;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds the script that an interpreter cannot find. Any other word of a command may be code, a URL, a pattern or an output
+ * file, so nothing is said about it.
+ */
+final class ScriptArgument {
+    private static final Pattern SHELL = Pattern.compile("(ba|da|z)?sh");
+    private static final Pattern INTERPRETER = Pattern.compile(
+            SHELL.pattern()
+                    + "|(python|pypy|ruby|perl|php|lua)[0-9.]*|luajit|node|nodejs|deno|bun|tsx|ts-node|uv|julia|elixir|bb|clj|clojure|java");
+
+    /** A plain path, without variables, wildcards, assignments or a URL's colon. */
+    private static final Pattern SCRIPT =
+            Pattern.compile("(?![-@])[^$*?=:]*\\.(bash|cjs|clj|exs?|jar|jl|js|lua|mjs|php|pl|py|rb|sh|ts)");
+
+    /** After these options, the program is not a script: they take code, a module or a library. */
+    private static final Pattern WITHOUT_SCRIPT =
+            Pattern.compile("-[A-Za-z]?[cmepr]|eval|--(eval|print|require|import|module)");
+
+    private static final Pattern SHELL_CODE = Pattern.compile("-[a-z]*c[a-z]*");
+    private static final List<String> CLASS_PATH = List.of("-cp", "-classpath", "--class-path");
+
+    private ScriptArgument() {}
+
+    /** Returns the index of the word that names a missing script, or a class path of which no part exists. */
+    static OptionalInt missingIn(List<String> words, Path directory) {
+        String interpreter = "";
+        for (int i = 0; i < words.size(); i++) {
+            String word = words.get(i);
+            if (interpreter.isEmpty()) {
+                // A program such as env or nice may come first.
+                interpreter = INTERPRETER.matcher(word).matches() ? word : "";
+            } else if (CLASS_PATH.contains(words.get(i - 1))) {
+                boolean isMissing = Stream.of(word.split(":", -1)).allMatch(part -> isMissing(part, directory));
+                return isMissing ? OptionalInt.of(i) : OptionalInt.empty();
+            } else if (isMissing(word, directory)) {
+                return OptionalInt.of(i);
+            } else if (isProgram(word, directory) || takesCode(interpreter, word)) {
+                break;
+            }
+        }
+        return OptionalInt.empty();
+    }
+
+    private static boolean takesCode(String interpreter, String word) {
+        boolean isShell = SHELL.matcher(interpreter).matches();
+        boolean isOfJava = interpreter.equals("java") && !word.equals("-m");
+        return !isOfJava
+                && !CLASS_PATH.contains(word)
+                && (isShell ? SHELL_CODE : WITHOUT_SCRIPT).matcher(word).matches();
+    }
+
+    /** The words after the program are its own arguments. A directory may be the program, or where to look for it. */
+    private static boolean isProgram(String word, Path directory) {
+        return exists(word, directory) || word.contains("$") || word.contains("://");
+    }
+
+    private static boolean isMissing(String word, Path directory) {
+        return SCRIPT.matcher(word).matches() && !exists(word, directory);
+    }
+
+    private static boolean exists(String word, Path directory) {
+        return NodeReader.path(directory, word).filter(Files::exists).isPresent();
+    }
+}
