@@ -30,6 +30,7 @@ public record ComposeSystem(Yaml.Mapping services, List<PublishedPort> ports, Ma
     public static final KeyTable KEYS = Objects.requireNonNull(
             KeyTable.readAll(ComposeSystem.class, "keys.txt").get(KEY));
 
+    private static final int MAX_SERVICES = 500;
     private static final String FILES = "files";
 
     /**
@@ -40,6 +41,19 @@ public record ComposeSystem(Yaml.Mapping services, List<PublishedPort> ports, Ma
      * @param shell the user's environment variables, which only cause warnings
      */
     public static ComposeSystem read(Yaml compose, Optional<Yaml> changes, Path directory, Map<String, String> shell) {
+        try {
+            return translate(compose, changes, directory, shell);
+        } catch (Expansion.LimitExceeded e) {
+            return none(compose);
+        }
+    }
+
+    private static ComposeSystem none(Yaml compose) {
+        return new ComposeSystem(Trees.emptyMap(compose.place()), List.of(), Map.of());
+    }
+
+    private static ComposeSystem translate(
+            Yaml compose, Optional<Yaml> changes, Path directory, Map<String, String> shell) {
         Yaml.Mapping options = compose instanceof Yaml.Mapping map ? map : Trees.map(FILES, compose);
         options.allowOnly(KEYS.names());
         List<ProjectLoader.Named> files = ProjectLoader.Named.all(Trees.itemsAt(options, FILES), directory);
@@ -47,16 +61,20 @@ public record ComposeSystem(Yaml.Mapping services, List<PublishedPort> ports, Ma
                 .orElse(Trees.emptyMap(compose.place()));
         if (files.isEmpty()) {
             compose.refuse("no file", "the path of a Compose file", "write compose: compose.yaml");
-            return new ComposeSystem(Trees.emptyMap(compose.place()), List.of(), Map.of());
+            return none(compose);
         }
         Notices notices = new Notices();
-        Sources sources = new Sources(compose.place().problems(), directory);
+        Expansion expansion = new Expansion();
+        Sources sources = new Sources(compose.place().problems(), directory, expansion);
         Support support = new Support(notices, Trees.valuesAt(options, "ignore"));
-        Project project =
-                new ProjectLoader(sources, support).load(files, variables(options, shell, notices), List.of());
+        Project project = new ProjectLoader(sources, support, expansion)
+                .load(files, variables(options, shell, notices, expansion), List.of());
 
         Set<String> leftOut = new TreeSet<>();
         Map<String, Yaml.Mapping> chosen = choose(project, profiles(options, project), own, leftOut);
+        if (!isFewEnough(chosen.size(), compose)) {
+            return none(compose);
+        }
         chosen.replaceAll(support::withoutIgnored);
         Yaml.Mapping added = own.only(name -> !project.services().containsKey(name) && !leftOut.contains(name));
         ServiceTranslator translator = new ServiceTranslator(
@@ -84,11 +102,20 @@ public record ComposeSystem(Yaml.Mapping services, List<PublishedPort> ports, Ma
         return new ComposeSystem(new Yaml.Mapping(own.place(), services), ports, sources.records());
     }
 
+    /** Reports a system with too many services. Comparing all pairs of them would take minutes. */
+    public static boolean isFewEnough(int services, Yaml where) {
+        if (services > MAX_SERVICES) {
+            where.place().refuseWhole(services + " services", "at most " + MAX_SERVICES, "");
+        }
+        return services <= MAX_SERVICES;
+    }
+
     static boolean isNone(Yaml value) {
         return Trees.is(value, "none");
     }
 
-    private static Variables variables(Yaml.Mapping options, Map<String, String> shell, Notices notices) {
+    private static Variables variables(
+            Yaml.Mapping options, Map<String, String> shell, Notices notices, Expansion expansion) {
         Map<String, String> given = new TreeMap<>();
         Trees.mapAt(options, "variables")
                 .entries()
@@ -98,13 +125,15 @@ public record ComposeSystem(Yaml.Mapping services, List<PublishedPort> ports, Ma
         Map<String, String> others = new TreeMap<>(shell);
         others.keySet().removeAll(given.keySet());
         others.remove("PWD");
-        return new Variables(given, others, notices);
+        return new Variables(List.of(given), others, notices, expansion);
     }
 
     private static List<String> profiles(Yaml.Mapping options, Project project) {
         if (!options.has("profiles")) {
-            return List.of(
-                    project.variables().get("COMPOSE_PROFILES").orElse("").split(" *, *", -1));
+            return List.of(project.variables()
+                    .get("COMPOSE_PROFILES", options.place())
+                    .orElse("")
+                    .split(" *, *", -1));
         }
         Set<String> known = new TreeSet<>(List.of("*"));
         project.services().values().forEach(service -> known.addAll(profilesOf(service)));

@@ -23,7 +23,17 @@ final class EnvFile {
     private final Problems problems;
     private final Variables variables;
     private final Map<String, Yaml.Scalar> values = new LinkedHashMap<>();
+
+    /** The same values, to which later lines can refer. */
+    private final Map<String, String> texts = new TreeMap<>();
+
     private int position;
+
+    /** The line breaks before this index have been counted. */
+    private int counted;
+
+    private int line = 1;
+    private int lineStart;
 
     private EnvFile(String text, Problems problems, Variables variables) {
         this.text = text.replace("\r\n", "\n");
@@ -68,8 +78,19 @@ final class EnvFile {
         return text.substring(start, position);
     }
 
+    private Location location() {
+        for (; counted < position; counted++) {
+            if (text.charAt(counted) == '\n') {
+                line++;
+                lineStart = counted + 1;
+            }
+        }
+        return new Location(line, 1 + position - lineStart);
+    }
+
     private void readEntry(boolean isRaw) {
-        Location at = Location.of(text, position);
+        Location at = location();
+        variables.expansion().addValue("", new Yaml.Place(problems, at, ""));
         Optional<Matcher> start = next(NAME);
         if (start.isEmpty()) {
             // The message does not quote the line, which may have a secret.
@@ -80,9 +101,12 @@ final class EnvFile {
         String name = start.get().group(1);
         Yaml.Place place = new Yaml.Place(problems, at, name);
         Optional<String> value = start.get().group(2) == null
-                ? variables.get(name)
+                ? variables.get(name, place)
                 : Optional.of(isRaw ? restOfLine() : readValue(place));
-        value.ifPresent(known -> values.put(name, Trees.text(place, known)));
+        value.ifPresent(known -> {
+            values.put(name, Trees.text(place, known));
+            texts.put(name, known);
+        });
     }
 
     private String readValue(Yaml.Place place) {
@@ -93,7 +117,7 @@ final class EnvFile {
                 ? ESCAPE.matcher(readQuoted('"', place))
                         .replaceAll(escape -> Matcher.quoteReplacement(unescaped(escape.group(1))))
                 : restOfLine().split(" #", 2)[0].strip();
-        return value.contains("$") ? variables.over(texts(values)).interpolate(value, place) : value;
+        return value.contains("$") ? variables.over(texts).interpolate(value, place) : value;
     }
 
     private static String unescaped(String letter) {

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Loads Compose files: interpolates each, follows {@code extends} and {@code include}, and merges them. */
-record ProjectLoader(Sources sources, Support support) {
+record ProjectLoader(Sources sources, Support support, Expansion expansion) {
     private static final String SERVICES = "services";
     private static final String EXTENDS = "extends";
     private static final String INCLUDE = "include";
@@ -40,6 +40,7 @@ record ProjectLoader(Sources sources, Support support) {
      * @param including the files that include these
      */
     Project load(List<Named> files, Variables given, List<Path> including) {
+        files.forEach(each -> expansion.addFile(each.name().place()));
         Named first = files.get(0);
         Path directory = first.directory();
         List<Yaml.Mapping> written = files.stream()
@@ -88,8 +89,12 @@ record ProjectLoader(Sources sources, Support support) {
         if (files.isEmpty()) {
             return include.refuse("the path of a Compose file", "");
         }
-        if (chain.size() > MAX_DEPTH || files.stream().anyMatch(each -> chain.contains(each.file()))) {
+        if (files.stream().anyMatch(each -> chain.contains(each.file()))) {
             return include.refuse("a file that includes itself", "files without a cycle", "");
+        }
+        if (chain.size() > MAX_DEPTH) {
+            return include.refuse(
+                    "more than " + MAX_DEPTH + " files that include each other", "at most " + MAX_DEPTH, "");
         }
         return Optional.of(load(files, variables, chain));
     }
@@ -131,6 +136,7 @@ record ProjectLoader(Sources sources, Support support) {
             if (!(value instanceof Yaml.Mapping written)) {
                 return value;
             }
+            expansion.addTree(written);
             Yaml.Mapping own = new LongForms(directory).ofService(written.without(EXTENDS));
             return Trees.get(written, EXTENDS)
                     .flatMap(reference -> base(reference, siblings, directory, variables, depth))
@@ -143,7 +149,10 @@ record ProjectLoader(Sources sources, Support support) {
     private Optional<Yaml.Mapping> base(
             Yaml reference, Yaml.Mapping siblings, Path directory, Variables variables, int depth) {
         if (depth > MAX_DEPTH) {
-            return reference.refuse("a service that extends itself", "services without a cycle", "");
+            return reference.refuse(
+                    "a service that extends itself, or more than " + MAX_DEPTH + " others in a chain",
+                    "services without a cycle",
+                    "");
         }
         Yaml.Mapping keys = reference instanceof Yaml.Mapping map ? map : Trees.map("service", reference);
         support.check(EXTENDS, keys);

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -157,10 +158,14 @@ record ServiceTranslator(Sources sources, Support support, Notices notices, Rela
 
     private Yaml.Mapping environment(String name, Project.Service service, Yaml.Mapping keys) {
         Map<String, Yaml.Scalar> fromFiles = new LinkedHashMap<>();
+        Map<String, String> texts = new TreeMap<>();
         for (Yaml item : Trees.itemsAt(keys, "env_file")) {
             item.asMap("a path").ifPresent(file -> {
                 support.check("env_file", file, name);
-                fromFiles.putAll(readEnvFile(file, service.variables().over(EnvFile.texts(fromFiles))));
+                Map<String, Yaml.Scalar> values =
+                        readEnvFile(file, service.variables().over(texts));
+                fromFiles.putAll(values);
+                texts.putAll(EnvFile.texts(values));
             });
         }
         Map<String, Yaml.Entry> entries = new LinkedHashMap<>();
@@ -188,7 +193,7 @@ record ServiceTranslator(Sources sources, Support support, Notices notices, Rela
         assignments.entries().forEach((name, entry) -> {
             if (Trees.isNull(entry.value())) {
                 variables
-                        .get(name)
+                        .get(name, entry.key())
                         .ifPresent(value ->
                                 entries.put(name, new Yaml.Entry(entry.key(), Trees.text(entry.key(), value))));
             } else {

@@ -16,15 +16,20 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Reads the files of a Compose project, and keeps a record of them for the archive. */
 final class Sources {
     private final Map<String, String> records = new LinkedHashMap<>();
+    private final Map<Path, Optional<String>> texts = new TreeMap<>();
+    private final Map<Path, Optional<Yaml.Mapping>> composeFiles = new TreeMap<>();
+    private final Expansion expansion;
     private final Problems problems;
     private final Path directory;
 
     /** @param directory that of the experiment, whose problems these are */
-    Sources(Problems problems, Path directory) {
+    Sources(Problems problems, Path directory, Expansion expansion) {
+        this.expansion = expansion;
         this.problems = problems;
         this.directory = directory;
     }
@@ -40,6 +45,10 @@ final class Sources {
 
     /** @param name the value that names the file, and gets the error if it cannot be read */
     Optional<Yaml.Mapping> composeFile(Path file, Yaml name) {
+        return composeFiles.computeIfAbsent(file, first -> parsed(file, name));
+    }
+
+    private Optional<Yaml.Mapping> parsed(Path file, Yaml name) {
         String expected = "a Compose file, which is a map with the key services";
         return text(file, name).flatMap(text -> {
             records.put(directory.relativize(file).toString(), text);
@@ -55,11 +64,25 @@ final class Sources {
     /** Only the digest is recorded, since such a file often has secrets that no service of the test gets. */
     Optional<String> variablesFile(Path file, Yaml name) {
         Optional<String> text = text(file, name);
-        text.ifPresent(content -> records.put(directory.relativize(file).toString(), "SHA-256 " + digest(content)));
+        text.ifPresent(content -> {
+            expansion.addValue(content, name.place());
+            records.computeIfAbsent(directory.relativize(file).toString(), first -> "SHA-256 " + digest(content));
+        });
         return text;
     }
 
-    private static Optional<String> text(Path file, Yaml name) {
+    private Optional<String> text(Path file, Yaml name) {
+        Optional<String> known = texts.getOrDefault(file, Optional.empty());
+        if (known.isPresent()) {
+            return known;
+        }
+        Optional<String> text = read(file, name);
+        text.ifPresent(content -> expansion.addRead(content, name.place()));
+        texts.put(file, text);
+        return text;
+    }
+
+    private static Optional<String> read(Path file, Yaml name) {
         if (Files.notExists(file)) {
             return name.refuse("no file at " + file, "a file", "create it, or correct the path");
         }

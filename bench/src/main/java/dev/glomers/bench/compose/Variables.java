@@ -1,32 +1,39 @@
 package dev.glomers.bench.compose;
 
 import dev.glomers.bench.yaml.Yaml;
-import dev.glomers.bench.yaml.YamlReader;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The variables of a Compose project, and their interpolation. Values never come from the user's shell, because the
  * same files would then describe another test on the next day. The shell is only compared, for a warning.
+ *
+ * @param layers the values; the first map that has a name decides
  */
-record Variables(Map<String, String> values, Map<String, String> shell, Notices notices) {
+record Variables(List<Map<String, String>> layers, Map<String, String> shell, Notices notices, Expansion expansion) {
     private static final Pattern NAME = Pattern.compile("[A-Za-z_]\\w*");
     private static final Pattern BRACED = Pattern.compile("([A-Za-z_]\\w*)(?:(:?)([-+?])(.*))?", Pattern.DOTALL);
     private static final int MAX_DEPTH = 20;
 
-    /** These variables, and those of a map that have other names. */
+    /** These variables, and those of a map that have other names. The map is not copied, so its later entries count too. */
     Variables over(Map<String, String> others) {
-        Map<String, String> all = new TreeMap<>(others);
-        all.putAll(values);
-        return new Variables(all, shell, notices);
+        return new Variables(Stream.concat(layers.stream(), Stream.of(others)).toList(), shell, notices, expansion);
     }
 
-    Optional<String> get(String name) {
-        String value = values.get(name);
+    /** @param place where the variable is used */
+    Optional<String> get(String name, Yaml.Place place) {
+        String value = layers.stream()
+                .map(layer -> layer.get(name))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+        expansion.addValue(value == null ? "" : value, place);
         if (shell.containsKey(name) && !shell.get(name).equals(value)) {
             notices.add(Notices.Reason.SHELL, name);
         }
@@ -34,6 +41,7 @@ record Variables(Map<String, String> values, Map<String, String> shell, Notices 
     }
 
     Yaml interpolate(Yaml tree) {
+        expansion.addTree(tree);
         return Trees.withTexts(tree, scalar -> interpolate(scalar.text(), scalar.place()));
     }
 
@@ -45,8 +53,8 @@ record Variables(Map<String, String> values, Map<String, String> shell, Notices 
         StringBuilder result = new StringBuilder();
         int i = 0;
         while (i < text.length()) {
-            if (depth > MAX_DEPTH || result.length() > YamlReader.MAX_CHARACTERS) {
-                place.refuse("variables that are nested too deeply or have too long values", "a simpler value", "");
+            if (depth > MAX_DEPTH) {
+                place.refuse("more than " + MAX_DEPTH + " variables within each other", "at most " + MAX_DEPTH, "");
                 return "";
             }
             if (text.startsWith("${", i)) {
@@ -62,18 +70,18 @@ record Variables(Map<String, String> values, Map<String, String> shell, Notices 
                 result.append(valueOf(braced, place, depth));
                 i = end + 1;
             } else {
-                i = appendUnbraced(text, i, result);
+                i = appendUnbraced(text, i, result, place);
             }
         }
         return result.toString();
     }
 
     /** Appends a character, or the value of {@code $NAME}, and returns the index behind it. */
-    private int appendUnbraced(String text, int index, StringBuilder result) {
+    private int appendUnbraced(String text, int index, StringBuilder result, Yaml.Place place) {
         if (text.charAt(index) == '$') {
             Matcher name = NAME.matcher(text).region(index + 1, text.length());
             if (name.lookingAt()) {
-                result.append(valueOrEmpty(name.group()));
+                result.append(valueOrEmpty(name.group(), place));
                 return name.end();
             }
         }
@@ -96,8 +104,8 @@ record Variables(Map<String, String> values, Map<String, String> shell, Notices 
         return last;
     }
 
-    private String valueOrEmpty(String name) {
-        Optional<String> value = get(name);
+    private String valueOrEmpty(String name, Yaml.Place place) {
+        Optional<String> value = get(name, place);
         if (value.isEmpty()) {
             notices.add(Notices.Reason.UNSET, name);
         }
@@ -108,10 +116,10 @@ record Variables(Map<String, String> values, Map<String, String> shell, Notices 
         String name = braced.group(1);
         String operator = braced.group(3);
         if (operator == null) {
-            return valueOrEmpty(name);
+            return valueOrEmpty(name, place);
         }
         boolean mayBeEmpty = braced.group(2).isEmpty();
-        Optional<String> value = get(name).filter(text -> mayBeEmpty || !text.isEmpty());
+        Optional<String> value = get(name, place).filter(text -> mayBeEmpty || !text.isEmpty());
         Supplier<String> operand = () -> interpolate(braced.group(4), place, depth + 1);
         if (operator.equals("+")) {
             return value.isPresent() ? operand.get() : "";

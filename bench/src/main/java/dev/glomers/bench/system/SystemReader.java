@@ -1,5 +1,6 @@
 package dev.glomers.bench.system;
 
+import dev.glomers.bench.compose.ComposeSystem;
 import dev.glomers.bench.service.Services;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.text.Nearest;
@@ -38,6 +39,9 @@ public record SystemReader(Path directory) {
             checkName(name, entry.key());
             entry.value().asMap("a map of command, env and so on").ifPresent(map -> written.put(name, map));
         });
+        if (!ComposeSystem.isFewEnough(written.size(), services)) {
+            return List.of();
+        }
         settings.forEach((path, value) -> set(written, path, value));
         Map<String, Service> all = new LinkedHashMap<>();
         written.forEach((name, map) -> new ServiceReader(directory)

@@ -2,19 +2,27 @@ package dev.glomers.bench.text;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
 /** Corrects misspelled names. */
 public final class Nearest {
+    /** A comparison takes the product of the lengths, and a file can have thousands of long and unknown words. */
+    private static final long MAX_COMPARED_LETTERS = 200_000;
+
     private Nearest() {}
 
     /** The most similar candidate, if one differs in at most a third of the letters. */
     public static Optional<String> to(String word, Collection<String> candidates) {
         int tolerance = Math.max(1, word.length() / 3);
-        return candidates.stream()
-                // This saves slow comparisons, since a word can be as long as a file.
+        List<String> ofSimilarLength = candidates.stream()
                 .filter(candidate -> Math.abs(word.length() - candidate.length()) <= tolerance)
+                .toList();
+        if ((long) word.length() * word.length() * ofSimilarLength.size() > MAX_COMPARED_LETTERS) {
+            return Optional.empty();
+        }
+        return ofSimilarLength.stream()
                 .filter(candidate -> distance(word, candidate) <= tolerance)
                 .min(Comparator.<String>comparingInt(candidate -> distance(word, candidate))
                         // A wrong letter is more likely than an additional one.

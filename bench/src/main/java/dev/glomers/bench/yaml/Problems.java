@@ -20,6 +20,9 @@ public final class Problems {
         WARNING
     }
 
+    /** Nobody reads more, and each can list all names of a file. */
+    private static final int MAX_OF_A_KIND = 1_000;
+
     private final String file;
     private final Map<Kind, Map<List<Object>, Problem>> problems;
 
@@ -41,8 +44,10 @@ public final class Problems {
     void add(Kind kind, Yaml.Place place, String which, String found, String expected, String fix) {
         Problem problem =
                 new Problem(file, place.at(), Yaml.cut(place.path()), Yaml.cut(found), expected, Yaml.cut(fix));
-        problems.computeIfAbsent(kind, first -> new LinkedHashMap<>())
-                .putIfAbsent(List.of(file, place.at(), which), problem);
+        Map<List<Object>, Problem> ofKind = problems.computeIfAbsent(kind, first -> new LinkedHashMap<>());
+        if (ofKind.size() < MAX_OF_A_KIND) {
+            ofKind.putIfAbsent(List.of(file, place.at(), which), problem);
+        }
     }
 
     private List<Problem> inOrder(Kind kind) {

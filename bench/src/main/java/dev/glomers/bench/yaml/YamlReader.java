@@ -1,6 +1,7 @@
 package dev.glomers.bench.yaml;
 
 import dev.glomers.bench.text.Nearest;
+import dev.glomers.checkers.advice.Cut;
 import dev.glomers.checkers.advice.WordTable;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -49,6 +50,10 @@ public final class YamlReader {
     /** Values behind all aliases together. */
     private static final int MAX_ALIASED = 100_000;
 
+    private static final int MAX_ALIASED_CHARACTERS = 5_000_000;
+    /** Each value has its own path, of which messages show only the beginning. */
+    private static final int MAX_PATH_LENGTH = 250;
+
     private static final int MAX_DEPTH = 20;
     private static final String MERGE = "<<";
     private static final String YAML = "YAML";
@@ -85,6 +90,7 @@ public final class YamlReader {
     private final Optional<Dialect> dialect;
     private final Set<Node> seen = new LinkedHashSet<>();
     private int aliased;
+    private long aliasedCharacters;
 
     /** How the YAML of another tool differs from ours. */
     public interface Dialect {
@@ -124,7 +130,7 @@ public final class YamlReader {
     }
 
     private Yaml.Place place(Optional<Mark> mark, String path) {
-        return referrer.orElseGet(() -> new Yaml.Place(problems, location(mark), path));
+        return referrer.orElseGet(() -> new Yaml.Place(problems, location(mark), Cut.at(path, MAX_PATH_LENGTH)));
     }
 
     /** A mark of the parser's, as people count. */
@@ -201,11 +207,7 @@ public final class YamlReader {
             String found = "the alias *" + Yaml.cut(name) + " within what it stands for";
             throw new GivenUp(place, found, "an anchor that ends above");
         }
-        aliased += seen.add(node) ? 0 : 1;
-        if (aliased > MAX_ALIASED) {
-            String found = "aliases that stand for more than " + MAX_ALIASED + " values";
-            throw new GivenUp(place, found, "less: write lists of numbers as a range, or take some out");
-        }
+        countAliased(node, place);
         String tag = node.getTag().getValue();
         if (dialect.filter(other -> other.tags().contains(tag)).isPresent()) {
             Yaml tagged = node instanceof ScalarNode scalar
@@ -228,6 +230,26 @@ public final class YamlReader {
             place.refuse(found, "plain values", "remove the tag");
         }
         return collection(node, place, path, depth);
+    }
+
+    private void countAliased(Node node, Yaml.Place place) {
+        if (seen.add(node)) {
+            return;
+        }
+        if (++aliased > MAX_ALIASED) {
+            String found = "aliases that stand for more than " + MAX_ALIASED + " values";
+            throw new GivenUp(place, found, "less: write lists of numbers as a range, or take some out");
+        }
+        countAliasedText(node, place);
+    }
+
+    private void countAliasedText(Node node, Yaml.Place place) {
+        aliasedCharacters +=
+                node instanceof ScalarNode scalar ? scalar.getValue().length() : 0;
+        if (aliasedCharacters > MAX_ALIASED_CHARACTERS) {
+            String found = "aliases that stand for more than " + MAX_ALIASED_CHARACTERS + " characters";
+            throw new GivenUp(place, found, "at most " + MAX_ALIASED_CHARACTERS);
+        }
     }
 
     private Yaml scalarOfDialect(ScalarNode scalar, Yaml.Place place) {
@@ -264,6 +286,9 @@ public final class YamlReader {
             }
             String key = name.getValue();
             Yaml.Place keyPlace = place(name.getStartMark(), parent.isEmpty() ? key : parent + "." + key);
+            if (!seen.add(name)) {
+                countAliasedText(name, keyPlace);
+            }
             Yaml.Entry entry = new Yaml.Entry(keyPlace, value(tuple.getValueNode(), keyPlace.path(), depth + 1));
             Yaml.Entry earlier = entries.putIfAbsent(key, entry);
             if (earlier != null) {

@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -189,5 +191,58 @@ final class ComposeSystemTest {
         assertEquals(List.of(new PublishedPort("a", 3000, Optional.of(80))), system.ports());
         assertEquals(Set.of("compose.yaml", ".env"), system.sources().keySet());
         assertFalse(system.sources().toString().contains("hunter2"));
+    }
+
+    private void assertRefused(String compose, String limit) throws IOException {
+        read("compose: compose.yaml", compose);
+        assertEquals(
+                List.of("at most " + limit),
+                problems.inOrder().stream().map(Problem::expected).toList());
+    }
+
+    private static String lines(int count, String format) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> format.formatted(i, i + 1) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    @Test
+    void includesThatFanOutAreRefused() throws IOException {
+        for (int i = 0; i < 18; i++) {
+            write(i + ".yaml", "include: [%1$d.yaml, %1$d.yaml, %1$d.yaml]".formatted(i + 1));
+        }
+        write("18.yaml", "services: {}");
+        assertRefused("include: [0.yaml]", "1000");
+    }
+
+    @Test
+    void aFileThatTwoOthersIncludeGivesItsServicesOnce() throws IOException {
+        write("left.yaml", "include: [common.yaml]");
+        write("right.yaml", "include: [common.yaml]");
+        write("common.yaml", "services: {db: {image: db}}");
+        assertEquals("{db={image=db}}", translate("include: [left.yaml, right.yaml]"));
+    }
+
+    @Test
+    void variablesThatMultiplyAreRefused() throws IOException {
+        write(".env", "A0=xxxxxxxxxxxxxxx\n" + lines(15, "A%2$d=$A%1$d$A%1$d") + lines(20_000, "B%d=$A15$A15"));
+        assertRefused("services: {a: {image: a}}", "10000000");
+    }
+
+    @Test
+    void anEnvFileCountsEachTimeThatItIsUsed() throws IOException {
+        write("many.env", lines(1_000, "V%d=1"));
+        assertRefused("services:\n" + lines(400, "  s%d: {image: a, env_file: many.env}"), "300000");
+    }
+
+    @Test
+    void aBaseCountsForEachServiceThatExtendsIt() throws IOException {
+        String base = "services:\n  base:\n    image: a\n    environment:\n" + lines(1_000, "      V%d: 1");
+        assertRefused(base + lines(400, "  s%d: {extends: base}"), "300000");
+    }
+
+    @Test
+    void aliasesOfALongTextAreRefused() throws IOException {
+        assertRefused("x-long: &long " + "x".repeat(100_000) + "\nx-many:\n" + lines(60, "  - *long # %d"), "5000000");
     }
 }
