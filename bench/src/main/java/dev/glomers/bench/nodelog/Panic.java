@@ -11,11 +11,23 @@ import java.util.regex.Pattern;
  * An error that ended a program or a thread, as the runtime of its language reported it on stderr.
  *
  * @param message one line: {@code KeyError: 'msg_id'}, {@code panic: runtime error: ...}
- * @param place {@code node.py:12}: in the program's own code if possible, else in a library; may be empty
+ * @param place {@code node.py:12}: the innermost frame of the program's own code, or else of a library; may be empty. If
+ *     the stack does not show which code is the program's, it names a line of each candidate
  * @param frames the lines of the stack, without indentation
  * @param isCrash false for a race between threads, after which the program goes on
  */
-public record Panic(String language, String message, String place, List<String> frames, boolean isCrash) {
+public record Panic(
+        String language, String message, String place, Origin origin, List<String> frames, boolean isCrash) {
+    /** Which code raised the error. */
+    public enum Origin {
+        /** The line that is the panic's place, or a function of the standard library that it has called. */
+        PROGRAM,
+        /** The runtime or the standard library, with no line of the program on the stack. */
+        RUNTIME,
+        /** An installed package, or unknown code. The message then says nothing certain about the program. */
+        PACKAGE
+    }
+
     /** Longer messages are cut. */
     public static final int MAX_MESSAGE = 300;
 
@@ -33,19 +45,24 @@ public record Panic(String language, String message, String place, List<String> 
         return panics.last();
     }
 
-    /** Where to fix it, and how if the message makes that certain; may be empty. */
+    /** How and where to fix it, if the message makes that certain. Otherwise it is empty. */
     public String fix() {
+        if (origin == Origin.PACKAGE) {
+            return "";
+        }
         int colon = place.lastIndexOf(':');
-        String line = colon < 0 ? "" : "line " + place.substring(colon + 1) + " of " + place.substring(0, colon);
+        String where = origin == Origin.PROGRAM && colon >= 0
+                ? "in line " + place.substring(colon + 1) + " of " + place.substring(0, colon) + ", "
+                : "";
         for (Map.Entry<String, String> each : FIXES.entrySet()) {
             Matcher known = Pattern.compile(each.getKey()).matcher(message);
             if (known.find()) {
                 StringBuilder text = new StringBuilder();
                 known.appendReplacement(text, each.getValue());
-                return (line.isEmpty() ? "" : "in " + line + ", ") + text.substring(known.start());
+                return where + text.substring(known.start());
             }
         }
-        return line.isEmpty() ? "" : "correct " + line + ", where this happened";
+        return "";
     }
 
     /** The message with the place: {@code KeyError: 'msg_id' (node.py:12)}. */
@@ -55,6 +72,6 @@ public record Panic(String language, String message, String place, List<String> 
 
     /** Whether a stack frame or a source file belongs to a standard library or to an installed package. */
     public static boolean isOfLibrary(String frame) {
-        return PanicForm.isOfLibrary(frame);
+        return StackFrame.ownerOf(frame) != StackFrame.Owner.PROGRAM;
     }
 }

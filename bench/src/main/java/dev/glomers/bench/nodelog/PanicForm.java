@@ -3,6 +3,7 @@ package dev.glomers.bench.nodelog;
 import dev.glomers.checkers.advice.WordTable;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,20 +37,6 @@ record PanicForm(
             .mapToObj(first ->
                     ALL.stream().filter(form -> form.mayBeginWith((char) first)).toList())
             .toList();
-
-    private static final List<Pattern> PLACES = List.of(
-            Pattern.compile("[Ff]ile \"(?<file>[^\"]+)\",? line (?<line>\\d+)"),
-            Pattern.compile(" in (?<file>[^:]+):line (?<line>\\d+)$"),
-            Pattern.compile("\\((?<file>(?!erl_eval|escript)\\S+\\.[eh]rl), line (?<line>\\d+)\\)"),
-            Pattern.compile(" at (?<file>\\S+\\.(?:raku|rakumod|p6|pm6))(?: \\(.*\\))? line (?<line>\\d+)$"),
-            Pattern.compile("(?<file>[^\\s():\"'<>\\[\\]]+\\.[A-Za-z]\\w*):(?<line>\\d+)"));
-
-    /** Code of a standard library or of an installed package. */
-    private static final Pattern LIBRARY = Pattern.compile(
-            "/usr/include/|/src/(?:runtime|sync|internal|reflect|encoding|bufio|fmt|io|os|strings|sort|time|net|errors|bytes|strconv|context|log|math|syscall)/|Stdlib__|/rustc/|<frozen"
-                    + " |/lib/python\\d|/site-packages/|/dist-packages/|node:|/node_modules/|java\\.base/|\\bat"
-                    + " (?:java|javax|jdk|sun|kotlin|scala|clojure)\\."
-                    + "|<internal:|/gems/|/lib/ruby/|/vendor/|/pkg/mod/|/registry/src/|^\\s*\\((?:elixir|stdlib|kernel|mix|logger)\\b|\\((?:escript|init)\\.erl,|, called at libraries/|@ (?:Base|Core) ");
 
     private static final Pattern JAVA_FRAME =
             Pattern.compile("at .*\\((?:.*\\.\\w+(?::\\d+)?|Native Method|Unknown Source|<generated>)\\).*");
@@ -117,29 +104,9 @@ record PanicForm(
                 : null;
     }
 
-    /** The place in the first line: {@code main.rs:5}. Empty if there is none, or it is in a library. */
-    String placeInHead(String line) {
+    /** The frame that the first line names, if it does. */
+    Optional<StackFrame> frameInHead(String line) {
         Matcher matcher = head.matcher(line);
-        String file = group(matcher, "file");
-        return file == null || isOfLibrary(line) ? "" : shown(file, matcher.group("line"));
-    }
-
-    /** The place in a frame; may be empty. */
-    static String place(String line) {
-        for (Pattern form : PLACES) {
-            Matcher matcher = form.matcher(line);
-            if (matcher.find()) {
-                return shown(matcher.group("file"), matcher.group("line"));
-            }
-        }
-        return "";
-    }
-
-    static boolean isOfLibrary(String line) {
-        return LIBRARY.matcher(line).find();
-    }
-
-    private static String shown(String file, String line) {
-        return file.substring(file.lastIndexOf('/') + 1) + ":" + line;
+        return Optional.ofNullable(group(matcher, "file")).map(file -> StackFrame.of(file, matcher.group("line")));
     }
 }

@@ -1,7 +1,9 @@
 package dev.glomers.bench.nodelog;
 
 import dev.glomers.checkers.advice.Cut;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -15,13 +17,18 @@ final class PanicReader {
     /** How many unrecognized lines may come before the first stack frame, since a message can have several lines. */
     private static final int MAX_UNRECOGNIZED_LINES = 10;
 
+    /** The JVM prints no more frames than these. */
+    private static final int MAX_STACK = 1024;
+
     private static final String CAUSE = "Caused by: ";
     private static final Pattern WHAT = Pattern.compile("\\s+what\\(\\):\\s+");
 
     private final PanicForm form;
     private final List<String> frames = new ArrayList<>();
-    private String place;
-    private String libraryPlace = "";
+    /** The frames with a place, the innermost first. If an exception has causes, they are those of one exception. */
+    private final Deque<StackFrame> stack = new ArrayDeque<>();
+
+    private boolean isStackComplete;
     private String cause = "";
     private @Nullable String message;
     private boolean hasPassedGate;
@@ -33,7 +40,7 @@ final class PanicReader {
                 ? PanicForm.group(form.message().matcher(before), "message")
                 : PanicForm.group(form.head().matcher(head), "message");
         this.hasPassedGate = form.gate() == PanicForm.NOTHING;
-        this.place = form.placeInHead(head);
+        form.frameInHead(head).ifPresent(stack::add);
     }
 
     /** Reads a line if it belongs to the panic, and returns whether it does. */
@@ -55,6 +62,11 @@ final class PanicReader {
         boolean belongs = form.filler().matcher(line).matches();
         if (belongs && line.startsWith(CAUSE)) {
             cause = "; caused by " + line.substring(CAUSE.length());
+            // A wrapper such as an ExecutionException may have no frame of the program, while its cause has.
+            isStackComplete = stack.stream().anyMatch(frame -> frame.owner() == StackFrame.Owner.PROGRAM);
+            if (!isStackComplete) {
+                stack.clear();
+            }
         } else if (belongs && WHAT.matcher(line).lookingAt()) {
             cause = ": " + WHAT.matcher(line).replaceFirst("");
         }
@@ -68,14 +80,19 @@ final class PanicReader {
             frames.remove(0);
             frames.add(line.strip());
         }
-        String found = PanicForm.place(line);
-        if (found.isEmpty()) {
-            return;
+        if (!isStackComplete) {
+            StackFrame.in(line).ifPresent(this::push);
         }
-        if (PanicForm.isOfLibrary(line)) {
-            libraryPlace = libraryPlace.isEmpty() || form.isInnermostLast() ? found : libraryPlace;
-        } else if (place.isEmpty() || form.isInnermostLast()) {
-            place = found;
+    }
+
+    private void push(StackFrame frame) {
+        if (form.isInnermostLast()) {
+            stack.addFirst(frame);
+        } else {
+            stack.addLast(frame);
+        }
+        if (stack.size() > MAX_STACK) {
+            stack.removeLast();
         }
     }
 
@@ -89,10 +106,13 @@ final class PanicReader {
             return Optional.empty();
         }
         String text = message + cause;
+        PanicPlace place = PanicPlace.of(List.copyOf(stack));
         return Optional.of(new Panic(
                 form.language(frames),
                 text.length() <= Panic.MAX_MESSAGE ? text : Cut.at(text, Panic.MAX_MESSAGE - 3, "..."),
-                place.isEmpty() ? libraryPlace : place,
+                place.text(),
+                // The message ends with that of the cause, which was raised elsewhere.
+                isStackComplete ? Panic.Origin.PACKAGE : place.origin(),
                 frames,
                 !form.goesOn()));
     }

@@ -94,8 +94,8 @@ public record RaceReport(List<Access> accesses) {
             if (function.matches()) {
                 boolean isGo = function.group("go") != null;
                 String source = lines.get(isGo ? i + 1 : i);
-                String place = PanicForm.place(source);
-                boolean isOwn = !place.isEmpty() && !PanicForm.isOfLibrary(source) && !source.contains("libtsan");
+                String place = StackFrame.in(source).map(StackFrame::place).orElse("");
+                boolean isOwn = !place.isEmpty() && !Panic.isOfLibrary(source) && !source.contains("libtsan");
                 frames.add(new Frame(function.group(isGo ? "go" : "name"), place, isOwn));
             }
         }

@@ -22,8 +22,6 @@ final class ProcessReportTest {
                 "let it read longer lines, with in.Buffer(nil, 16<<20), or send shorter messages",
                 fix(70_000, "12:00 got a message"));
         assertEquals("read messages from stdin until it ends", fix(60_000, "12:00 got a message"));
-        assertEquals(
-                "correct line 8 of crash.php, where this happened",
-                fix(70_000, "PHP Fatal error:  Uncaught Error: no such thing in /home/me/crash.php:8"));
+        assertEquals("", fix(70_000, "PHP Fatal error:  Uncaught Error: no such thing in /home/me/crash.php:8"));
     }
 }
