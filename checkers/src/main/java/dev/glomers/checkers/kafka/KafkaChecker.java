@@ -1,7 +1,10 @@
 package dev.glomers.checkers.kafka;
 
+import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.Checker;
+import dev.glomers.checkers.Explained;
 import dev.glomers.checkers.Verdict;
+import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnList;
 import dev.glomers.checkers.edn.Keyword;
@@ -15,6 +18,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * (those that make the history invalid), {@code :error-types}, {@code :info-txn-causes}, and an entry for each type of
  * error.
  *
- * <p>As in Jepsen, the check throws if the history has no op, if a poll returns a message that was never sent, or if
- * all polls of a log are empty. It also throws for {@link MisrecordedValues}. See {@link
+ * <p>As in Jepsen, the verdict is unknown if a poll returns a message that was never sent, and the check throws if the
+ * history has no op, or if all polls of a log are empty. It also throws for {@link MisrecordedValues}. See {@link
  * dev.glomers.checkers.CrashSafeChecker}.
  */
 public record KafkaChecker(boolean isStrict, boolean isOfScenario) implements Checker {
@@ -58,7 +62,7 @@ public record KafkaChecker(boolean isStrict, boolean isOfScenario) implements Ch
     }
 
     /**
-     * Reports polls of messages that were never sent as invalid, where Jepsen's checker throws. {@code :unsent} is then
+     * Reports polls of messages that were never sent as invalid, where Jepsen's verdict is unknown. {@code :unsent} is then
      * the only error, with an entry {@code :key}, {@code :value}, {@code :reader} for each message.
      */
     @Override
@@ -80,7 +84,7 @@ public record KafkaChecker(boolean isStrict, boolean isOfScenario) implements Ch
         MisrecordedValues.first(history).ifPresent(KafkaChecker::refuseStale);
         Observations observations = Observations.of(history);
         if (!observations.unsent().isEmpty()) {
-            return unsent(observations.unsent(), history);
+            return unsent(observations);
         }
         Map<Keyword, Object> errors = errors(observations);
         boolean mayBeUnseen = isOfScenario && !MessageErrors.wereSought(observations);
@@ -100,9 +104,13 @@ public record KafkaChecker(boolean isStrict, boolean isOfScenario) implements Ch
         return Verdict.of(false, results).withAnomalies(KafkaAnomalies.of(types, results, history));
     }
 
-    private Verdict unsent(List<Message> messages, History history) {
+    private Verdict unsent(Observations observations) {
+        List<Message> messages = observations.unsent();
+        String explanation =
+                new UnsentMessage(messages.get(0), observations).advice().text();
         if (!isStrict) {
-            throw new NoWriterException(messages.get(0));
+            return Verdict.unknown(Advice.more(
+                    explanation, "The verdict is unknown, as in Maelstrom, and invalid with the option strict."));
         }
         List<Map<Keyword, @Nullable Object>> shown = messages.stream()
                 .limit(MAX_UNSENT)
@@ -116,7 +124,11 @@ public record KafkaChecker(boolean isStrict, boolean isOfScenario) implements Ch
                 "bad-error-types", types,
                 "error-types", types,
                 "unsent", Edn.map("count", messages.size(), "errs", EdnList.copyOf(shown)));
-        return invalid(results, types, history);
+        results.put(Keyword.of(Explained.KEY), explanation);
+        Op reader = Objects.requireNonNull(messages.get(0).firstReader()).op();
+        return Verdict.of(false, results)
+                .withAnomalies(List.of(Anomaly.of(KafkaKinds.UNSENT, explanation, List.of(reader))
+                        .withKey(messages.get(0).log.key)));
     }
 
     private static void refuseStale(Op op) {

@@ -36,6 +36,11 @@ final class MessageBatch {
         return messages.isEmpty() ? null : messages.get(messages.size() - 1);
     }
 
+    /** The offset of the message at this position, or {@link #UNKNOWN}. */
+    long offset(int position) {
+        return offsets[position];
+    }
+
     /** The greatest offset, at least -1. */
     long greatestOffset() {
         return Math.max(-1, Arrays.stream(offsets, 0, messages.size()).max().orElse(-1));

@@ -1,9 +1,11 @@
 package dev.glomers.checkers.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.checkers.Explained;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.Edn;
@@ -88,7 +90,7 @@ class KafkaCheckerTest {
                 1 poll a1@0 a7@1
                 1 poll b3@0 ?
                 """;
-        assertThrows(NoWriterException.class, () -> check(lines));
+        assertEquals(Validity.UNKNOWN, check(lines).validity());
         Verdict verdict = new KafkaChecker().strict().check(KafkaNotation.history(lines));
         assertEquals(Validity.INVALID, verdict.validity());
         assertEquals("(:unsent)", Edn.write(verdict.results().get(Keyword.of("bad-error-types"))));
@@ -375,9 +377,40 @@ class KafkaCheckerTest {
     }
 
     @Test
-    void aPollOfWhatNobodySentCannotBeJudged() {
-        NoWriterException e = assertThrows(NoWriterException.class, () -> check("0 poll a1@0"));
-        assertEquals("the poll at index 1 returned message 1 of key \"a\", which was never sent", e.getMessage());
+    void reversedPairsAreShownBesideTheSendThatTheyContradict() {
+        String text = explanation("""
+                0 send a7@0
+                0 send a8@1
+                1 poll a0@7 a1@8
+                """);
+
+        assertTrue(text.contains("the poll_ok to process 1 at index 5 has [7 0]"), text);
+        assertTrue(text.contains("the send_ok to process 0 at index 1 put message 7 at offset 0."), text);
+        assertTrue(text.contains("Fix: return pairs [offset, message]"), text);
+    }
+
+    @Test
+    void reversingPairsIsNotAdvisedIfOtherPollsWouldNotFitThen() {
+        String text = explanation("""
+                0 send a7@0
+                0 send a8@1
+                1 poll a0@7 a8@1
+                """);
+
+        assertTrue(text.contains("put message 7 at offset 0.") && !text.contains("Fix:"), text);
+    }
+
+    @Test
+    void anUnsentMessageIsShownBesideTheSendOfItsOffsetOrElseOfAnotherKey() {
+        assertTrue(explanation("0 send a7@0\n1 poll a9@0").contains("put message 7 at offset 0."));
+        assertTrue(explanation("0 send b7@3\n1 poll a7@0").contains("put message 7 at offset 3 of key \"b\"."));
+        assertFalse(explanation("0 poll a1@0").contains("send_ok"));
+    }
+
+    private static String explanation(String lines) {
+        Verdict verdict = check(lines);
+        assertEquals(Validity.UNKNOWN, verdict.validity());
+        return Explained.of(verdict.results()).orElseThrow();
     }
 
     @Test
