@@ -141,8 +141,9 @@ class CheckCommandIT {
         assertEquals(1, run.exitCode(), run::toString);
         assertTrue(
                 run.console()
-                        .contains("; Wrong: Key 0 is not linearizable. Process 1 read 2 at 0.3044 s, though 3 had been"
-                                + " written before. See independent/0/linear.html"),
+                        .contains(
+                                "; Wrong: Key 0 is not linearizable. Process 1 read 2 at 0.3044 s, though the newer"
+                                        + " write of 3 by process 2 had been acknowledged at 0.2487 s. See independent/0/linear.html"),
                 run::toString);
         assertEquals(false, printed(run).get(Keyword.of("valid?")));
         for (String file : List.of(

@@ -77,7 +77,7 @@ public final class LockChecker implements Checker {
                 lock.holder = op;
                 Object before = lock.highestBefore.get(op.process());
                 if (token != null && before != null && EdnOrder.INSTANCE.compare(token, before) <= 0) {
-                    String who = "Process " + op.process() + " got "
+                    String who = "Process " + op.shownProcess() + " got "
                             + (name == null ? "the lock" : "lock " + Edn.write(name)) + " at " + time(op);
                     errors.add(
                             STALE_FENCING_TOKEN,

@@ -30,7 +30,7 @@ record RolesView(Map<String, String> roles, UnaryOperator<Op> tokenOnly) {
     /** Wraps a checker so that it accepts the workload's whole history. The results name the requests that it saw. */
     Checker around(Checker checker) {
         return CheckerWrapper.around(checker, (inner, history) -> {
-            Verdict verdict = inner.check(of(history));
+            Verdict verdict = inner.check(of(history).withClientsOf(history));
             Map<Keyword, @Nullable Object> results = new LinkedHashMap<>(verdict.results());
             results.put(Keyword.of("requests"), List.copyOf(roles.keySet()));
             return verdict.with(verdict.validity(), results);

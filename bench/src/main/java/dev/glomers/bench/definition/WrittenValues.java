@@ -38,7 +38,7 @@ record WrittenValues(Checker checker, CheckedData data, Map<String, Request> req
                 chosenByService = hasResult(op.f()) ? Optional.of(op.f()) : chosenByService;
             }
         }
-        Verdict verdict = checker.check(isChanged ? History.part(ops) : history);
+        Verdict verdict = checker.check(isChanged ? History.part(ops).withClientsOf(history) : history);
         if (verdict.validity() == Validity.INVALID
                 && chosenByService.isPresent()
                 && isEverIndeterminate(chosenByService.get(), history)) {

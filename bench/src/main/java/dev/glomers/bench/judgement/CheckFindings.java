@@ -53,15 +53,6 @@ public final class CheckFindings {
                     .orElse("");
             findings.add("Wrong: The history fails " + basis.flag() + claim + ". The results have the details.");
         }
-        // The sentence about an object does not say where its op is, since it also describes calls without a history.
-        String firstKey = verdict.details().keySet().stream().findFirst().orElse("");
-        if (!verdict.details().isEmpty()
-                && Edn.at(verdict.results(), "workload", "results") instanceof Map<?, ?> keys
-                && Edn.at(keys.get(Edn.readOrNull(firstKey)), "op") instanceof Map<?, ?> op
-                && !errors.isEmpty()) {
-            String place = "That op is at index " + Edn.at(op, "index") + ", of process " + Edn.at(op, "process") + ".";
-            findings.add(findings.size() - errors.size() + 1, place);
-        }
         if (Edn.at(verdict.results(), "workload", "not") instanceof Collection<?> models && !models.isEmpty()) {
             List<String> names = models.stream()
                     .map(model -> model instanceof Keyword name ? name.name() : String.valueOf(model))

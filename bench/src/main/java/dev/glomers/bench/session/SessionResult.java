@@ -83,7 +83,9 @@ public record SessionResult(
 
     /** The verdict for results.edn: with Maelstrom's keys, the number of messages, and measurements of the bench. */
     Verdict judge(TestPlan plan, Checker checker) {
-        Verdict judged = checker.check(history);
+        // A client that is a program chooses the node of each op itself.
+        Verdict judged = checker.check(
+                plan.workload().clientProgram().isPresent() ? history : history.withClients(plan.clients()));
         Map<Keyword, @Nullable Object> fine = Edn.map("valid?", true);
         Map<Keyword, @Nullable Object> results =
                 Edn.map("perf", Edn.map("latency-graph", fine, "rate-graph", fine, "valid?", true), "timeline", fine);

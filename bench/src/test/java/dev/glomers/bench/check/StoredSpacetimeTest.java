@@ -33,7 +33,8 @@ class StoredSpacetimeTest {
     @Test
     void mistakesThatMaelstromFoundAreMarked() throws IOException {
         assertEquals(
-                "Key 0 is not linearizable. Process 1 read 0 at 2.1513 s, though 2 had been written and read before.",
+                "Key 0 is not linearizable. Process 1 read 0 at 2.1513 s, though the newer write of 2 by"
+                        + " process 2 had been acknowledged at 1.8021 s.",
                 data().at("/found/0/0").stringValue());
     }
 

@@ -62,8 +62,8 @@ class JudgementTest {
         String name = "register-starts-at-zero";
         assertEnds(2, "but it is linearizable with --initial-value 0.", checkCase(name));
         assertEnds(0, "{:valid? true", checkCase(name, "--initial-value", "0"));
-        assertEnds(1, "explains read 0", checkCase(name, "--initial-value", "nil"));
-        assertEnds(1, "the state could be 7", checkCase(name, "--initial-value", "7"));
+        assertEnds(1, "nobody had written 0", checkCase(name, "--initial-value", "nil"));
+        assertEnds(1, "nobody had written 0", checkCase(name, "--initial-value", "7"));
         assertEnds(1, "Process 0 read 0", checkCase(name, "-w", "lin-kv"));
         assertEnds(254, "Must be a value in EDN", checkCase(name, "--initial-value", "[0"));
         assertEnds(2, "expected ops with keys", checkCase(name, "--initial-values", "{1 0}"));
@@ -101,9 +101,8 @@ class JudgementTest {
     @Test
     void aStaleReadIsBlamedRatherThanTheReadOfTheInitialValue() throws IOException {
         BenchRun run = check("read | nil | 0 ; write | 1 | 1 ; write | 2 | 2 ; read | nil | 1");
-        assertEnds(1, "explains read 1.", run);
+        assertEnds(1, "process 0 read 1 at index 7, though the newer write of 2", run);
         assertEnds(1, "--initial-value 0.", run);
-        assertEnds(1, "That op is at index 7, of process 0.", run);
         assertEnds(1, "nobody had written 0", check("write | 1 | 1 ; read | nil | 0"));
     }
 
@@ -196,7 +195,8 @@ class JudgementTest {
     void theSentenceNeedsNoPictures() throws IOException {
         String name = "check-says-no-sentence";
         String sentence =
-                "Wrong: The register is not linearizable. Process 1 read 10 at 0.0060 s, though 20 had been written before.";
+                "Wrong: The register is not linearizable. Process 1 read 10 at 0.0060 s, though the newer write"
+                        + " of 20 by process 0 had been acknowledged at 0.0040 s.";
         assertEnds(1, "; " + sentence + System.lineSeparator(), checkCase(name));
         String json = checkCase(name, "--format", "json").console();
         assertEquals(sentence, Json.parse(json).path("findings").path(0).stringValue());
@@ -206,7 +206,10 @@ class JudgementTest {
     @Test
     void aSentenceQuotesNoTimeThatTheHistoryLacks() throws IOException {
         BenchRun run = check("write | 1 | 1 ; write | 2 | 2 ; read | nil | 1", "--out", "found");
-        assertEnds(1, "Process 0 read 1, though 2 had been written before.", run);
+        assertEnds(
+                1,
+                "read 1 at index 5, though the newer write of 2 by process 0 had been acknowledged at index 3.",
+                run);
     }
 
     @Test

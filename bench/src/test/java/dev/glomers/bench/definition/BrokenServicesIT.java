@@ -37,7 +37,7 @@ final class BrokenServicesIT {
                 "cache-that-stays-stale    | test  | stale   | 1 | stale-read       | in a final read, but process",
                 "counter-explains-nothing  | test  | stock   | 1 | counter-too-low  | but the counter had to be",
                 "double-charge-has-no-name | shop  | shop    | 1 | duplicate-effect | had its effect 2 times",
-                "reply-replaces-what-was-written | wrong-passes | forgets | 1 | nonlinearizable  | no order of the calls explains"
+                "reply-replaces-what-was-written | wrong-passes | forgets | 1 | nonlinearizable  | had been acknowledged by n0"
             })
     void aBrokenServiceDoesNotPass(
             String name, String workload, String server, int exitCode, String kind, String sentence) {

@@ -20,12 +20,14 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("deprecation") // Programs written against 1.0.0 know histories by the name of this superclass.
 public final class History extends dev.glomers.bench.history.History implements Iterable<Op> {
     private static final int NONE = -1;
+    private static final Keyword NODE = Keyword.of("node");
 
     private final List<Op> ops;
     private final Set<String> functions = new LinkedHashSet<>();
     private final List<Op> nemesisOps = new ArrayList<>();
     private @Nullable String error;
     private boolean hasInvocations;
+    private @Nullable ClientAssignment clients;
     /** For each op of a client, the index of the op that begins or ends it; or NONE. */
     private final int[] counterparts;
 
@@ -62,6 +64,34 @@ public final class History extends dev.glomers.bench.history.History implements 
             ops.add(new Op(ops.size(), op.timeNanos(), op.type(), op.process(), op.f(), op.value(), extra));
         }
         return new History(ops);
+    }
+
+    private History(History same, @Nullable ClientAssignment clients) {
+        this.ops = same.ops;
+        this.counterparts = same.counterparts;
+        this.functions.addAll(same.functions);
+        this.nemesisOps.addAll(same.nemesisOps);
+        this.error = same.error;
+        this.hasInvocations = same.hasInvocations;
+        this.clients = clients;
+    }
+
+    /** The same ops, with the node of each client, so that explanations can name it. */
+    public History withClients(ClientAssignment assignment) {
+        return new History(this, assignment.nodes().isEmpty() ? null : assignment);
+    }
+
+    /** The same ops, with the clients of the history from which they were derived. */
+    public History withClientsOf(History original) {
+        return original.clients == null ? this : new History(this, original.clients);
+    }
+
+    /** The node to which a client sent an op, if the clients are known or the op has a {@code :node}, as in Jepsen. */
+    public Optional<String> node(Op op) {
+        if (op.extra().get(NODE) instanceof String node) {
+            return Optional.of(node);
+        }
+        return Optional.ofNullable(clients).map(known -> known.nodeOfProcess(op.process()));
     }
 
     private void pair(Op op, Map<Integer, Op> running) {

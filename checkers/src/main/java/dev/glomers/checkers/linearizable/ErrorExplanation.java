@@ -1,143 +1,119 @@
 package dev.glomers.checkers.linearizable;
 
-import static dev.glomers.checkers.linearizable.LinearizabilityError.text;
-
-import dev.glomers.checkers.advice.UnitFormat;
+import dev.glomers.checkers.FaultText;
+import dev.glomers.checkers.advice.Cut;
+import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Why a register can't have had the value that a call found, in a sentence: which call wrote it, and what happened
- * after that.
+ * Tells why an object in a history is not linearizable: which call found an impossible state, which other call
+ * contradicts it, and which faults lay between the two.
+ *
+ * @param place the position of the call that no order explains
+ * @param story the explanation, beginning in lower case
+ * @param witnesses the positions of the calls that prove it
+ * @param ops the op of the refused call, and then those of the witnesses
  */
-final class ErrorExplanation {
-    final RegisterCalls register;
-    private final List<Call<RegisterOp>> calls;
-    final int place;
-    private final Call<RegisterOp> refused;
-    private final @Nullable Object found;
-    /** The positions of the calls that prove it. */
-    final List<Integer> witnesses = new ArrayList<>();
-    /** The sentence, such as {@code Process 3 read 4 at 1.2042 s, though 5 had been written and read before.} */
-    final String words;
+record ErrorExplanation(int place, String story, List<Integer> witnesses, List<Op> ops) {
+    private static final int MAX_STATES = 3;
+    private static final int MAX_STATE_LENGTH = 80;
 
-    /** @param place the position of the call that no order explains */
-    ErrorExplanation(RegisterCalls register, int place) {
-        this.register = register;
-        this.calls = register.calls;
-        this.place = place;
-        refused = calls.get(place);
-        found = refused.op() instanceof RegisterOp.Cas cas ? cas.expected() : ((RegisterOp.Read) refused.op()).value();
-        Op end = register.shown(place);
-        String did = refused.op() instanceof RegisterOp.Cas cas
-                ? "changed " + text(cas.expected()) + " to " + text(cas.replacement())
-                : "read " + text(found);
-        String when = end.timeNanos() == Op.NO_TIME ? "" : " at " + UnitFormat.seconds(end.timeNanos());
-        words = "Process " + end.shownProcess() + " " + did + when + ", though " + contradiction() + ".";
+    /** The explanation as a sentence of its own. */
+    String words() {
+        return Character.toUpperCase(story.charAt(0)) + story.substring(1);
     }
 
-    private String contradiction() {
-        List<Integer> sources = all(call -> leaves(call, found));
-        sources.stream().max(Comparator.naturalOrder()).ifPresent(witnesses::add);
-        if (sources.isEmpty() && found != null) {
-            return register.failedWrite(found, refused.returned())
-                    .map(write -> "the " + write.f() + " of " + text(found) + " by process " + write.shownProcess()
-                            + " had failed. An op that may still happen must end as info, not as fail (in Maelstrom's"
-                            + " protocol, with an indefinite error such as 13)")
-                    .orElse("nobody had written " + text(found) + " by then");
+    /** Explains an error of a register of {@link LinearizableRegisterChecker}. */
+    static ErrorExplanation ofRegister(History history, RegisterCalls register, int place) {
+        CallText text = new CallText(history, register.shown());
+        RegisterContradiction search = new RegisterContradiction(register.calls, place, null, text);
+        return of(text, place, search.action(), search.find(register.failed()), "");
+    }
+
+    /**
+     * Explains an error of any model. Only those of {@link Models} have short proofs.
+     *
+     * @param failed the object's failed ops, as {@link RegisterContradiction#find} takes them
+     */
+    static <S, O> ErrorExplanation of(
+            Model<S, O> model, List<Call<O>> calls, Outcome.Illegal<S> outcome, CallText text, List<Op> failed) {
+        int place = outcome.refused();
+        String states = " Just before it, the state could have been " + states(outcome) + ".";
+        List<Call<Action>> actions = actions(calls);
+        if (actions.isEmpty() || !Models.isBuiltIn(model)) {
+            return of(text, place, "completed " + calls.get(place).op(), Optional.empty(), states);
         }
-        long written = sources.stream()
-                .mapToLong(source -> calls.get(source).returned())
-                .max()
-                .orElse(-1);
-        Optional<Integer> later = all(call -> written(call).isPresent()
-                        && !leaves(call, found)
-                        && calls.get(call).invoked() > written
-                        && isBefore(call))
-                .stream()
-                .max(Comparator.comparing(call -> calls.get(call).returned()));
-        if (later.isEmpty()) {
-            return besides(sources, written);
+        if (model.initial() instanceof CasRegister register) {
+            List<Call<RegisterOp>> ofRegister = converted(actions, op -> Models.registerOp(model, op));
+            RegisterContradiction search = new RegisterContradiction(ofRegister, place, register.value(), text);
+            return of(text, place, search.action(), search.find(failed), states);
         }
-        witnesses.add(later.get());
-        Object newer = written(later.get()).orElseThrow().value();
-        List<Integer> readers = all(call -> newer != null
-                && calls.get(call).op().equals(new RegisterOp.Read(newer))
-                && calls.get(call).invoked() > calls.get(later.get()).invoked()
-                && isBefore(call));
-        readers.stream().limit(1).forEach(witnesses::add);
-        return text(newer) + " had been written" + (readers.isEmpty() ? "" : " and read") + " before";
-    }
-
-    /** Looks for proof that the value was gone, other than a later write. */
-    private String besides(List<Integer> sources, long written) {
-        for (int call : all(call -> calls.get(call).invoked() > written)) {
-            if (calls.get(call).op() instanceof RegisterOp.Read read
-                    && !Objects.equals(read.value(), found)
-                    && (isBefore(call) || isUnchangedWith(call))) {
-                witnesses.add(call);
-                if (!isBefore(call)) {
-                    return text(read.value()) + " was read at the same time, and nobody wrote then";
-                }
-                return text(read.value()) + " had been read before"
-                        + (found == null ? "" : ", and nobody wrote " + text(found) + " again");
-            }
+        ActionContradiction search =
+                new ActionContradiction(actions, place, Objects.requireNonNull(model.initial()), text);
+        Action refused = actions.get(place).op();
+        if (model.initial() instanceof Map<?, ?> first && refused.f().equals("get")) {
+            Object key = Edn.at(refused.value(), 0);
+            RegisterContradiction ofKey = new RegisterContradiction(
+                    converted(actions, op -> Models.registerOpOfMap(key, op)),
+                    place,
+                    Objects.requireNonNullElse(first.get(key), Models.NIL),
+                    text);
+            return of(text, place, search.action(), ofKey.find(List.of()), states);
         }
-        if (sources.size() == 1 && refused.op() instanceof RegisterOp.Cas own && takes(own)) {
-            for (int call : all(call -> calls.get(call).returned() < refused.returned())) {
-                if (calls.get(call).op() instanceof RegisterOp.Cas other && takes(other)) {
-                    witnesses.add(call);
-                    return "process " + register.shown(call).shownProcess() + " changed the same " + text(found)
-                            + " to " + text(other.replacement());
-                }
-            }
-        }
-        return "no order of the ops around it allows that";
+        return of(text, place, search.action(), search.find(), states);
     }
 
-    private boolean isBefore(int call) {
-        return calls.get(call).returned() < refused.invoked();
-    }
-
-    /** Whether this replaces the value that was found. */
-    private boolean takes(RegisterOp.Cas cas) {
-        return Objects.equals(cas.expected(), found) && !Objects.equals(cas.replacement(), found);
-    }
-
-    /** Whether no write can have happened during that read and the refused call, nor between them. */
-    private boolean isUnchangedWith(int read) {
-        long from = Math.min(calls.get(read).invoked(), refused.invoked());
-        long to = Math.max(calls.get(read).returned(), refused.returned());
+    private static List<Call<RegisterOp>> converted(List<Call<Action>> calls, Function<Action, RegisterOp> convert) {
         return calls.stream()
-                .noneMatch(call ->
-                        !(call.op() instanceof RegisterOp.Read) && call.returned() > from && call.invoked() < to);
-    }
-
-    private List<Integer> all(IntPredicate which) {
-        return IntStream.range(0, calls.size())
-                .filter(call -> call != place && calls.get(call).invoked() < refused.returned())
-                .filter(which)
-                .boxed()
+                .map(call -> new Call<>(convert.apply(call.op()), call.invoked(), call.returned()))
                 .toList();
     }
 
-    private boolean leaves(int call, @Nullable Object value) {
-        return written(call).equals(Optional.of(new CasRegister(value)));
+    private static List<Call<Action>> actions(List<? extends Call<?>> calls) {
+        return calls.stream()
+                .flatMap(call -> call.op() instanceof Action action
+                        ? Stream.of(new Call<>(action, call.invoked(), call.returned()))
+                        : Stream.<Call<Action>>empty())
+                .toList();
     }
 
-    /** The register after the call, if that writes. */
-    private Optional<CasRegister> written(int call) {
-        RegisterOp op = calls.get(call).op();
-        if (op instanceof RegisterOp.Cas cas) {
-            return Optional.of(new CasRegister(cas.replacement()));
+    /** The search keeps only some of the possible states, so these are examples. */
+    private static String states(Outcome.Illegal<?> outcome) {
+        return outcome.reached().stream()
+                .map(each -> Cut.within(String.valueOf(each.state()), MAX_STATE_LENGTH))
+                .distinct()
+                .limit(MAX_STATES)
+                .collect(Collectors.joining(" or "));
+    }
+
+    /** @param states a sentence about the possible states, for an error without a short proof; may be empty */
+    private static ErrorExplanation of(
+            CallText text, int place, String action, Optional<Contradiction> proof, String states) {
+        List<Integer> witnesses = proof.map(Contradiction::witnesses).orElse(List.of());
+        String story = text.did(place, action)
+                + proof.map(found -> ", though " + found.clause() + ".")
+                        .orElse(", though no order of the ops until then allows that." + states);
+        Op refused = text.ops().get(place);
+        History history = text.history();
+        String faults;
+        if (witnesses.isEmpty()) {
+            faults = FaultText.during(history, history.began(refused), refused.index(), "Faults during that op");
+        } else {
+            Op witness = text.ops().get(witnesses.get(witnesses.size() - 1));
+            int from = Math.min(history.began(witness), history.began(refused));
+            faults = FaultText.during(history, from, Math.max(witness.index(), refused.index()), "Faults in between");
         }
-        return op instanceof RegisterOp.Write write ? Optional.of(new CasRegister(write.value())) : Optional.empty();
+        List<Op> ops = new ArrayList<>(List.of(refused));
+        witnesses.forEach(call -> ops.add(text.ops().get(call)));
+        return new ErrorExplanation(place, faults.isEmpty() ? story : story + " " + faults, witnesses, ops);
     }
 }

@@ -32,6 +32,14 @@ final class InitialStates {
                 : new Started<>(model, initial);
     }
 
+    /** The model that {@link #startingAt} was given. */
+    static Model<?, ?> base(Model<?, ?> model) {
+        if (model instanceof StartedReversible<?, ?> started) {
+            return started.model;
+        }
+        return model instanceof Started<?, ?> started ? started.model : model;
+    }
+
     private static Object state(Object usual, Object value) {
         if (usual instanceof CasRegister) {
             return new CasRegister(value);

@@ -6,7 +6,7 @@ import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.EmptyReads;
 import dev.glomers.checkers.Explained;
 import dev.glomers.checkers.IndependentChecker;
-import dev.glomers.checkers.OpText;
+import dev.glomers.checkers.Lazy;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.Edn;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Results have {@code :failures}, the keys of the objects that are not linearizable, and {@code :results}: for each
  * key {@code :valid?} and, if it is invalid, {@code :op}, the op that no order explains, and {@code :states}, the
  * possible states before it; If the key is unknown, there is {@code :cause :configuration-limit} instead. The
- * explanations say the same in a sentence.
+ * explanations say which other op contradicts that op, and which faults lay between the two.
  *
  * @param model one of {@link Models}, or your own
  * @param reading converts an op: the completion if it is ok, else the invocation
@@ -178,40 +178,61 @@ public record Linearizability<S, O>(Model<S, O> model, Function<Op, O> reading, 
         Map<@Nullable Object, Verdict> verdicts = new LinkedHashMap<>();
         Map<String, String> explanations = new LinkedHashMap<>();
         Map<String, Supplier<Object>> details = new LinkedHashMap<>();
+        Supplier<Map<Object, List<Op>>> failed = new Lazy<>(() -> failedWrites(history));
         outcomes.forEach((object, outcome) -> {
             List<Recorded<O>> recorded = objects.getOrDefault(object, List.of());
-            String words = outcome.explain(calls(recorded));
-            verdicts.put(object, verdict(outcome, recorded, words));
-            if (outcome instanceof Outcome.Illegal<S> illegal) {
-                String name = Edn.write(object);
-                explanations.put(name, words);
-                List<Done> shown = recorded.stream().map(Recorded::done).toList();
-                details.put(name, () -> LinearizabilityError.of(models.apply(object), calls(recorded), shown, illegal));
+            if (!(outcome instanceof Outcome.Illegal<S> illegal)) {
+                verdicts.put(object, verdict(outcome));
+                return;
             }
+            Model<S, O> own = models.apply(object);
+            CallText text =
+                    new CallText(history, recorded.stream().map(Recorded::shown).toList());
+            ErrorExplanation error = ErrorExplanation.of(
+                    own, calls(recorded), illegal, text, failed.get().getOrDefault(object, List.of()));
+            String words = "Not linearizable: " + error.story();
+            verdicts.put(object, verdict(illegal, error.ops(), words));
+            String name = Edn.write(object);
+            explanations.put(name, words);
+            List<Done> shown = recorded.stream().map(Recorded::done).toList();
+            details.put(
+                    name,
+                    () -> LinearizabilityError.of(own, calls(recorded), shown, illegal, words, error.witnesses()));
         });
         Verdict all = IndependentChecker.combine(verdicts, explanations);
         return new Verdict(all.validity(), all.results(), explanations, details, all.anomalies());
     }
 
-    private static Verdict verdict(Outcome<?> outcome, List<? extends Recorded<?>> calls, String words) {
-        if (outcome instanceof Outcome.Illegal<?> illegal) {
-            List<String> states = illegal.reached().stream()
-                    .map(each -> String.valueOf(each.state()))
-                    .distinct()
-                    .toList();
-            Op refused = calls.get(illegal.refused()).shown();
-            Anomaly anomaly = Anomaly.of(NONLINEARIZABLE, words + " " + identify(refused), List.of(refused));
-            return Verdict.of(false, Edn.map("op", OpEdn.toMap(refused), "states", states, Explained.KEY, words))
-                    .withAnomalies(List.of(anomaly));
+    /** The completions of the failed writes of each register, with the values that they were to write. */
+    private Map<Object, List<Op>> failedWrites(History history) {
+        Map<Object, List<Op>> objects = new TreeMap<>(EdnOrder.INSTANCE);
+        if (!(model.initial() instanceof CasRegister) || !Models.isBuiltIn(model)) {
+            return objects;
         }
+        history.clientOps()
+                .filter(op -> op.type() == OpType.INVOKE && history.end(op) == OpType.FAIL)
+                .forEach(op -> {
+                    if (reading.apply(op) instanceof Action action) {
+                        objects.computeIfAbsent(key.apply(op), added -> new ArrayList<>())
+                                .add(history.completion(op).orElseThrow().withValue(action.value()));
+                    }
+                });
+        return objects;
+    }
+
+    /** @param ops the refused op, and then those that contradict it */
+    private static Verdict verdict(Outcome.Illegal<?> illegal, List<Op> ops, String words) {
+        List<String> states = illegal.reached().stream()
+                .map(each -> String.valueOf(each.state()))
+                .distinct()
+                .toList();
+        return Verdict.of(false, Edn.map("op", OpEdn.toMap(ops.get(0)), "states", states, Explained.KEY, words))
+                .withAnomalies(List.of(Anomaly.of(NONLINEARIZABLE, words, ops)));
+    }
+
+    private static Verdict verdict(Outcome<?> outcome) {
         return outcome instanceof Outcome.Unknown
                 ? new Verdict(Validity.UNKNOWN, Edn.map("cause", Keyword.of("configuration-limit")))
                 : Verdict.of(Validity.VALID);
-    }
-
-    /** A sentence that says which op an explanation is about, since the ops of a model have no process and no time. */
-    public static String identify(Op refused) {
-        return "That " + refused.f() + " is the one of process " + refused.shownProcess() + " at "
-                + OpText.time(refused) + ".";
     }
 }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
@@ -42,18 +43,23 @@ public record LinearizabilityError(
 
     /** Describes the error of your own object. Assigns the calls that were checked to as few processes as possible. */
     public static <S, O> LinearizabilityError of(Model<S, O> model, List<Call<O>> calls, Outcome.Illegal<S> outcome) {
-        return of(model, calls, CallsAsOps.of(calls), outcome);
+        return of(model, calls, CallsAsOps.of(calls), outcome, outcome.explain(calls), List.of());
     }
 
     static <S, O> LinearizabilityError of(
-            Model<S, O> model, List<Call<O>> calls, List<Done> shown, Outcome.Illegal<S> outcome) {
+            Model<S, O> model,
+            List<Call<O>> calls,
+            List<Done> shown,
+            Outcome.Illegal<S> outcome,
+            String words,
+            List<Integer> witnesses) {
         return new LinearizabilityError(
                 shortened(model.initial()),
                 shown,
                 outcome.refused(),
                 orders(model, calls, outcome.refused(), outcome.reached(), LinearizabilityError::shortened),
-                outcome.explain(calls),
-                List.of());
+                words,
+                witnesses);
     }
 
     private static <S, O> List<List<Step<String>>> orders(
@@ -72,10 +78,12 @@ public record LinearizabilityError(
     /** Finds errors in the registers of a history. */
     public static final class Finder {
         private final Map<@Nullable Object, RegisterCalls> registers;
+        private final History history;
 
         /** @param history as for {@link LinearizableRegisterChecker} */
         public Finder(History history) {
             this.registers = RegisterCalls.byKey(history);
+            this.history = history;
         }
 
         /**
@@ -85,7 +93,9 @@ public record LinearizabilityError(
          * @return empty if these don't belong to the history
          */
         public Optional<LinearizabilityError> find(@Nullable Object key, @Nullable Object linearizable) {
-            return explain(key, linearizable).map(error -> of(error, Edn.at(linearizable, "configs")));
+            return explain(key, linearizable)
+                    .map(error ->
+                            of(error, Objects.requireNonNull(registers.get(key)), Edn.at(linearizable, "configs")));
         }
 
         /** Like {@link #find}, but only explains the error, which needs no search. */
@@ -94,7 +104,7 @@ public record LinearizabilityError(
             Integer refused = register == null ? null : places(register).get(Edn.at(linearizable, "op", "index"));
             return register == null || refused == null
                     ? Optional.empty()
-                    : Optional.of(new ErrorExplanation(register, refused));
+                    : Optional.of(ErrorExplanation.ofRegister(history, register, refused));
         }
     }
 
@@ -108,8 +118,7 @@ public record LinearizabilityError(
         return places;
     }
 
-    private static LinearizabilityError of(ErrorExplanation error, @Nullable Object configs) {
-        RegisterCalls register = error.register;
+    private static LinearizabilityError of(ErrorExplanation error, RegisterCalls register, @Nullable Object configs) {
         List<Done> calls = new ArrayList<>();
         for (int call = 0; call < register.calls.size(); call++) {
             boolean isOk = register.calls.get(call).isDeterminate();
@@ -120,8 +129,8 @@ public record LinearizabilityError(
         }
         List<Reached<CasRegister>> reached = reached(configs, places(register));
         List<List<Step<String>>> orders =
-                orders(CasRegister.model(), register.calls, error.place, reached, state -> text(state.value()));
-        return new LinearizabilityError(text(null), calls, error.place, orders, error.words, error.witnesses);
+                orders(CasRegister.model(), register.calls, error.place(), reached, state -> text(state.value()));
+        return new LinearizabilityError(text(null), calls, error.place(), orders, error.words(), error.witnesses());
     }
 
     private static List<Reached<CasRegister>> reached(@Nullable Object configs, Map<Object, Integer> places) {

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * is unknown and allows everything: a read may have found any state, and a removal may have returned any element.
  */
 public final class Models {
+    /** Stands for a null that is a value of a register. */
+    static final Object NIL = Symbol.of("nil");
+
     private Models() {}
 
     /** {@code read}, {@code write} and {@code cas} of {@code [expected replacement]}; initially empty. */
@@ -31,17 +34,43 @@ public final class Models {
 
     /** The same, but a read of null has found the register empty. */
     public static ReversibleModel<CasRegister, Action> register() {
-        Object nothing = Symbol.of("nil");
-        return CasRegister.model(nothing, action -> {
-            if (action.f().equals("cas") && action.value() instanceof List<?> both) {
-                return RegisterOp.of(
-                        action.f(),
-                        both.stream()
-                                .map(value -> Objects.requireNonNullElse(value, nothing))
-                                .toList());
-            }
-            return RegisterOp.of(action.f(), Objects.requireNonNullElse(action.value(), nothing));
-        });
+        return CasRegister.model(NIL, Models::withNilAsValue);
+    }
+
+    private static RegisterOp withNilAsValue(Action action) {
+        if (action.f().equals("cas") && action.value() instanceof List<?> both) {
+            return RegisterOp.of(
+                    action.f(),
+                    both.stream()
+                            .map(value -> Objects.requireNonNullElse(value, NIL))
+                            .toList());
+        }
+        return RegisterOp.of(action.f(), Objects.requireNonNullElse(action.value(), NIL));
+    }
+
+    /** The op as the model of a register reads it. For {@link #casRegister}, a read of null is always possible. */
+    @SuppressWarnings("unchecked") // The caller has seen a register as the initial state, and actions as ops.
+    static RegisterOp registerOp(Model<?, ?> register, Action action) {
+        boolean isNilUnknown = ((Model<CasRegister, Action>) register)
+                .step(new CasRegister(0L), new Action("read", null))
+                .isPresent();
+        return isNilUnknown ? RegisterOp.of(action.f(), action.value()) : withNilAsValue(action);
+    }
+
+    /** An op of {@link #map} as an op on the register with this key. For other keys, it is a read of an unknown value. */
+    static RegisterOp registerOpOfMap(@Nullable Object key, Action action) {
+        boolean isRemoval = action.f().equals("remove");
+        if (!Objects.equals(key, isRemoval ? action.value() : Edn.at(action.value(), 0))) {
+            return new RegisterOp.Read(null);
+        }
+        Object value = isRemoval ? NIL : Objects.requireNonNullElse(Edn.at(action.value(), 1), NIL);
+        return action.f().equals("get") ? new RegisterOp.Read(value) : new RegisterOp.Write(value);
+    }
+
+    /** Whether the functions of a model mean what this class says. A user's model may give them other meanings. */
+    static boolean isBuiltIn(Model<?, ?> model) {
+        Model<?, ?> base = InitialStates.base(model);
+        return base instanceof Steps || base instanceof FullReadModel || base.initial() instanceof CasRegister;
     }
 
     /** {@code add} of an integer, which may be negative, and {@code read}; initially 0. */
@@ -92,7 +121,7 @@ public final class Models {
     }
 
     private static Model<List<Object>, Action> row(String put, String take, boolean isFirstTaken) {
-        return made(List.of(), (row, action) -> {
+        return new Steps<>(List.of(), (row, action) -> {
             if (action.f().equals(put)) {
                 return Optional.of(with(row, known(action)));
             }
@@ -106,7 +135,7 @@ public final class Models {
 
     /** {@code acquire} and {@code release}; initially free. The state is whether it is held. */
     public static Model<Boolean, Action> mutex() {
-        return made(false, (isHeld, action) -> {
+        return new Steps<>(false, (isHeld, action) -> {
             requireOneOf(action, "acquire", "release");
             return isHeld == action.f().equals("release") ? Optional.of(!isHeld) : Optional.empty();
         });
@@ -117,7 +146,7 @@ public final class Models {
      * or {@code [key]} if there was no value. If each op uses only one key, checking the keys separately is faster.
      */
     public static Model<Map<Object, Object>, Action> map() {
-        return made(Collections.emptyMap(), (map, action) -> {
+        return new Steps<>(Collections.emptyMap(), (map, action) -> {
             requireOneOf(action, "put", "remove", "get");
             if (action.f().equals("remove")) {
                 return Optional.of(changed(map, all -> all.remove(known(action))));
@@ -134,7 +163,7 @@ public final class Models {
 
     /** A text with {@code put}, {@code append} and {@code get}; initially empty. */
     public static Model<String, Action> text() {
-        return made("", (text, action) -> {
+        return new Steps<>("", (text, action) -> {
             requireOneOf(action, "put", "append", "get");
             if (action.f().equals("get")) {
                 return action.value() == null || String.valueOf(action.value()).equals(text)
@@ -147,7 +176,7 @@ public final class Models {
 
     /** {@code txn}: an atomic list of {@code [:read key value]} and {@code [:write key value]}; initially empty. */
     public static Model<Map<Object, Object>, Action> multiRegister() {
-        return made(Collections.emptyMap(), (registers, action) -> {
+        return new Steps<>(Collections.emptyMap(), (registers, action) -> {
             requireOneOf(action, "txn");
             Map<Object, Object> now = new LinkedHashMap<>(registers);
             for (Object each : collection(known(action))) {
@@ -162,23 +191,16 @@ public final class Models {
         });
     }
 
-    private static <S> Model<S, Action> made(S initial, BiFunction<S, Action, Optional<S>> steps) {
-        return new Model<>() {
-            @Override
-            public S initial() {
-                return initial;
-            }
+    private record Steps<S>(S initial, BiFunction<S, Action, Optional<S>> steps) implements Model<S, Action> {
+        @Override
+        public Optional<S> step(S state, Action action) {
+            return steps.apply(state, action);
+        }
 
-            @Override
-            public Optional<S> step(S state, Action action) {
-                return steps.apply(state, action);
-            }
-
-            @Override
-            public boolean isReadOnly(Action action) {
-                return action.f().equals("get");
-            }
-        };
+        @Override
+        public boolean isReadOnly(Action action) {
+            return action.f().equals("get");
+        }
     }
 
     static void requireOneOf(Action action, String... functions) {

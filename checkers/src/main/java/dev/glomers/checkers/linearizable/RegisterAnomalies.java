@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes registers that are not linearizable: the op that no order explains, and the ops that prove it. */
@@ -22,7 +21,8 @@ public record RegisterAnomalies(History history) {
     /** @param refused the position of the call that no order explains */
     Anomaly of(@Nullable Object key, RegisterCalls register, int refused) {
         return Anomaly.deferred(
-                        Linearizability.NONLINEARIZABLE, () -> describe(key, new ErrorExplanation(register, refused)))
+                        Linearizability.NONLINEARIZABLE,
+                        () -> describe(key, ErrorExplanation.ofRegister(history, register, refused)))
                 .withKey(key);
     }
 
@@ -51,14 +51,12 @@ public record RegisterAnomalies(History history) {
     }
 
     private Finding describe(@Nullable Object key, ErrorExplanation error) {
-        Op refused = history.ops().get(error.register.shown(error.place).index());
-        List<Op> witnesses = error.witnesses.stream()
-                .map(call -> history.ops().get(error.register.invocation(call).index()))
-                .map(invocation -> history.completion(invocation).orElse(invocation))
+        List<Op> ops = error.ops().stream()
+                .map(op -> history.ops().get(op.index()))
+                .map(op -> op.type() == OpType.INVOKE ? history.completion(op).orElse(op) : op)
                 .toList();
-        List<Op> ops =
-                Stream.concat(Stream.of(refused), witnesses.stream()).distinct().toList();
-        return new Finding(title(key) + ". " + error.words, "", ops, newerValue(key, refused, witnesses));
+        return new Finding(
+                title(key) + ". " + error.words(), "", ops, newerValue(key, ops.get(0), ops.subList(1, ops.size())));
     }
 
     /** The value that a witness had written before the refused op began, if that op found an older one. */

@@ -1,9 +1,7 @@
 package dev.glomers.checkers.linearizable;
 
 import dev.glomers.checkers.IndependentChecker;
-import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnOrder;
-import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
@@ -11,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +21,7 @@ final class RegisterCalls {
     final List<Call<RegisterOp>> calls = new ArrayList<>();
     private final List<Op> invocations = new ArrayList<>();
     private final List<Op> shown = new ArrayList<>();
-    /** The completions of failed ops. */
+    /** The completions of failed ops, with the values of their invocations. */
     private final List<Op> failed = new ArrayList<>();
 
     private RegisterCalls() {}
@@ -61,22 +58,19 @@ final class RegisterCalls {
             shown.add(known.withValue(value));
         } else if (!isUnknown) {
             // The completion may leave the value out.
-            failed.add(completion.get().withValue(invocation.value()));
+            failed.add(completion
+                    .get()
+                    .withValue(IndependentChecker.pair(invocation).get(1)));
         }
     }
 
-    /** A write of this value that failed before that index, other than a cas that found another value. */
-    Optional<Op> failedWrite(@Nullable Object value, long before) {
-        return failed.stream()
-                .filter(op -> op.index() < before
-                        && !Edn.write(op.extra().get(Keyword.of("error"))).contains(":precondition-failed"))
-                .filter(op -> {
-                    RegisterOp done =
-                            RegisterOp.of(op.f(), IndependentChecker.pair(op).get(1));
-                    return done instanceof RegisterOp.Write write && Objects.equals(write.value(), value)
-                            || done instanceof RegisterOp.Cas cas && Objects.equals(cas.replacement(), value);
-                })
-                .findFirst();
+    List<Op> failed() {
+        return failed;
+    }
+
+    /** For each call, the op of {@link #shown(int)}. */
+    List<Op> shown() {
+        return shown;
     }
 
     /** The invocation of a call, with the value of its completion. */

@@ -62,7 +62,7 @@ public record Operation(Op invocation, Optional<Op> completion) {
 
     /** The text of a tooltip with all details, one on each line. */
     public String title() {
-        String process = invocation.isClient() ? "process " + invocation.process() : "nemesis";
+        String process = invocation.isClient() ? "process " + invocation.shownProcess() : "nemesis";
         StringBuilder title = new StringBuilder(process + " " + invocation.f() + " ");
         title.append(completion.isPresent() ? type().label() : "did not end");
         title.append("\nvalue ").append(Edn.excerpt(invocation.value(), MAX_VALUE_LENGTH));

@@ -120,26 +120,23 @@ public final class FailureSentences {
         return KafkaAnomalies.causesFirst(anomalies).stream().findFirst().map(Anomaly::explanation);
     }
 
-    /** For {@link Linearizability}, whose results name no process and no time. */
+    /** For {@link Linearizability}, whose results do not name the kind of their anomaly. */
     public static Checker linearizable(Checker checker) {
         return ifInvalid(checker, (verdict, history) -> {
             if (!(Edn.at(verdict.results(), "results") instanceof Map<?, ?> byKey)) {
                 return verdict;
             }
             Map<@Nullable Object, @Nullable Object> explained = new LinkedHashMap<>(byKey);
-            explained.replaceAll(
-                    (key, results) -> results instanceof Map<?, ?> own ? withRefusedOp(own, history) : results);
+            explained.replaceAll((key, results) -> results instanceof Map<?, ?> own ? withKind(own) : results);
             Map<Keyword, @Nullable Object> results = new LinkedHashMap<>(verdict.results());
             results.put(Keyword.of("results"), explained);
             return verdict.with(Validity.INVALID, results);
         });
     }
 
-    private static Map<?, ?> withRefusedOp(Map<?, ?> results, History history) {
+    private static Map<?, ?> withKind(Map<?, ?> results) {
         Map<@Nullable Object, @Nullable Object> explained = new LinkedHashMap<>(results);
-        Optional<Op> refused = ResultMap.op(Edn.at(results, "op", "index"), history);
-        if (refused.isPresent() && Edn.at(results, Explained.KEY) instanceof String sentence) {
-            explained.put(Keyword.of(Explained.KEY), sentence + " " + Linearizability.identify(refused.get()));
+        if (ResultMap.isInvalid(results)) {
             explained.put(Errors.KINDS, List.of(Keyword.of(Linearizability.NONLINEARIZABLE.storedName())));
         }
         return explained;

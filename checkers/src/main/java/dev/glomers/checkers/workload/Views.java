@@ -139,7 +139,7 @@ public final class Views {
 
     /** Applies a view to the values of a history whose ops have the form {@code [key value]}. */
     static History belowKeys(History history, UnaryOperator<History> view) {
-        return changed(view.apply(IndependentChecker.withoutKeys(history)), op -> {
+        return changed(view.apply(IndependentChecker.withoutKeys(history).withClientsOf(history)), op -> {
             Object key = IndependentChecker.pair(history.ops().get(op.index())).get(0);
             return op.withValue(Arrays.<@Nullable Object>asList(key, op.value()));
         });
@@ -152,8 +152,9 @@ public final class Views {
             return history;
         }
         return new History(history.ops().stream()
-                .map(op -> op.isClient() ? change.apply(op) : op)
-                .toList());
+                        .map(op -> op.isClient() ? change.apply(op) : op)
+                        .toList())
+                .withClientsOf(history);
     }
 
     private static Op withValue(Op op, @Nullable Object value) {

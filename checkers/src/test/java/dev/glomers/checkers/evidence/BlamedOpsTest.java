@@ -67,7 +67,8 @@ class BlamedOpsTest {
     void anOpThatIsNotLinearizableHasAReason() {
         assertEquals(
                 List.of(
-                        "Key 0 is not linearizable. Process 0 read 1 at 0.0590 s, though 2 had been written before. [5, 1, 3]"),
+                        "Key 0 is not linearizable. Process 0 read 1 at 0.0590 s, though the newer write of 2 by process 0"
+                                + " had been acknowledged at 0.0330 s. [5, 1, 3]"),
                 found(
                         "workload",
                         LinearizableRegisterChecker.withDefaults(),

@@ -26,15 +26,21 @@ class LinearizabilityErrorTest {
 
     @Test
     void theSentenceSaysWhatCameAfterTheValueThatWasFound() {
-        assertWords("Process 1 read 4 at 0.0990 s, though 5 had been written and read before.", """
+        assertWords(
+                "Process 1 read 4 at 0.0990 s, though the newer write of 5 by process 0 had been acknowledged at 0.0340 s.",
+                """
                 0: |-write [0 4]-|  |-write [0 5]-|
                 1:                                   |-read [0 nil] => [0 5]-|       |----read [0 nil] => [0 4]----|
                 """);
-        assertWords("Process 1 read 4 at 0.0610 s, though 5 had been written before.", """
+        assertWords(
+                "Process 1 read 4 at 0.0610 s, though the newer write of 5 by process 0 had been acknowledged at 0.0340 s.",
+                """
                 0: |-write [0 4]-|  |-write [0 5]-|
                 1:                                   |-read [0 nil] => [0 4]-|
                 """);
-        assertWords("Process 1 changed 4 to 6 at 0.0530 s, though 5 had been written before.", """
+        assertWords(
+                "Process 1 changed 4 to 6 at 0.0530 s, though the newer write of 5 by process 0 had been acknowledged at 0.0340 s.",
+                """
                 0: |-write [0 4]-|  |-write [0 5]-|
                 1:                                   |-cas [0 [4 6]]-|
                 """);
@@ -50,15 +56,23 @@ class LinearizabilityErrorTest {
 
     @Test
     void whereNoWriteCameSurelyAfterItOthersShowThatItWasGone() {
-        assertWords("Process 1 changed 1 to 3 at 0.0370 s, though process 0 changed the same 1 to 2.", """
+        assertWords(
+                "Process 1 changed 1 to 3 at 0.0370 s, though the cas from 1 to 2 by process 0 had been acknowledged at 0.0360 s,"
+                        + " and nobody wrote 1 again.",
+                """
                 0: |-write [0 1]-|  |-cas [0 [1 2]]-|
                 1:                   |-cas [0 [1 3]]-|
                 """);
-        assertWords("Process 1 read 1 at 0.0720 s, though 2 had been read before, and nobody wrote 1 again.", """
+        assertWords(
+                "Process 1 read 1 at 0.0720 s, though process 0 had already read 2 at 0.0440 s, and nobody wrote 1"
+                        + " after that.",
+                """
                 0: |-write [0 1]-|  |-read [0 nil] => [0 2]-|
                 1:  |-write [0 2]-|                             |-read [0 nil] => [0 1]-|
                 """);
-        assertWords("Process 1 read 1 at 0.0470 s, though 2 was read at the same time, and nobody wrote then.", """
+        assertWords(
+                "Process 1 read 1 at 0.0470 s, though process 0 read 2 at 0.0460 s, and nobody wrote during these two ops.",
+                """
                 0: |-write [0 1]-|    |-read [0 nil] => [0 2]-|
                 1:  |-write [0 2]-|    |-read [0 nil] => [0 1]-|
                 """);
@@ -66,7 +80,7 @@ class LinearizabilityErrorTest {
 
     @Test
     void whereNoSingleCallTellsItSaysThatNoOrderDoes() {
-        assertWords("Process 1 changed 1 to 3 at 0.0680 s, though no order of the ops around it allows that.", """
+        assertWords("Process 1 changed 1 to 3 at 0.0680 s, though no order of the ops until then allows that.", """
                 0: |-write [0 1]-|                |-write [0 1]-|  |-cas [0 [1 2]]-|
                 1:                |-write [0 3]-|                   |-cas [0 [1 3]]-|
                 """);

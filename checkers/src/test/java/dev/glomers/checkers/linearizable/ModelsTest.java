@@ -76,7 +76,7 @@ class ModelsTest {
         assertEquals(
                 Map.of(
                         "8",
-                        "Not linearizable: no order of the calls explains read 2. Without it, the state could be 1."),
+                        "Not linearizable: process 1 read 2 at 0.0410 s, though the adds until then make at most 1."),
                 verdict.explanations());
     }
 

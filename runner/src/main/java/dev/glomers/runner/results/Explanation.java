@@ -42,7 +42,7 @@ final class Explanation {
         this.results = results;
         this.workload = results.map("workload");
         this.scene = scene;
-        this.history = scene.map(Scene::history);
+        this.history = scene.map(known -> known.history().withClients(known.clients()));
         this.failedOps = new FailedOps(history);
         this.nodes = nodes;
         this.areServers =

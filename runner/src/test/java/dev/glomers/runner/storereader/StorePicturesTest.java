@@ -27,7 +27,7 @@ class StorePicturesTest {
     @Test
     void mistakesThatMaelstromFoundAreDrawnFromItsStore() throws IOException {
         String picture = Files.readString(drawn("stale-read").resolve("independent/0/linear.svg"));
-        assertTrue(picture.contains("Process 1 read 2 at 0.3044 s, though 3 had been written before."), picture);
+        assertTrue(picture.contains("at 0.3044 s, though the newer write of 3"), picture);
     }
 
     @Test

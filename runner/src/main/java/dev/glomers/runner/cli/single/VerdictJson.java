@@ -58,7 +58,7 @@ final class VerdictJson {
             anomaly.key().ifPresent(key -> json.set("key", EdnJson.of(key)));
             json.put("explanation", anomaly.explanation());
             ArrayNode indexes = json.putArray("ops");
-            anomaly.ops().forEach(op -> indexes.add(op.index()));
+            anomaly.ops().forEach(op -> indexes.add(((Number) op.shownIndex()).longValue()));
         }
         return all;
     }

@@ -73,8 +73,8 @@ record VerdictScreen(Terminal terminal) {
     private static String describe(Op op) {
         String time =
                 op.timeNanos() == Op.NO_TIME ? "" : String.format(Locale.ROOT, " at %.3f s", op.timeNanos() / 1e9);
-        String who = op.isClient() ? "process " + op.process() : "nemesis";
-        return "index " + op.index() + time + ", " + who + ": " + op.type().label() + " " + op.f() + " "
+        String who = op.isClient() ? "process " + op.shownProcess() : "nemesis";
+        return "index " + op.shownIndex() + time + ", " + who + ": " + op.type().label() + " " + op.f() + " "
                 + Edn.excerpt(op.value(), MAX_OP_LENGTH);
     }
 
