@@ -13,6 +13,7 @@ import dev.glomers.bench.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
@@ -79,7 +80,8 @@ class RacesIT {
 
     @Test
     void anUnprotectedCounterFailsAndShrinksToThePreemptionThatMatters() throws IOException {
-        firstFailure(IDS + " --bin " + built.resolve("ids") + " SEED -- counter");
+        BenchRun failed = firstFailure(IDS + " --bin " + built.resolve("ids") + " SEED -- counter");
+        assertTrue(failed.console().contains("the same test passes without preemptions"), failed::toString);
         BenchRun shrinking = BenchRun.of(directory, "shrink store/latest --trials 150");
         assertEquals(Bench.VALID, shrinking.exitCode(), shrinking::toString);
 
@@ -90,6 +92,20 @@ class RacesIT {
         assertEquals(Bench.INVALID, replayed.exitCode(), replayed::toString);
         assertTrue(replayed.console().contains("was paused in from_counter (ids.c:"), replayed::toString);
         assertTrue(replayed.text("spacetime.svg").contains("ms in from_counter"));
+    }
+
+    @Test
+    void aFailureThatAlsoHappensWithoutPreemptionsBlamesNone() throws IOException {
+        test("--preempt --seed 2 --scenario-out restart.txt", "counter fixed");
+        Path scenario = directory.resolve("restart.txt");
+        assertTrue(Scenario.read(scenario).hasPreemptions());
+        // The counter is protected, but starts again after a kill.
+        Files.writeString(scenario, "5000 kill n0\n5100 start n0\n9000 client 0 generate\n", StandardOpenOption.APPEND);
+
+        BenchRun run = BenchRun.of(directory, "test --scenario restart.txt");
+
+        assertEquals(Bench.INVALID, run.exitCode(), run::toString);
+        assertFalse(run.console().matches("(?s).*(a race|was paused|were preempted).*"), run::toString);
     }
 
     @Test

@@ -39,6 +39,14 @@ record RequestOrder(Map<String, Request> requests, boolean isKeyed) implements O
                 changed(isKeyed, op.value(), value -> request.value().sentBy(op.process(), client, value)));
     }
 
+    @Override
+    public List<Plan> readsForCheck() {
+        return requests.values().stream()
+                .filter(request -> request.form() instanceof RequestForm.MockEffects)
+                .map(request -> Plan.invoke(request.name(), null).with(FINAL, true))
+                .toList();
+    }
+
     /** Changes an op's value, but not its key. */
     static @Nullable Object changed(
             boolean isKeyed, @Nullable Object value, Function<@Nullable Object, @Nullable Object> change) {

@@ -1,6 +1,7 @@
 package dev.glomers.bench.generator;
 
 import dev.glomers.checkers.history.Op;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,14 @@ public interface OpRule {
      * client's last op; null if there is none. After one with an unknown result, the client is a new process.
      */
     Optional<String> problem(@Nullable Op last, Plan next);
+
+    /**
+     * The final reads that reach no node, such as those of a mock's effects. They belong to the check, so a scenario gets
+     * them even if it does not name them.
+     */
+    default List<Plan> readsForCheck() {
+        return List.of();
+    }
 
     /** The op as this client makes it, since the value may name its client. */
     default Plan sentBy(int client, Plan op) {

@@ -2,18 +2,14 @@ package dev.glomers.bench.races;
 
 import dev.glomers.bench.picture.LogLine;
 import dev.glomers.bench.sim.Seconds;
-import dev.glomers.checkers.history.History;
-import dev.glomers.checkers.history.Op;
-import dev.glomers.checkers.picture.Finding;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /** Says where the threads of a test were preempted, in the terms of the program's source. */
 public final class PreemptionText {
     /** A test with more preemptions than these has not been shrunk, and most of them do not matter. */
-    static final int MAX_SENTENCES = 4;
+    public static final int MAX_EXPLAINED = 4;
 
     /** A diagram shows only the first preemptions, as it does with the lines of logs. */
     private static final int MAX_NOTES = 2_000;
@@ -28,41 +24,12 @@ public final class PreemptionText {
     }
 
     private boolean isShrunk() {
-        return threads.size() <= MAX_SENTENCES;
+        return threads.size() <= MAX_EXPLAINED;
     }
 
-    /** A sentence for each preemption of a small test, or else one about all of them. Empty if there were none. */
+    /** A sentence for each preemption. */
     public List<String> sentences() {
-        if (isShrunk()) {
-            return threads.stream().map(this::sentence).toList();
-        }
-        return List.of("Threads were preempted " + threads.size()
-                + " times. Shrink the test to see whether the failure needs that, and where.");
-    }
-
-    /**
-     * The preemptions that may have caused a failure: all of a small test, or else one that lay within a blamed op,
-     * if possible one during which another thread ran the same code.
-     */
-    public List<String> suspects(History history, List<Finding> findings) {
-        if (isShrunk()) {
-            return sentences();
-        }
-        return findings.stream()
-                .flatMap(finding -> finding.ops().stream())
-                .flatMap(op -> threads.stream().filter(held -> liesWithin(held, op, history)))
-                .sorted(Comparator.comparing(held -> held.overtaker() == 0))
-                .limit(1)
-                .map(held -> "This may be a race between threads, since one was preempted during a faulty op. "
-                        + new PreemptionText(List.of(held)).sentence(held))
-                .toList();
-    }
-
-    private static boolean liesWithin(HeldThread held, Op completion, History history) {
-        // A node's clock runs slightly ahead of the history's, so a pause may seem to end after the op that it delayed.
-        long middleNanos = held.heldNanos() + held.preemption().nanos() / 2;
-        return history.invocation(completion).orElse(completion).timeNanos() <= held.heldNanos()
-                && middleNanos <= completion.timeNanos();
+        return threads.stream().map(this::sentence).toList();
     }
 
     private String sentence(HeldThread held) {

@@ -86,7 +86,7 @@ public final class Preemptions {
         if (threads != null) {
             loop.schedule(
                     originNanos + timeNanos - loop.nowNanos(),
-                    () -> threads.arm(preemption, total <= PreemptionText.MAX_SENTENCES));
+                    () -> threads.arm(preemption, total <= PreemptionText.MAX_EXPLAINED));
         }
     }
 

@@ -4,6 +4,7 @@ import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.bench.picture.Spacetime;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.races.HeldThread;
 import dev.glomers.bench.races.PreemptionText;
 import dev.glomers.bench.scenario.DeliveryRecorder;
 import dev.glomers.bench.scenario.MessageRule;
@@ -143,14 +144,31 @@ public final class Recording {
         });
     }
 
-    /** Runs a scenario, and says where its preemptions have held threads. */
-    public static List<String> explainPreemptions(TestPlan plan, Scenario scenario) {
+    /** Runs a test, and returns the sentences of {@link RaceDiagnosis} if it fails. Empty if it cannot preempt threads. */
+    public static List<String> explainPreemptions(TestPlan plan, Optional<Scenario> scenario) {
+        if (!plan.settings().environment().preempts()
+                && scenario.filter(Scenario::hasPreemptions).isEmpty()) {
+            return List.of();
+        }
         return isolated(plan, isolation -> {
-            Recording recording = unrecorded(plan, Optional.of(scenario), isolation);
-            recording.play();
-            return new PreemptionText(recording.session.preemptions().held()).sentences();
+            Recording recording = unrecorded(plan, scenario, isolation);
+            RecordedRun run = recording.play();
+            return ControlRun.of(run) == ControlRun.PASSES
+                    ? List.of()
+                    : new RaceDiagnosis(plan, scenario, recording.session).sentences(run.history(), run.findings());
         });
     }
+
+    /** Runs a scenario and checks its history, and also says where its preemptions have held threads. */
+    static Preempted preempted(TestPlan plan, Scenario scenario) {
+        return isolated(plan, isolation -> {
+            Recording recording = unrecorded(plan, Optional.of(scenario), isolation);
+            RecordedRun outcome = recording.play();
+            return new Preempted(outcome, recording.session.preemptions().held());
+        });
+    }
+
+    record Preempted(RecordedRun outcome, List<HeldThread> held) {}
 
     /**
      * Runs a test faster, by deciding only whether it is valid. The consumers receive the history and, unless

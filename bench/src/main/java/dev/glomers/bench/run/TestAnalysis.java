@@ -9,6 +9,7 @@ import dev.glomers.bench.picture.MessageCauses;
 import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.races.PreemptionText;
+import dev.glomers.bench.recording.RaceDiagnosis;
 import dev.glomers.bench.recording.TestScene;
 import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.session.Assertions;
@@ -110,9 +111,15 @@ record TestAnalysis(PreparedTest request, Session session, SessionResult played,
                 new PreemptionText(isValid ? List.of() : session.preemptions().held());
         List<String> stories = pictures.drawSpacetime(preemptions.addTo(records.logLines()), blames, records::warn);
         stories.stream().limit(1).forEach(findings::add);
-        List<String> suspects = preemptions.suspects(history, blames);
-        findings.addAll(suspects.isEmpty() ? preemptions.sentences() : suspects);
-        causes = Stream.concat(causes.stream(), suspects.stream()).toList();
+        List<String> race = isValid
+                ? List.of()
+                : new RaceDiagnosis(request.plan(), request.scenario(), session).sentences(history, blames);
+        if (!race.isEmpty()) {
+            findings.add(String.join(" ", race));
+            // Unlike the causes in the messages, this one has been tested, so it comes first.
+            causes = Stream.concat(Stream.of(String.join(" ", race)), causes.stream())
+                    .toList();
+        }
         List<String> costs = isValid ? Costs.of(scene, journal, judged.results()) : List.of();
         Verdict whole = StoredSpacetime.addTo(
                 addPictures.apply(judged), Edn.map("causes", causes, "followed", stories, "costs", costs));

@@ -5,6 +5,7 @@ import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.TestThreads;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.races.PreemptionText;
+import dev.glomers.bench.recording.RaceDiagnosis;
 import dev.glomers.bench.recording.TestScene;
 import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.replay.ScenarioFile;
@@ -148,7 +149,11 @@ final class TestAttempt {
         Store store = records.store();
         PreemptionText preemptions = new PreemptionText(session.preemptions().held());
         StringBuilder message = new StringBuilder(String.valueOf(failure.getMessage()));
-        preemptions.sentences().forEach(sentence -> message.append("\n\n").append(sentence));
+        if (detail != StoreDetail.FOR_HUNT && !failure.warning().node().isEmpty()) {
+            new RaceDiagnosis(request.plan(), request.scenario(), session)
+                    .sentences(new History(List.of()), List.of())
+                    .forEach(sentence -> message.append("\n\n").append(sentence));
+        }
         Ending.Crashed crash = new Ending.Crashed(failure.warning(), message.toString());
         whyRealClock.ifPresent(records::keep);
         records.keep(crash.cause());

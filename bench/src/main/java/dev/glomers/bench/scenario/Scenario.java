@@ -130,6 +130,10 @@ public record Scenario(
                 .toList());
     }
 
+    public Scenario withoutPreemptions() {
+        return withEvents(events.stream().filter(event -> !event.isPreemption()).toList());
+    }
+
     public boolean hasPreemptions() {
         return events.stream().anyMatch(Event::isPreemption);
     }

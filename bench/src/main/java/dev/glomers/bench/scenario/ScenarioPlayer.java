@@ -2,6 +2,7 @@ package dev.glomers.bench.scenario;
 
 import dev.glomers.bench.generator.Context;
 import dev.glomers.bench.generator.Generator;
+import dev.glomers.bench.generator.Generators;
 import dev.glomers.bench.generator.OpRule;
 import dev.glomers.bench.generator.Plan;
 import dev.glomers.bench.generator.Step;
@@ -152,8 +153,34 @@ public final class ScenarioPlayer {
                                                 && fault.ends().equals(event.f())));
     }
 
-    /** Generates the ops and faults. Leaves out the ops that a client can't begin. */
-    public Generator generator(OpRule rule) {
+    /**
+     * Generates the ops and faults. Leaves out the ops that a client can't begin, and ends with those of {@link
+     * OpRule#readsForCheck} that the scenario lacks.
+     *
+     * @param healing ends every kind of fault
+     * @param recoverySeconds how long the nodes get before these reads, after the end of all faults
+     */
+    public Generator generator(OpRule rule, Generator healing, double recoverySeconds) {
+        List<Generator> reads = rule.readsForCheck().stream()
+                .filter(read -> scenario.events().stream()
+                        .noneMatch(event -> !event.isFault() && event.f().equals(read.f())))
+                .map(Generators::once)
+                .toList();
+        if (reads.isEmpty()) {
+            return events(rule);
+        }
+        // A node may still owe the effect of a request that it has acknowledged.
+        List<String> ends = Event.unended(scenario.events()).keySet().stream()
+                .map(Fault::ends)
+                .toList();
+        return Generators.phases(List.of(
+                events(rule),
+                Generators.nemesis(Generators.filter(plan -> ends.contains(plan.f()), healing)),
+                Generators.sleep(recoverySeconds),
+                Generators.clients(Generators.sequence(reads))));
+    }
+
+    private Generator events(OpRule rule) {
         List<List<Integer>> byThread = new ArrayList<>();
         for (int thread = 0; thread <= clients; thread++) {
             byThread.add(new ArrayList<>());

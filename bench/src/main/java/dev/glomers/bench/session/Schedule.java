@@ -20,6 +20,7 @@ import dev.glomers.bench.races.Preemptions;
 import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.scenario.DeliveryRecorder;
 import dev.glomers.bench.scenario.Event;
+import dev.glomers.bench.scenario.MessageRule;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.scenario.ScenarioPlayer;
 import dev.glomers.bench.service.Services;
@@ -312,7 +313,7 @@ final class Schedule {
      */
     Generator generator(Workload workload, Faults created) {
         if (script != null) {
-            return script.generator(workload.rule());
+            return script.generator(workload.rule(), created.finalGenerator(), Session.RECOVERY_SECONDS);
         }
         Faults triggered = triggers == null ? created : triggers.of(created);
         Faults timed = episodes == null ? triggered : episodes.of(created);
@@ -375,13 +376,24 @@ final class Schedule {
 
     /** The scenario that reproduces a history of this attempt. */
     Scenario recordedScenario(List<String> flags, History history) {
-        return Scenario.of(
-                        flags,
-                        plan.seed(),
-                        history,
-                        plan.concurrency(),
-                        initialMembers().orElse(List.of()),
-                        deliveries.orElseThrow().recordedRules())
+        return scenarioOf(flags, history, deliveries.orElseThrow().recordedRules())
                 .withPreemptions(preemptions.held());
+    }
+
+    /** See {@link Session#script}. */
+    Scenario script(History history) {
+        List<MessageRule> rules =
+                scenario == null ? List.of() : scenario.played().messages();
+        return scenarioOf(List.of(), history, rules);
+    }
+
+    private Scenario scenarioOf(List<String> flags, History history, List<MessageRule> rules) {
+        return Scenario.of(
+                flags,
+                plan.seed(),
+                history,
+                plan.concurrency(),
+                initialMembers().orElse(List.of()),
+                rules);
     }
 }

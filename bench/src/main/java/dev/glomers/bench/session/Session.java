@@ -222,6 +222,14 @@ public final class Session {
         return schedule.recordedScenario(flags, history);
     }
 
+    /**
+     * The ops and faults of this session as a scenario, without its preemptions. Unlike {@link #recordScenario}, it needs
+     * no recorder, so messages may get other delays when it is played.
+     */
+    public Scenario script(History history) {
+        return schedule.script(history);
+    }
+
     public Verdict judge(SessionResult result) {
         Verdict verdict = nodes.races().addTo(assertions().addTo(result.judge(plan, checker())));
         return evidence.addTo(verdict, plan.workload().isOfMaelstrom());

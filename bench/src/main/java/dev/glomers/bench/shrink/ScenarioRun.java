@@ -83,9 +83,9 @@ public record ScenarioRun(TestPlan plan, Scenario scenario) {
         return sheet.isEmpty() ? page : StoreFile.write(file.resolveSibling(name + ".svg"), sheet.get());
     }
 
-    /** A sentence for each preemption. Runs the test again, unless it has none. */
+    /** Names the preemptions that the failure needs. Runs the test again, unless it has none. */
     public List<String> explainPreemptions() {
-        return scenario.hasPreemptions() ? Recording.explainPreemptions(plan, scenario) : List.of();
+        return scenario.hasPreemptions() ? Recording.explainPreemptions(plan, Optional.of(scenario)) : List.of();
     }
 
     /** Describes the size of the run: {@code 5 ops, 2 lines of faults, 3 nodes, 2 clients}. */

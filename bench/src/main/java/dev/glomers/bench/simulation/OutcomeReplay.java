@@ -5,6 +5,7 @@ import dev.glomers.bench.divergence.RunEnding;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.recording.RecordedRun;
 import dev.glomers.bench.recording.Recording;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the test of an {@link Outcome} once more, when somebody first asks whether it reproduces. Thread-safe. */
@@ -12,6 +13,7 @@ final class OutcomeReplay {
     private final RunOrigin origin;
     private final RecordedRun first;
     private @Nullable ReplayComparison comparison;
+    private @Nullable List<String> race;
 
     OutcomeReplay(RunOrigin origin, RecordedRun first) {
         this.origin = origin;
@@ -33,6 +35,14 @@ final class OutcomeReplay {
             comparison = ReplayComparison.of(endingOf(first), first.history(), endingOf(second), second.history());
         }
         return comparison;
+    }
+
+    /** The sentences about a race between threads, if the failure needs preemptions. */
+    synchronized List<String> race() {
+        if (race == null) {
+            race = Recording.explainPreemptions(origin.plan(), origin.followed());
+        }
+        return race;
     }
 
     private static RunEnding endingOf(RecordedRun run) {

@@ -49,6 +49,7 @@ final class OutcomeText {
                             + " with recoverAndFinish(), or add them to the scenario.");
         }
         if (!outcome.isValid() && secondRun.isSafe()) {
+            lines.addAll(secondRun.race());
             lines.addAll(reproduction(secondRun.comparison(), outcome.plan()));
         }
         lines.addAll(context(outcome, origin));
@@ -105,8 +106,12 @@ final class OutcomeText {
         if (!others.isEmpty()) {
             lines.addAll(section("Other anomalies:", others));
         }
-        if (!verdict.explanations().isEmpty()) {
-            lines.addAll(section("Details:", List.copyOf(verdict.explanations().values())));
+        List<String> details = verdict.explanations().values().stream()
+                .filter(text -> anomalies.stream()
+                        .noneMatch(anomaly -> anomaly.explanation().contains(text)))
+                .toList();
+        if (!details.isEmpty()) {
+            lines.addAll(section("Details:", details));
         }
         return lines;
     }

@@ -21,13 +21,17 @@ import dev.glomers.checkers.linearizable.LinearizabilityError;
 import dev.glomers.checkers.stored.StoredResults;
 import dev.glomers.checkers.workload.FailureSentences;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Summarizes the anomalies of a workload whose results have no explanation of their own, as with Maelstrom's workloads.
@@ -138,9 +142,24 @@ final class WorkloadSentences {
         }
         String cause = were + " given out more than once";
         String fix = "give out each only once on all nodes together, for example with the node's id in it";
+        // The node's id would not make these ids unique.
+        Optional<Advice> withinNode = history.flatMap(WorkloadSentences::repeatedByOneNode)
+                .map(fact -> new Advice(cause + ": " + examples + ". " + fact, ""));
         sentences.add(RoundedNumbers.advice(duplicated.keySet(), cause, examples)
+                .or(() -> withinNode)
                 .orElseGet(() -> advice(cause + ": " + examples, fix))
                 .text());
+    }
+
+    /** A sentence about the first id that a single node gave out twice. */
+    private static Optional<String> repeatedByOneNode(History history) {
+        Set<List<@Nullable Object>> given = new HashSet<>();
+        return history.clientOps()
+                .filter(op -> op.isOk("generate") && history.node(op).isPresent())
+                .filter(op -> !given.add(Arrays.asList(history.node(op).orElseThrow(), op.value())))
+                .findFirst()
+                .map(op ->
+                        history.node(op).orElseThrow() + " alone gave out " + Explanation.show(op.value()) + " twice.");
     }
 
     private void addEchoes(List<String> sentences) {

@@ -8,6 +8,7 @@ import dev.glomers.bench.run.Ending;
 import dev.glomers.bench.run.TestProgress;
 import dev.glomers.bench.run.TestResult;
 import dev.glomers.bench.session.EvidenceGap;
+import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Warning;
@@ -117,15 +118,31 @@ final class TestSummary implements TestProgress {
             reasons.add(EvidenceGap.describe(diagnosis.gaps()));
         }
         diagnosis.missedFaults().forEach(fault -> reasons.add(fault.text()));
-        Optional<String> cause = diagnosis.likelyCause();
-        if (cause.isPresent()
-                && diagnosis.findings().stream().noneMatch(text -> VerdictScreen.says(text, cause.get()))) {
-            reasons.add(cause.get());
-        }
+        diagnosis
+                .likelyCause()
+                .map(cause -> withoutFindings(cause, judged))
+                .filter(rest -> !rest.isEmpty())
+                .ifPresent(reasons::add);
         reasons.addAll(diagnosis.findings());
         if (judged.verdict().validity() == Validity.UNKNOWN && reasons.isEmpty()) {
             reasons.add(CheckFindings.whyUnknown(judged.verdict()));
         }
         return reasons;
+    }
+
+    /** A checker's summary often quotes an anomaly that the findings describe too. */
+    private static String withoutFindings(String cause, TestResult.Judged judged) {
+        List<String> findings = judged.diagnosis().findings();
+        if (findings.stream().anyMatch(text -> VerdictScreen.says(text, cause))) {
+            return "";
+        }
+        return judged.verdict().anomalies().stream()
+                .limit(Anomaly.MAX_PER_KIND)
+                .map(Anomaly::explanation)
+                .filter(cause::contains)
+                .filter(words -> findings.stream().anyMatch(text -> VerdictScreen.says(text, words)))
+                .findFirst()
+                .map(words -> cause.replace(words, "").replaceAll(" {2,}", " ").strip())
+                .orElse(cause);
     }
 }

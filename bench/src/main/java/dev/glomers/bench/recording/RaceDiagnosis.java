@@ -1,0 +1,116 @@
+package dev.glomers.bench.recording;
+
+import dev.glomers.bench.plan.TestOption;
+import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.races.HeldThread;
+import dev.glomers.bench.races.PreemptionText;
+import dev.glomers.bench.scenario.Event;
+import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.session.Session;
+import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.picture.Finding;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds out with {@linkplain ControlRun control runs} whether the preemptions of threads caused a failure, and which of
+ * them did.
+ *
+ * @param session the failed run, which has ended
+ */
+public record RaceDiagnosis(TestPlan plan, Optional<Scenario> scenario, Session session) {
+    private static final String RACE = "This may be a race between threads: the same test passes without preemptions.";
+
+    /** Each suspect costs a run of the test. */
+    private static final int MAX_SUSPECTS = 3;
+
+    /**
+     * Says that the failure may be a race, and names the preemptions that it needs. Empty unless the test passes without
+     * preemptions.
+     */
+    public List<String> sentences(History history, List<Finding> findings) {
+        List<HeldThread> held = session.preemptions().held();
+        if (held.isEmpty() || !session.wasIsolated() || withoutPreemptions() != ControlRun.PASSES) {
+            return List.of();
+        }
+        boolean isSmall =
+                scenario.filter(Scenario::hasPreemptions).isPresent() && held.size() <= PreemptionText.MAX_EXPLAINED;
+        List<String> causes = isSmall ? necessary(held) : sufficient(suspects(held, history, findings), history);
+        List<String> sentences = new ArrayList<>(List.of(RACE));
+        sentences.addAll(causes);
+        if (causes.isEmpty()) {
+            sentences.add("Shrink the test to see which of its preemptions matter.");
+        }
+        return sentences;
+    }
+
+    private ControlRun withoutPreemptions() {
+        Optional<Scenario> rest = scenario.map(Scenario::withoutPreemptions);
+        // Only a test without scripted events draws preemptions. The option also gives some runtimes more threads.
+        boolean isScripted = rest.filter(script -> !script.events().isEmpty()).isPresent();
+        return ControlRun.of(isScripted ? plan : plan.with(TestOption.PREEMPT, false), rest);
+    }
+
+    /** Describes each preemption of a small scenario without which the test passes. */
+    private List<String> necessary(List<HeldThread> held) {
+        Scenario rest = scenario.orElseThrow().withoutPreemptions();
+        List<HeldThread> needed = held.stream()
+                .filter(thread -> held.size() == 1 || passes(withoutOne(rest, held, thread)))
+                .toList();
+        return new PreemptionText(needed).sentences();
+    }
+
+    private static Scenario withoutOne(Scenario rest, List<HeldThread> held, HeldThread left) {
+        return rest.withPreemptions(
+                held.stream().filter(thread -> !thread.equals(left)).toList());
+    }
+
+    /**
+     * Describes the first suspect that makes the test fail as its only preemption. A large test often has many races,
+     * so it would still fail without any single one.
+     */
+    private List<String> sufficient(List<HeldThread> suspects, History history) {
+        if (suspects.isEmpty()) {
+            return List.of();
+        }
+        Scenario rest = session.script(history);
+        if (rest.events().stream().allMatch(Event::isFault) || !passes(rest)) {
+            return List.of();
+        }
+        for (HeldThread suspect : suspects) {
+            // This run also finds the callers of the paused function, which is too slow with many preemptions.
+            Recording.Preempted alone = Recording.preempted(plan, rest.withPreemptions(List.of(suspect)));
+            if (ControlRun.of(alone.outcome()) == ControlRun.FAILS
+                    && !alone.held().isEmpty()) {
+                return List.of("One preemption is enough for a failure. "
+                        + String.join(" ", new PreemptionText(alone.held()).sentences()));
+            }
+        }
+        return List.of();
+    }
+
+    private boolean passes(Scenario changed) {
+        return ControlRun.of(plan, Optional.of(changed)) == ControlRun.PASSES;
+    }
+
+    /** The preemptions within the ops of the findings. Those during which another thread ran the same code come first. */
+    private static List<HeldThread> suspects(List<HeldThread> held, History history, List<Finding> findings) {
+        return findings.stream()
+                .flatMap(finding -> finding.ops().stream())
+                .flatMap(op -> held.stream().filter(thread -> liesWithin(thread, op, history)))
+                .distinct()
+                .sorted(Comparator.comparing(thread -> thread.overtaker() == 0))
+                .limit(MAX_SUSPECTS)
+                .toList();
+    }
+
+    private static boolean liesWithin(HeldThread held, Op completion, History history) {
+        // A node's clock runs slightly ahead of the history's, so a pause may seem to end after the op that it delayed.
+        long middleNanos = held.heldNanos() + held.preemption().nanos() / 2;
+        return history.invocation(completion).orElse(completion).timeNanos() <= held.heldNanos()
+                && middleNanos <= completion.timeNanos();
+    }
+}
