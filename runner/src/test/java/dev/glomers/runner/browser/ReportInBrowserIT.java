@@ -354,6 +354,21 @@ final class ReportInBrowserIT {
         }
     }
 
+    @Test
+    void aPhoneShowsAWideDiagramWhole() throws IOException {
+        Path run = SampleRuns.broadcast(Archive.open(folder.resolve("with-diagram")));
+        Path cell = Archive.cellFolder(run, CELL);
+        Files.writeString(
+                Files.createDirectories(cell.resolve("store/independent/0")).resolve("linear.svg"),
+                "<svg xmlns='http://www.w3.org/2000/svg' width='1500' height='300'/>");
+        Reports.write(Archive.read(run));
+
+        browser.open(cell.resolve("cell.html"), 390);
+
+        int width = browser.the(".drawing img").getRect().getWidth();
+        assertTrue(width > 300 && width <= 390, () -> "the diagram is " + width + " px wide");
+    }
+
     private static void look(Browser page, String name, int width, String scheme) throws IOException {
         page.picture(name + "-" + width + "-" + scheme);
         long scrolled = (Long) page.script("return document.documentElement.scrollWidth");

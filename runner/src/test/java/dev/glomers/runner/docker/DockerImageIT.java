@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -107,6 +108,30 @@ final class DockerImageIT {
         assertTrue(run.output().contains("1 of 1 cell meets its expectations."), run.output());
         assertTrue(
                 run.output().contains("Warning: /results is not mounted, so the results will be lost"), run.output());
+    }
+
+    @Test
+    void theReadmesLineRunsOnMaelstromAndEndsWithPathsOfTheHost() throws Exception {
+        String line = Files.readAllLines(Command.project().resolve("README.md")).stream()
+                .filter(each -> each.startsWith("docker run "))
+                .findFirst()
+                .orElseThrow()
+                .replace(" glomers ", " " + MaelstromImage.name() + " ");
+        Files.createDirectory(folder.resolve("results"));
+
+        // shell: does what a reader of the README does
+        String output = Command.of("sh", "-c", line).in(folder).run().expect(0).output();
+
+        List<Path> reports = Pattern.compile("(?m)^(?:Report|All runs): (.*)$")
+                .matcher(output)
+                .results()
+                .map(printed -> folder.resolve(printed.group(1)))
+                .toList();
+        assertEquals(2, reports.size(), output);
+        assertTrue(reports.stream().allMatch(Files::isRegularFile), output);
+        assertEquals(
+                "maelstrom 0.2.4",
+                Archive.manifest(reports.get(0).resolveSibling("")).harness());
     }
 
     @Test

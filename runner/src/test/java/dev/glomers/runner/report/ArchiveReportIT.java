@@ -106,7 +106,7 @@ final class ArchiveReportIT {
 
         String page = page();
 
-        assertTrue(page.contains("msgs-per-op, oldest run first: 4, 3, 2\""), page);
+        assertTrue(page.contains("messages per operation, oldest run first: 4, 3, 2\""), page);
         assertTrue(page.contains("Median over its 2 cells, over 3 runs of these on embedded"), page);
     }
 
@@ -140,7 +140,7 @@ final class ArchiveReportIT {
 
         String page = page();
 
-        assertTrue(page.contains("3d msgs-per-op</span>"), page);
+        assertTrue(page.contains("3d: messages per operation</span>"), page);
         assertTrue(page.contains("Of each case, on embedded."), page);
         assertFalse(page.contains("Median over"), page);
     }

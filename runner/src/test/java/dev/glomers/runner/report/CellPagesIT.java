@@ -40,6 +40,7 @@ final class CellPagesIT {
     @Test
     void everyLinkOfAReportAndItsCellsLeadsToAFile() throws IOException {
         Path run = reported(SampleRuns.broadcast(archive()));
+        ArchiveReport.write(archive());
         List<Path> pages;
         try (var files = Files.walk(run)) {
             pages = files.filter(file -> file.toString().endsWith(".html")).toList();

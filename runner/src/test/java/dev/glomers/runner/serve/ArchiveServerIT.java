@@ -72,6 +72,13 @@ final class ArchiveServerIT {
     }
 
     @Test
+    void theIndexToWhichReportsLinkIsTheLiveOne() throws IOException {
+        Files.writeString(file("index.html"), "outdated");
+
+        assertEquals(read("/").body(), read("/index.html").body());
+    }
+
+    @Test
     void anArchiveThatIsNotThereYetIsEmpty() throws IOException {
         Asked start = read("/");
 

@@ -1,11 +1,13 @@
 package dev.glomers.runner.report.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.text.ShellWords;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
+import dev.glomers.runner.archive.RunInputs;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.SampleRuns;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -27,12 +30,16 @@ final class RerunCommandsTest {
     private static final RunManifest MANIFEST = SampleRuns.manifest("broadcast", "?", List.of());
 
     private static RunManifest manifest(SortedMap<String, String> provenance, String... argv) {
+        return manifest(MANIFEST.engine(), provenance, argv);
+    }
+
+    private static RunManifest manifest(String engine, SortedMap<String, String> provenance, String... argv) {
         return new RunManifest(
                 MANIFEST.experiment(),
                 MANIFEST.runId(),
                 MANIFEST.question(),
                 MANIFEST.source(),
-                MANIFEST.engine(),
+                engine,
                 MANIFEST.engineReason(),
                 MANIFEST.harness(),
                 provenance,
@@ -157,6 +164,22 @@ final class RerunCommandsTest {
                         RUN)
                 .get(0)
                 .glomers();
+    }
+
+    @Test
+    void theCommandThatReproducesTheCellComesFirst() {
+        CellRecord cell = cell(1L, "test", "-w", "broadcast", "--program", "broadcast");
+        for (String engine : List.of("embedded", "docker", "local")) {
+            RunManifest run = manifest(engine, new TreeMap<>(), "run", "broadcast");
+            String first = RerunCommands.of(cell, run, RUN).get(0).glomers();
+            assertTrue(first.startsWith("./glomers run broadcast --engine " + engine), first);
+        }
+
+        RunInputs inImage =
+                new RunInputs(Path.of("broadcast.yaml"), List.of(), Optional.empty(), new TreeMap<>(), true);
+        RunManifest run = manifest("local", inImage.facts(), "run", "broadcast");
+        String first = RerunCommands.of(cell, run, RUN).get(0).glomers();
+        assertTrue(first.startsWith("docker run "), first);
     }
 
     @Test

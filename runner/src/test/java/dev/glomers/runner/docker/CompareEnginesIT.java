@@ -1,0 +1,54 @@
+package dev.glomers.runner.docker;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.glomers.runner.archive.Archive;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The script behind {@code ./mvnw -Pmaelstrom verify}. */
+@NeedsDocker
+final class CompareEnginesIT {
+    private static final String SCRIPT =
+            Command.project().resolve("runner/bin/compare-engines").toString();
+    private static final String ONE_CELL = "g-counter,latency=10,nemesis=none,node-count=3,repeat=1";
+
+    @TempDir
+    private Path results = Path.of("");
+
+    @Test
+    void aCellRunsOnBothEnginesAndIsCompared() throws Exception {
+        MaelstromImage.context();
+        String release = "--maelstrom-tarball=" + MaelstromImage.release();
+        try {
+            Command.of(SCRIPT, results.toString(), ONE_CELL, release, "--sha256=" + MaelstromImage.sha256())
+                    .run()
+                    .expect(0);
+        } finally {
+            Command.docker("rmi", "--no-prune", "glomers:compare-engines").run();
+        }
+
+        List<String> engines = Archive.open(results).runs().stream()
+                .map(run -> Archive.manifest(run).engine())
+                .toList();
+        assertEquals(List.of("docker", "embedded"), engines);
+        assertTrue(Files.isRegularFile(results.resolve("comparison.html")));
+    }
+
+    @Test
+    void withoutDockerItFailsBeforeAnyCellRuns() throws Exception {
+        String output = Command.of(SCRIPT, results.toString(), ONE_CELL)
+                .with("DOCKER_HOST", "tcp://localhost:1")
+                .run()
+                .expect(3)
+                .output();
+
+        assertTrue(output.contains("no Docker daemon answers"), output);
+        assertFalse(Files.exists(results.resolve("matrix")));
+    }
+}
