@@ -1,13 +1,13 @@
 # Node counts × latencies × nemeses, with the best example node for three workloads. Maelstrom can run every cell, too.
-# Each combination runs with two seeds, so that the report can tell the effect of a condition from the noise of the seeds.
+# Three values show the shape of a curve, and three seeds for each combination tell an effect from noise. That makes 162 cells.
 question: What do node count, latency and partitions do to the cost and the speed of our programs?
 
-options: {rate: 50, time-limit: 15, nemesis-interval: 3}
+options: {rate: 25, time-limit: 15, nemesis-interval: 3}
 matrix:
-  node-count: [3, 7]
-  latency: [10, 100]
+  node-count: [3, 5, 7]
+  latency: [10, 50, 100]
   nemesis: [none, partition]
-repeats: 2
+repeats: 3
 
 cases:
   - name: broadcast

@@ -10,6 +10,7 @@
 @import dev.glomers.runner.report.format.StatusMark
 @import dev.glomers.runner.report.RunConclusion.MissedExpectation
 @import dev.glomers.runner.report.Page
+@import dev.glomers.runner.report.RunWarnings
 @import dev.glomers.runner.report.analysis.ScalingSeries
 @import dev.glomers.runner.report.analysis.TunedRun
 @import dev.glomers.runner.archive.CellRecord
@@ -23,14 +24,14 @@
 @template.page(assets = Assets.REPORT, title = manifest.experiment() + " " + manifest.runId() + ": " + page.answer().headline(), content = @`
 <a class="skip" href="#cells">Skip to the table of cells</a>
 <header class="bar">
-<p><b>Glomers</b> <span>${manifest.experiment()}</span> <span class="quiet">${manifest.runId()}</span></p>
+<p><b>Glomers</b> <a href="../../index.html">all runs</a> <span class="quiet">/</span> <span>${manifest.experiment()}</span> <span class="quiet">${manifest.runId()}</span></p>
 <button type="button" id="theme" hidden>theme: auto</button>
 </header>
 <main>
 $unsafe{Chart.shapes()}
 <section class="answer">
 <h1>${manifest.question()}</h1>
-<p class="headline" title="A cell is one combination of the experiment's parameters.">${page.answer().headline()} <span class="measured">${page.measuredOn()}</span></p>
+<p class="headline" title="A cell is one test: a combination of the experiment's parameters, with one seed.">${page.answer().headline()} <span class="measured">${page.measuredOn()}</span></p>
 <div class="tally" role="img" aria-label="cells by outcome">
 @for(var entry : page.answer().marks().entrySet())
 <span class="${entry.getKey().label()}" style="flex-grow:${entry.getValue()}"></span>
@@ -49,22 +50,44 @@ $unsafe{Chart.shapes()}
 </ul>
 </details>
 @endif
+!{RunWarnings warnings = page.warnings();}
+@if(!warnings.all().isEmpty())
+<div class="warnings" id="warnings">
+<h2>${warnings.heading()}</h2>
+@template.warnings(page = page, warnings = warnings.first())
+@if(!warnings.further().isEmpty())
+<details>
+<summary>${warnings.furtherInWords()}</summary>
+@template.warnings(page = page, warnings = warnings.further())
+</details>
+@endif
+</div>
+@endif
 </section>
 
-@if(!page.effects().isEmpty())
+@if(!page.effects().isEmpty() || !page.effectFigures().isEmpty())
 <section id="effects">
+@if(!page.effects().isEmpty())
 <h2>${EffectSummary.HEADING}</h2>
 @for(EffectSummary.Paragraph paragraph : page.effects().paragraphs())
 @if(!paragraph.label().isEmpty())
 <h3>${paragraph.label()}</h3>
 @endif
-<ul>
-@for(String sentence : paragraph.sentences())
+<ul class="lead">
+@for(String sentence : paragraph.lead())
 <li>${sentence}</li>
 @endfor
 </ul>
+@if(!paragraph.further().isEmpty())
+<ul class="further">
+@for(String sentence : paragraph.further())
+<li>${sentence}</li>
+@endfor
+</ul>
+@endif
 @endfor
 <p class="quiet">${String.join(" ", page.effects().notes())}@if(page.effects().hasTable()) <a href="effects.csv">effects.csv</a> has all values.@endif</p>
+@endif
 @for(Figure figure : page.effectFigures())
 @template.figure(figure = figure)
 @endfor
@@ -227,7 +250,7 @@ $unsafe{Chart.shapes()}
 <section id="cells">
 @if(page.nodes() == null)
 <h2>Cells</h2>
-<p class="quiet">A cell is one combination of the experiment's parameters.</p>
+<p class="quiet">A cell is one test: a combination of the experiment's parameters, with one seed. Cells that differ only in their seed form a group.</p>
 @template.cellTable()
 @else
 <details>

@@ -46,23 +46,34 @@ And ${UnitFormat.count(misses.size() - 50)} more, in [cells.csv](cells.csv).
 ### ${paragraph.label()}
 
 @endif
-@for(String sentence : paragraph.sentences())
+@for(String sentence : paragraph.lead())
 - ${sentence}
 @endfor
 
+@if(!paragraph.further().isEmpty())
+
+Further findings:
+
+@for(String sentence : paragraph.further())
+- ${sentence}
+@endfor
+
+@endif
 
 @endfor
 @if(page.effects().hasTable())
 @for(String note : page.effects().notes())${note} @endfor[effects.csv](effects.csv) has all values.
 
 @endif
+@endif
 @for(Picture picture : Figure.files(page.effectFigures()))
+## ${picture.heading()}
+
 ![${picture.chart().title()}]($unsafe{picture.file()})
 
 ${picture.caption()}
 
 @endfor
-@endif
 @if(page.nodes() != null)
 ## Nodes
 
@@ -77,7 +88,7 @@ For a spreadsheet: [grades.csv](grades.csv). All metrics: [cells.csv](cells.csv)
 
 $unsafe{page.repeats()}
 
-Each row is a cell that ran several times. A repetition passes if it meets all of its expectations. The interval is Wilson's, for the true pass rate. Metrics are medians, with the first and the third quartile in brackets. [groups.csv](groups.csv) also has the extremes.
+Each row is a group of cells that differ only in their seed. A cell passes if it meets all of its expectations. The interval is Wilson's, for the true pass rate. Metrics are medians, with the first and the third quartile in brackets. [groups.csv](groups.csv) also has the extremes.
 
 @endif
 @if(grid != null)
@@ -154,7 +165,7 @@ ${words}
 
 $unsafe{MarkdownTables.cells(page)}
 
-A cell is one combination of the experiment's parameters. Exact values: [cells.csv](cells.csv). To sort and filter them, and for charts: [report.html](report.html).
+A cell is one test: a combination of the experiment's parameters, with one seed. Exact values: [cells.csv](cells.csv). To sort and filter them, and for charts: [report.html](report.html).
 
 @endif
 ## Provenance

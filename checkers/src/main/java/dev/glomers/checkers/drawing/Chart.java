@@ -29,7 +29,7 @@ public record Chart(
     /** The distance from a mark in the legend to its text. */
     private static final int KEY = 16;
 
-    private static final double MAX_KEY_WIDTH = 240;
+    private static final double MAX_KEY_WIDTH = WIDTH - 2 * MARGIN - KEY;
 
     public record Entry(MarkStyle look, String name) {}
 
@@ -74,9 +74,11 @@ public record Chart(
             int column = columns < 2 || heights[0] <= heights[1] ? 0 : 1;
             double left = MARGIN + column * (width + GAP);
             if (!panel.title().isEmpty()) {
-                String head = TextWidth.PROSE.cutInside(panel.title(), width);
-                file.text("head", left, top + heights[column] + 12, head);
-                heights[column] += HEAD;
+                for (String line : TextWidth.PROSE.lines(panel.title(), width)) {
+                    file.text("head", left, top + heights[column] + 12, line);
+                    heights[column] += TextWidth.LINE_HEIGHT;
+                }
+                heights[column] += HEAD - TextWidth.LINE_HEIGHT;
             }
             PanelDrawing drawing = new PanelDrawing(false, keepsOthers, columns == 1);
             panel.draw(drawing, legend.stream().map(Entry::look).toList());

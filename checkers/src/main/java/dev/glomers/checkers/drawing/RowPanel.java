@@ -85,7 +85,8 @@ public record RowPanel(String title, Axis axis, List<Row> rows, CellReference re
     }
 
     private int rowHeight() {
-        return isHigh() ? HIGH_ROW : ROW;
+        int lines = rows.stream().mapToInt(row -> label(row).size()).max().orElse(1);
+        return isHigh() ? HIGH_ROW + (lines - 1) * TextWidth.LINE_HEIGHT : ROW;
     }
 
     @Override
@@ -119,7 +120,11 @@ public record RowPanel(String title, Axis axis, List<Row> rows, CellReference re
                 String style = span.broad() ? "band" : "span";
                 drawing.line(style, at(span.from()), at(span.to()), y, y, row.reference());
             }
-            drawing.text(labelSpot(y), isHigh() ? "name" : "", label(row), row.reference());
+            List<String> lines = label(row);
+            for (int line = 0; line < lines.size(); line++) {
+                double raised = y - (lines.size() - 1 - line) * TextWidth.LINE_HEIGHT;
+                drawing.text(labelSpot(raised), isHigh() ? "name" : "", lines.get(line), row.reference());
+            }
             if (!row.note().isEmpty()) {
                 String style = notesHaveRoom() ? "name quiet" : "name quiet" + PanelDrawing.ROOMY;
                 drawing.text(noteSpot(y), style, row.note(), row.reference());
@@ -154,7 +159,7 @@ public record RowPanel(String title, Axis axis, List<Row> rows, CellReference re
     }
 
     private double y(int place) {
-        return TOP + place * rowHeight() + (isHigh() ? HIGH_ROW - 12 : ROW / 2.0);
+        return TOP + place * rowHeight() + (isHigh() ? rowHeight() - 12 : ROW / 2.0);
     }
 
     private double at(double value) {
@@ -169,8 +174,8 @@ public record RowPanel(String title, Axis axis, List<Row> rows, CellReference re
         return new Spot(1, RIGHT, y - ABOVE, "end");
     }
 
-    private static String label(Row row) {
-        return TextWidth.PROSE.cutInside(row.label(), PHONE);
+    private static List<String> label(Row row) {
+        return TextWidth.PROSE.lines(row.label(), PHONE);
     }
 
     /**
@@ -187,7 +192,8 @@ public record RowPanel(String title, Axis axis, List<Row> rows, CellReference re
         double y = y(place);
         LabelPlacement names = new LabelPlacement(narrowest(), y - ROW / 2.0 - (isHigh() ? ABOVE : 0), y + ROW / 2.0);
         row.marks().forEach(mark -> names.keepFree(at(mark.at()), y));
-        names.keepFree(label(row), labelSpot(y));
+        List<String> lines = label(row);
+        names.keepFree(lines.get(lines.size() - 1), labelSpot(y));
         names.keepFree(row.note(), noteSpot(y));
         return names;
     }

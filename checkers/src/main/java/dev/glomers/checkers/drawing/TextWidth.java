@@ -15,6 +15,11 @@ public record TextWidth(double letter) {
     /** Monospace text at 12 px. */
     public static final TextWidth CODE = new TextWidth(7.3);
 
+    /** The distance between two {@link #lines} of a label. */
+    static final int LINE_HEIGHT = 14;
+
+    private static final int MAX_LINES = 3;
+
     /** The minimal length of a shortened text, since fewer letters would tell nothing. */
     private static final int MIN_LETTERS = 4;
 
@@ -60,6 +65,19 @@ public record TextWidth(double letter) {
             }
         }
         return "…";
+    }
+
+    /** The lines of a label. Only a label that needs more than three lines is cut, in its last one. */
+    List<String> lines(String label, double room) {
+        if (of(label) <= room) {
+            return List.of(label);
+        }
+        // Wide letters leave room for fewer of them.
+        List<String> lines = wrap(label, room * Math.min(1, label.length() * letter / of(label)));
+        int last = Math.min(MAX_LINES, lines.size()) - 1;
+        List<String> kept = new ArrayList<>(lines.subList(0, last));
+        kept.add(String.join(" ", lines.subList(last, lines.size())));
+        return kept.stream().map(line -> cutInside(line, room)).toList();
     }
 
     /**

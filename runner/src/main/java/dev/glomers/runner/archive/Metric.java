@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The metrics of a cell. A new one needs only a constant here, and a line in metrics.txt. */
+/** The metrics of a cell. A new one needs a constant here, and a line in metrics.txt. A key one also needs an aspect in the summary. */
 public enum Metric {
     OPS("ops", "operations", Unit.COUNT, false, Use.DATA, "stats count"),
     OK_COUNT("ok-count", "successful operations", Unit.COUNT, false, Use.DATA, "stats ok-count"),
@@ -68,7 +68,7 @@ public enum Metric {
 
     /** Where a metric is shown. A metric also appears in the places of all constants below its own. */
     private enum Use {
-        /** Comparisons, and tables of repeated cells. */
+        /** Comparisons, and tables of groups. */
         KEY,
         /** The table of cells in report.md. */
         REPORT,
@@ -136,7 +136,7 @@ public enum Metric {
                 .findFirst();
     }
 
-    /** The metrics that comparisons and tables of repeated cells show. */
+    /** The metrics that comparisons and tables of groups show. */
     public static List<Metric> key() {
         return Arrays.stream(values()).filter(metric -> metric.use == Use.KEY).toList();
     }

@@ -97,13 +97,31 @@ record Candidate(
         }
         Optional<Interaction> strongest = splits.stream()
                 .filter(split -> split.difference().pValue() <= interactionCutoff)
-                .filter(split -> isLarge(split.difference().value()))
+                .filter(this::isLarge)
                 .sorted(Comparator.comparingDouble(
                         split -> -Math.abs(split.difference().value())))
                 .map(this::interaction)
                 .filter(interaction -> interaction.stronger().isFound())
-                .findFirst();
+                .findFirst()
+                .or(() -> evidence == Evidence.NONE ? Optional.empty() : onlyWithFaults());
         return new Effect(paired.metric(), condition, from, to, change, evidence, strongest);
+    }
+
+    /** If only faults cause outages, a mean that includes the settings without faults understates their change. */
+    private Optional<Interaction> onlyWithFaults() {
+        for (Condition other : others) {
+            List<String> values = paired.valuesOf(other);
+            if (change.isAdditive() && other.option() == TestOption.NEMESIS && values.contains(Condition.NONE)) {
+                Part faultless = part(other, Condition.NONE);
+                return values.stream()
+                        .map(value -> part(other, value))
+                        .filter(faulty -> faulty.isFound() && faultless.change().isAlwaysZero())
+                        .max(Comparator.comparingDouble(
+                                faulty -> faulty.change().size()))
+                        .map(faulty -> new Interaction(other, faulty, faultless));
+            }
+        }
+        return Optional.empty();
     }
 
     private Evidence evidence(PairedSettings some, double cutoff) {
@@ -152,8 +170,13 @@ record Candidate(
         return MeaningfulChange.between(paired.metric(), some.before(), some.after());
     }
 
+    private boolean isLarge(Split split) {
+        double difference = split.difference().value();
+        return isLarge(change.isAdditive() ? StrictMath.log1p(Math.abs(difference) / change.offset()) : difference);
+    }
+
     private boolean isLarge(double logarithm) {
-        boolean isFraction = paired.metric().unit() == Metric.Unit.FRACTION;
+        boolean isFraction = paired.metric().unit() == Metric.Unit.FRACTION && !change.isAdditive();
         return Math.abs(logarithm) >= StrictMath.log(isFraction ? LARGE_FACTOR_OF_FRACTION : LARGE_FACTOR);
     }
 }

@@ -5,14 +5,17 @@ import dev.glomers.runner.statistics.Interval;
 import java.util.Optional;
 
 /**
- * How a metric differs between two values of a condition. Both measurements are geometric means over the same settings
- * of the other conditions.
+ * How a metric differs between two values of a condition. Both measurements are means over the same settings of the
+ * other conditions.
  *
  * @param settings the number of these settings
  * @param offset what was added to all measurements before taking logarithms; 0 unless one of the measurements is 0
- * @param estimate the difference of the logarithms with its error; empty if too few seeds leave the noise unknown
+ * @param estimate the difference of the logarithms, or of the measurements if the change is additive, with its error;
+ *     empty if too few seeds leave the noise unknown
+ * @param isAdditive whether the means are arithmetic, and not geometric. The offset then only scales the {@link #size}
  */
-public record Change(double before, double after, int settings, double offset, Optional<Estimate> estimate) {
+public record Change(
+        double before, double after, int settings, double offset, Optional<Estimate> estimate, boolean isAdditive) {
     /** The measurement after as a multiple of the measurement before. Not finite if the measurement before is 0. */
     public double ratio() {
         return after / before;
@@ -23,7 +26,11 @@ public record Change(double before, double after, int settings, double offset, O
     }
 
     public boolean hasRatio() {
-        return before > 0 && after > 0;
+        return before > 0 && after > 0 && !isAdditive;
+    }
+
+    public boolean isAlwaysZero() {
+        return before == 0 && after == 0;
     }
 
     /** Orders changes of different metrics. Doubling and halving have the same size. */
@@ -33,13 +40,20 @@ public record Change(double before, double after, int settings, double offset, O
 
     /** The 95 % confidence interval of the {@link #ratio}; empty if the noise is unknown, or there is no ratio. */
     public Optional<Interval> ratioInterval() {
-        if (estimate.isEmpty() || !hasRatio()) {
-            return Optional.empty();
-        }
-        double factor = StrictMath.exp(estimate.get().margin());
-        double low = Math.max(0, (after + offset) / factor - offset);
-        double high = (after + offset) * factor - offset;
-        return Optional.of(new Interval(low / before, high / before));
+        return afterInterval()
+                .filter(any -> hasRatio())
+                .map(interval -> new Interval(interval.low() / before, interval.high() / before));
+    }
+
+    /** The 95 % confidence interval of the measurement after, given the one before; empty if the noise is unknown. */
+    Optional<Interval> afterInterval() {
+        return estimate.map(Estimate::margin).map(margin -> {
+            if (isAdditive) {
+                return new Interval(Math.max(0, after - margin), after + margin);
+            }
+            double factor = StrictMath.exp(margin);
+            return new Interval(Math.max(0, (after + offset) / factor - offset), (after + offset) * factor - offset);
+        });
     }
 
     /** Whether the noise is known, and the p-value is at most this one. */

@@ -50,7 +50,11 @@ public record Condition(TestOption option, List<String> values) {
     }
 
     private static boolean areNumbers(List<String> values) {
-        return values.stream().allMatch(NUMBER.asMatchPredicate());
+        return values.stream().allMatch(Condition::isNumber);
+    }
+
+    static boolean isNumber(String value) {
+        return NUMBER.matcher(value).matches();
     }
 
     public String name() {

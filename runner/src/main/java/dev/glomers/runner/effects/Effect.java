@@ -1,8 +1,10 @@
 package dev.glomers.runner.effects;
 
+import dev.glomers.bench.plan.TestOption;
 import dev.glomers.runner.archive.Labeled;
 import dev.glomers.runner.archive.Metric;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What changing one condition from its first value to another value does to one metric. */
 public record Effect(
@@ -13,6 +15,11 @@ public record Effect(
         Change change,
         Evidence evidence,
         Optional<Interaction> interaction) {
+    /** A steady metric changes by at most this share, with 95 % confidence. */
+    private static final double MAX_STEADY_SHARE = 0.15;
+
+    private static final double MAX_STEADY_SHARE_OF_FRACTION = 0.03;
+
     public enum Evidence implements Labeled {
         /** The change is beyond the noise of the seeds, and large enough to matter. */
         CLEAR,
@@ -39,6 +46,27 @@ public record Effect(
     /** Whether the run shows a change, in all settings together or in some of them. */
     public boolean isFound() {
         return evidence != Evidence.NONE || interaction.isPresent();
+    }
+
+    public boolean hasKnownNoise() {
+        return change.estimate().isPresent();
+    }
+
+    /** Whether the run shows that the metric changes little or not at all, which is more than not finding a change. */
+    public boolean isSteady() {
+        double share = metric.unit() == Metric.Unit.FRACTION ? MAX_STEADY_SHARE_OF_FRACTION : MAX_STEADY_SHARE;
+        double before = change.before();
+        return !isFound()
+                && change.afterInterval()
+                        .filter(interval -> Stream.of(interval.low(), interval.high())
+                                .allMatch(end -> Math.abs(end - before) <= share * before
+                                        || !MeaningfulChange.between(metric, before, end)))
+                        .isPresent();
+    }
+
+    /** Whether the effect compares a nemesis with no faults. */
+    public boolean isOfFault() {
+        return condition.option() == TestOption.NEMESIS && from.equals(Condition.NONE);
     }
 
     /** The change that a summary names first. */

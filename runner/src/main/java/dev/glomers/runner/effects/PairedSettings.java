@@ -20,7 +20,7 @@ import java.util.function.Function;
 /**
  * The measurements of one metric at two values of a condition, in pairs that agree in all other conditions. A setting
  * that lacks one of the two values is left out, so that excluded and failed cells can't pass for an effect.
- * Calculations use logarithms, because both effects and noise tend to grow with the measurement.
+ * Calculations use logarithms, because both effects and noise tend to grow with the measurement. Metrics that are usually 0 are the exception: the geometric mean of one long outage and two tests without any is next to nothing.
  *
  * @param offset is added to each measurement, because 0 has no logarithm
  */
@@ -50,13 +50,14 @@ record PairedSettings(Metric metric, double offset, List<Pair> pairs) {
         boolean hasZero = pairs.stream()
                 .flatMap(pair -> List.of(pair.before(), pair.after()).stream())
                 .anyMatch(cells -> new CellGroup(cells).figures(metric).contains(0.0));
-        return new PairedSettings(metric, hasZero ? resolution(metric) : 0, pairs);
+        return new PairedSettings(metric, hasZero || metric.isUsuallyZero() ? resolution(metric) : 0, pairs);
     }
 
     /** About the smallest measurement above 0 that the metric has in practice. */
     private static double resolution(Metric metric) {
         return switch (metric.unit()) {
-            case COUNT, MILLIS -> 1;
+            case COUNT -> 1;
+            case MILLIS -> metric.isUsuallyZero() ? 1000 : 1;
             case FRACTION, RATIO -> 0.01;
         };
     }
@@ -84,10 +85,16 @@ record PairedSettings(Metric metric, double offset, List<Pair> pairs) {
     }
 
     Change change() {
-        return new Change(level(Pair::before), level(Pair::after), pairs.size(), offset, estimate(terms(1)));
+        return new Change(
+                level(Pair::before),
+                level(Pair::after),
+                pairs.size(),
+                offset,
+                estimate(terms(1)),
+                metric.isUsuallyZero());
     }
 
-    /** By how much the change is larger here than in other pairs, as a difference of logarithms. */
+    /** By how much the change is larger here than in other pairs, as a difference of {@link #scaled} measurements. */
     Optional<Estimate> excessOver(PairedSettings other) {
         List<Weighted> terms = terms(1);
         terms.addAll(other.terms(-1));
@@ -96,19 +103,23 @@ record PairedSettings(Metric metric, double offset, List<Pair> pairs) {
 
     private double level(Function<Pair, List<CellRecord>> side) {
         double mean = Estimate.mean(pairs.stream()
-                .map(pair -> Estimate.mean(logarithms(side.apply(pair))))
+                .map(pair -> Estimate.mean(scaled(side.apply(pair))))
                 .toList());
+        if (metric.isUsuallyZero()) {
+            return mean;
+        }
         double rounded =
                 BigDecimal.valueOf(StrictMath.exp(mean)).round(PRECISION).doubleValue();
         return Math.max(0, rounded - offset);
     }
 
-    private List<Double> logarithms(List<CellRecord> cells) {
-        return cells.stream().map(this::logarithm).toList();
+    private List<Double> scaled(List<CellRecord> cells) {
+        return cells.stream().map(this::scaled).toList();
     }
 
-    private double logarithm(CellRecord cell) {
-        return StrictMath.log(Objects.requireNonNull(cell.metric(metric)) + offset);
+    private double scaled(CellRecord cell) {
+        double measurement = Objects.requireNonNull(cell.metric(metric));
+        return metric.isUsuallyZero() ? measurement : StrictMath.log(measurement + offset);
     }
 
     private List<Weighted> terms(double sign) {
@@ -132,7 +143,7 @@ record PairedSettings(Metric metric, double offset, List<Pair> pairs) {
                 .map(term -> new Contrast.Term(
                         term.weight(),
                         Condition.valueOf(term.repetitions().get(0), TestOption.NEMESIS),
-                        logarithms(term.repetitions())))
+                        scaled(term.repetitions())))
                 .toList());
     }
 
@@ -141,7 +152,7 @@ record PairedSettings(Metric metric, double offset, List<Pair> pairs) {
         List<Contrast.BlockedTerm> blocked = new ArrayList<>();
         for (Weighted term : terms) {
             SortedMap<String, Double> bySeed = new TreeMap<>();
-            term.repetitions().forEach(cell -> bySeed.put(cell.parameters().getOrDefault(SEED, ""), logarithm(cell)));
+            term.repetitions().forEach(cell -> bySeed.put(cell.parameters().getOrDefault(SEED, ""), scaled(cell)));
             blocked.add(new Contrast.BlockedTerm(term.weight(), bySeed));
         }
         return Contrast.ofBlocks(blocked);

@@ -51,4 +51,11 @@ public record Variant(String label, List<CellRecord> cells, List<Condition> cond
                 .filter(cell -> cell.status() == CellStatus.VALID && cell.grade() != Grade.DISTURBED)
                 .toList();
     }
+
+    /** Those of the {@link #measured} cells in which a condition has this value. */
+    List<CellRecord> measured(Condition condition, String value) {
+        return measured().stream()
+                .filter(cell -> condition.of(cell).equals(value))
+                .toList();
+    }
 }

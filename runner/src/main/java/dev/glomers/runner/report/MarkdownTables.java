@@ -45,10 +45,10 @@ public final class MarkdownTables {
         return table(page.run().cells(), columns, Numbers.NOTHING);
     }
 
-    /** The pass rates and metrics of repeated cells. */
+    /** The pass rates and metrics of the groups of repeats. */
     static String groups(Variation variation) {
         Map<String, Function<CellGroup, String>> columns = new LinkedHashMap<>();
-        columns.put("cell", group -> "**" + Markdown.escape(variation.groupLabel(group)) + "**");
+        columns.put("group", group -> "**" + Markdown.escape(variation.groupLabel(group)) + "**");
         columns.put("passed", group -> {
             PassRate rate = group.passRate();
             return (rate.isEmpty() ? "" : rate.hasFailures() ? "✗ " : "✓ ") + rate.ofTotal();

@@ -14,7 +14,6 @@ import dev.glomers.runner.report.analysis.TunedRun;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.analysis.VerdictGrid;
 import dev.glomers.runner.report.chart.ChartFocus;
-import dev.glomers.runner.report.chart.EffectPicture;
 import dev.glomers.runner.report.chart.Figure;
 import dev.glomers.runner.report.format.Markdown;
 import dev.glomers.runner.report.format.StatusMark;
@@ -26,20 +25,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code report.html}, which needs neither a network nor the run's directory. Parts that a run does not have are null.
+ *
+ * @param effectFigures the pictures that follow the summary of the effects
  */
 public record Page(
         Variation variation,
         RunConclusion answer,
         EffectSummary effects,
+        List<Figure> effectFigures,
         List<Figure> figures,
         @Nullable TunedRun tuned,
         @Nullable NodeTable nodes,
         @Nullable VerdictGrid grid) {
-    static Page of(Variation variation, EffectSummary effects, List<Figure> measurements) {
+    static Page of(Variation variation, EffectSummary effects, List<Figure> effectFigures, List<Figure> measurements) {
         NodeTable nodes = NodeTable.of(variation).orElse(null);
         VerdictGrid grid = nodes == null ? VerdictGrid.of(variation).orElse(null) : null;
         TunedRun tuned = TunedRun.of(variation.run()).orElse(null);
-        return new Page(variation, RunConclusion.of(variation), effects, measurements, tuned, nodes, grid);
+        return new Page(
+                variation, RunConclusion.of(variation), effects, effectFigures, measurements, tuned, nodes, grid);
     }
 
     public Run run() {
@@ -51,9 +54,8 @@ public record Page(
         return "Measured on " + RunClock.withHarness(run().manifest()) + ".";
     }
 
-    /** The picture of the effects, which stands beside their summary; empty if no effect was found. */
-    public List<Figure> effectFigures() {
-        return EffectPicture.of(effects);
+    public RunWarnings warnings() {
+        return RunWarnings.of(run());
     }
 
     /** The address of the cell's page, or of its place on this page. */
@@ -102,7 +104,7 @@ public record Page(
         return CellGroup.areRepeated(variation.groups());
     }
 
-    /** The pass rates of repeated cells. They replace the grid, which would have hundreds of verdicts in a cell. */
+    /** The pass rates of the groups of repeats. They replace the grid, which would have hundreds of verdicts in one place. */
     public String repeats() {
         return isRepeated() ? MarkdownTables.groups(variation) : "";
     }

@@ -34,7 +34,7 @@ record PageData(Variation variation, int longestText, Map<String, Integer> words
     private static final int SHORTEST_TEXT = 120;
     private static final int WARNINGS_SHOWN = 5;
 
-    private record Column(String name, String unit, String suffix) {}
+    private record Column(String name, String words, String unit, String suffix) {}
 
     private record Mark(String name, String sign, String meaning) {}
 
@@ -84,6 +84,7 @@ record PageData(Variation variation, int longestText, Map<String, Integer> words
     private static Column column(Metric metric) {
         return new Column(
                 metric.label(),
+                metric.words(),
                 metric.unit().name().toLowerCase(Locale.ROOT),
                 metric.unit().suffix());
     }

@@ -11,6 +11,9 @@ import dev.glomers.runner.report.analysis.EffectSummary;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.chart.CellCharts;
 import dev.glomers.runner.report.chart.ChartData;
+import dev.glomers.runner.report.chart.CurveCharts;
+import dev.glomers.runner.report.chart.EffectPicture;
+import dev.glomers.runner.report.chart.FaultTimelines;
 import dev.glomers.runner.report.chart.Figure;
 import dev.glomers.runner.report.chart.GrowthCharts;
 import dev.glomers.runner.report.chart.TradeoffPicture;
@@ -34,7 +37,7 @@ public final class Reports {
 
     /**
      * Writes {@code report.html}, {@code report.md} with its pictures, and a {@code cell.html} for each cell. Runs with
-     * repeated cells also get {@code groups.csv}, and runs whose conditions vary get {@code effects.csv}. Runs with
+     * repeats also get {@code groups.csv}, and runs whose conditions vary get {@code effects.csv}. Runs with
      * nodes of several people also get {@code grades.csv} and a page for each node. The same run always gives the same
      * bytes. Returns the HTML report.
      */
@@ -42,7 +45,11 @@ public final class Reports {
         Path directory = run.directory();
         Variation variation = Variation.of(run);
         EffectSummary effects = EffectSummary.of(variation);
-        Page page = Page.of(variation, effects, measurements(variation));
+        List<Figure> besideSummary = Stream.of(
+                        FaultTimelines.of(variation), EffectPicture.of(effects), CurveCharts.of(variation, effects))
+                .flatMap(List::stream)
+                .toList();
+        Page page = Page.of(variation, effects, besideSummary, measurements(variation));
         List<Figure> measurements = new ArrayList<>(page.effectFigures());
         measurements.addAll(page.figures());
         write(directory, Figure.files(measurements));
@@ -77,7 +84,7 @@ public final class Reports {
     /** Writes Markdown for a comment on a pull request. */
     public static void writeSummary(Run run, Path file) {
         Variation variation = Variation.of(run);
-        Page page = Page.of(variation, EffectSummary.of(variation), List.of());
+        Page page = Page.of(variation, EffectSummary.of(variation), List.of(), List.of());
         AtomicFile.write(file, Markdown.render("summary.jte", page));
     }
 

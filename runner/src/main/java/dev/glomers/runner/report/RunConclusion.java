@@ -118,7 +118,7 @@ public record RunConclusion(
         return misses;
     }
 
-    /** {@code 2 of 3 repeated cells passed every time; least often 3c: 5/6, 83 % (44–97).} Empty without any. */
+    /** {@code 2 of 3 groups of repeats passed every time; least often 3c: 5/6, 83 % (44–97).} Empty without any. */
     private static String repetitions(Variation variation) {
         List<CellGroup> repeated = variation.groups().stream()
                 .filter(group -> group.isRepeated() && !group.passRate().isEmpty())
@@ -131,8 +131,8 @@ public record RunConclusion(
                 .map(worst -> "; least often " + variation.groupLabel(worst) + ": " + worst.passRate())
                 .orElse("");
         return CellGroup.areRepeated(variation.groups())
-                ? "%s of %s passed every time%s."
-                        .formatted(count, Plural.of(repeated.size(), "repeated cell"), leastOften)
+                ? "%s of %s of repeats passed every time%s."
+                        .formatted(count, Plural.of(repeated.size(), "group"), leastOften)
                 : "";
     }
 }

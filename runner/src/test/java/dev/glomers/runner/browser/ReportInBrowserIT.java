@@ -230,7 +230,7 @@ final class ReportInBrowserIT {
                 + "input.dispatchEvent(new Event('input')); return true;");
         choose("#focus select", "any");
         assertEquals(7, marks("#tradeoff"), "with and without latency, but for a cell without figures");
-        choose("#growth select", "stable-latency.p50");
+        choose("#growth select", "median stable latency");
         assertTrue(marks("#growth") > 0, "the other drawing");
         assertEquals(1, browser.all("#growth .chart:not([hidden])").size(), "one at a time");
     }

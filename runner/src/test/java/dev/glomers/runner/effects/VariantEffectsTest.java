@@ -1,10 +1,15 @@
 package dev.glomers.runner.effects;
 
+import static dev.glomers.runner.archive.Metric.DOWNTIME;
+import static dev.glomers.runner.archive.Metric.LONGEST_OUTAGE;
 import static dev.glomers.runner.archive.Metric.MSGS_PER_OP;
+import static dev.glomers.runner.archive.Metric.OP_P50;
 import static dev.glomers.runner.archive.Metric.OP_P95;
 import static dev.glomers.runner.archive.Metric.STABLE_MAX;
 import static dev.glomers.runner.archive.Metric.STABLE_P50;
+import static dev.glomers.runner.archive.Metric.THROUGHPUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.CellStatus;
@@ -15,6 +20,7 @@ import dev.glomers.runner.effects.SyntheticMatrix.Setting;
 import dev.glomers.runner.report.analysis.EffectSummary;
 import dev.glomers.runner.statistics.Interval;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,16 +88,65 @@ final class VariantEffectsTest {
     }
 
     @Test
-    void effectsAreToldLargestFirstAndAConditionWithoutAnyIsNamed() {
+    void aConditionWithoutAnEffectNamesOnlyWhatWasMeasured() {
         assertEquals(
                 List.of(
-                        "Partitions raise the maximum stable latency 27 times (100 ms → 2,700 ms).",
+                        "Partitions raise the maximum stable latency 17 times (100 ms → 1,700 ms).",
                         "From 3 to 5 nodes, messages per operation rise 2.5 times (2 → 5).",
-                        "Changing latency has no clear effect on any metric."),
+                        "From 10 to 100 ms of network latency, stable latency and messages per operation stay nearly constant."),
                 sentences(
                         2,
                         (at, cell) -> cell.with(MSGS_PER_OP, at.nodes() == 5 ? 5 : 2)
-                                .with(STABLE_MAX, at.isPartitioned() ? 2700 : 100)));
+                                .with(STABLE_MAX, at.isPartitioned() ? 1700 : 100)));
+    }
+
+    @Test
+    void aRunWithoutMetricsOfServiceSaysThatItLacksThem() {
+        EffectSummary summary =
+                EffectSummary.of(SyntheticMatrix.run(1, "repeat", 2, VariantEffectsTest::withoutEffects));
+        String sentences = String.join(" ", summary.paragraphs().get(0).sentences());
+        assertFalse(sentences.contains("outage") || sentences.contains("throughput"), sentences);
+        assertTrue(summary.notes().contains("Throughput and outages were not measured in this run."));
+    }
+
+    @Test
+    void noiseIsNotTakenForTheAbsenceOfAnEffect() {
+        List<String> sentences =
+                sentences(2, (at, cell) -> cell.with(STABLE_MAX, StrictMath.pow(at.noisy(STABLE_MAX, 10), 3)));
+        assertTrue(
+                sentences.contains("It takes more repeats to tell whether the nemesis changes stable latency."),
+                sentences::toString);
+    }
+
+    @Test
+    void outagesAndLostThroughputComeBeforeALargerChangeOfMessages() {
+        List<String> sentences = sentences(2, (at, cell) -> {
+            boolean isDown = at.isPartitioned() && at.nodes() == 3;
+            cell.with(DOWNTIME, isDown ? 6000 : 0)
+                    .with(LONGEST_OUTAGE, isDown ? 4000 : 0)
+                    .with(THROUGHPUT, at.isPartitioned() ? 40 : 50)
+                    .with(MSGS_PER_OP, at.nodes() == 5 ? 50 : 2);
+        });
+        assertEquals(
+                List.of(
+                        "With partitions, 4 of 8 cells had an outage, the longest of 4 s; without faults, there was none.",
+                        "Partitions lower throughput by 20 % (50 → 40 operations per second).",
+                        "From 3 to 5 nodes, messages per operation rise 25 times (2 → 50).",
+                        "From 3 to 5 nodes, the time without service falls from 6 s to 0 s with partitions, and it stays at 0 without faults."),
+                sentences.subList(0, 4));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.8, false, true", "0.8, true, false", "2.1, false, false"})
+    void onlyAWaitBelowARoundTripIsBlamedOnTheHarness(double latencies, boolean overtakes, boolean isBlamed) {
+        List<String> sentences = sentences(
+                2,
+                (at, cell) -> cell.with(Map.of("overtaking", "" + overtakes, "workload", "g-counter"))
+                        .with(OP_P50, 0.4)
+                        .with(OP_P95, at.latency() == 100 ? 100 * latencies : 0.8));
+        String all = String.join(" ", sentences);
+        assertTrue(all.contains("operation latency rises by "), all);
+        assertEquals(isBlamed, all.contains("harness"), all);
     }
 
     @Test
@@ -111,7 +166,7 @@ final class VariantEffectsTest {
                 "From 3 to 5 nodes, the median stable latency rises 4 times (100 ms → 400 ms) with partitions, but not"
                         + " clearly without faults.",
                 sentences(2, (at, cell) -> cell.with(STABLE_P50, at.nodes() == 5 && at.isPartitioned() ? 400 : 100))
-                        .get(0));
+                        .get(1));
     }
 
     @Test
@@ -163,10 +218,10 @@ final class VariantEffectsTest {
         });
         assertEquals(
                 List.of(
-                        "With 5 nodes, 6 of 12 cells are valid, compared with 12 of 12 otherwise.",
                         "With partitions, 6 of 12 cells are valid, compared with 12 of 12 otherwise.",
+                        "With 5 nodes, 6 of 12 cells are valid, compared with 12 of 12 otherwise.",
                         "From 3 to 5 nodes, messages per operation rise 2.5 times (2 → 5).",
-                        "Changing latency has no clear effect on any metric."),
+                        "From 10 to 100 ms of network latency, messages per operation stay nearly constant."),
                 sentences);
     }
 
@@ -180,8 +235,8 @@ final class VariantEffectsTest {
         assertEquals(
                 List.of(
                         "From 3 to 5 nodes, messages per operation rise 2.5 times (2.1 → 5.24).",
-                        "Changing latency has no large, consistent effect on any metric.",
-                        "Changing nemesis has no large, consistent effect on any metric."),
+                        "One seed cannot tell whether the nemesis changes messages per operation.",
+                        "One seed cannot tell whether latency changes messages per operation."),
                 summary.paragraphs().get(0).sentences());
         assertTrue(String.join(" ", summary.notes()).contains("the noise is unknown"), summary.notes()::toString);
     }

@@ -29,7 +29,7 @@ final class MatrixReportIT {
         String markdown = Files.readString(run.resolve("report.md"));
         String page = Files.readString(run.resolve("report.html"));
 
-        Pattern effects = Pattern.compile("(?s)Partitions raise the maximum stable latency \\d+ times.*"
+        Pattern effects = Pattern.compile("(?s)Partitions raise the maximum stable latency (by \\S+ ms|\\S+ times).*"
                 + "From 3 to 5 nodes, messages per operation rise 2\\.\\d times.*the noise is unknown");
         for (String text : List.of(printed.out(), markdown, page)) {
             assertTrue(effects.matcher(text).find(), text);
@@ -42,7 +42,8 @@ final class MatrixReportIT {
                 markdown);
         assertTrue(page.contains("\"ranked\":false"), "the grid frames no winner");
         assertFalse(Files.exists(run.resolve("report-tradeoff.svg")));
-        assertTrue(Files.readString(run.resolve("report-effects.svg")).contains("msgs-per-op: node-count 3 → 5"));
+        assertTrue(Files.readString(run.resolve("report-effects.svg"))
+                .contains("messages per operation, from 3 to 5 nodes"));
         assertTrue(Files.readString(run.resolve("effects.csv")).contains(",msgs-per-op,node-count,3,5,,4,"));
     }
 }

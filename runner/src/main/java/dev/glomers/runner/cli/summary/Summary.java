@@ -75,7 +75,7 @@ public record Summary(Terminal terminal, Run run) {
         if (nodes.isPresent()) {
             printRemarksOfNodes();
         } else {
-            groups.forEach(this::printRemarks);
+            printRemarksOfGroups(groups);
         }
         run.cells().stream()
                 .filter(cell -> cell.status() == CellStatus.INVALID)
@@ -118,7 +118,7 @@ public record Summary(Terminal terminal, Run run) {
 
     private void printCells(List<CellRecord> cells) {
         List<Column<CellRecord>> columns = new ArrayList<>(List.of(text("verdict", Summary::mark)));
-        columns.addAll(SummaryTable.names(cells, CellRecord::name, Summary::shown, CellRecord::parameters));
+        columns.addAll(SummaryTable.names("cell", cells, CellRecord::name, Summary::shown, CellRecord::parameters));
         columns.addAll(List.of(
                 metric("ops", Metric.OPS, 0),
                 metric("ok", Metric.OK_FRACTION, 3),
@@ -166,7 +166,7 @@ public record Summary(Terminal terminal, Run run) {
         List<Column<CellGroup>> columns = new ArrayList<>(List.of(
                 figure("passed", group -> group.passRate().ofTotal()),
                 text("rate, 95 % interval", group -> group.passRate().percentWithInterval())));
-        columns.addAll(SummaryTable.names(groups, CellGroup::name, CellGroup::id, CellGroup::parameters));
+        columns.addAll(SummaryTable.names("group", groups, CellGroup::name, CellGroup::id, CellGroup::parameters));
         columns.addAll(List.of(
                 spread("ok", Metric.OK_FRACTION),
                 spread("msgs/op", Metric.MSGS_PER_OP),
@@ -204,6 +204,24 @@ public record Summary(Terminal terminal, Run run) {
             case MILLIS -> measurement < 10 ? 1 : 0;
         };
         return Numbers.rounded(metric, measurement, decimals, limits).toPlainString();
+    }
+
+    /** Prints all groups with a problem, but few with only warnings, which would push the summary off the screen. */
+    private void printRemarksOfGroups(List<CellGroup> groups) {
+        int warned = 0;
+        int leftOut = 0;
+        for (CellGroup group : groups) {
+            List<CellRecord> remarkable = remarkable(group.cells());
+            if (!group.isRepeated() || remarkable.stream().anyMatch(Summary::hasProblem)) {
+                printRemarks(group);
+            } else if (warned < MAX_REMARKS) {
+                printRemarks(group);
+                warned += remarkable.size();
+            } else {
+                leftOut += remarkable.size();
+            }
+        }
+        SummaryTable.printMore(terminal, leftOut, " with warnings");
     }
 
     /** Prints only the first few of a group, because repetitions tend to fail in the same way. */

@@ -25,12 +25,13 @@ public record SummaryTable<T>(List<Column<T>> columns, List<String> spare) {
 
     /** Columns that identify the rows: a column for each parameter that varies, or the ids if the rows have names. */
     static <T> List<Column<T>> names(
+            String title,
             List<T> rows,
             Function<T, String> name,
             Function<T, String> id,
             Function<T, SortedMap<String, String>> parameters) {
         if (rows.size() <= 1 || rows.stream().anyMatch(row -> !name.apply(row).isEmpty())) {
-            return List.of(text("cell", id));
+            return List.of(text(title, id));
         }
         Set<String> names = new TreeSet<>();
         rows.forEach(row -> names.addAll(parameters.apply(row).keySet()));

@@ -2,18 +2,22 @@ package dev.glomers.runner.report.analysis;
 
 import static java.util.Comparator.comparingInt;
 
+import dev.glomers.bench.plan.TestOption;
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
-import dev.glomers.runner.effects.Condition;
 import dev.glomers.runner.effects.Effect;
 import dev.glomers.runner.effects.VariantEffects;
+import dev.glomers.runner.report.analysis.Finding.Weight;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Says what each condition does to each metric, with a list of sentences for each variant.
@@ -23,16 +27,23 @@ import java.util.Set;
 public record EffectSummary(List<VariantEffects> variants, List<Paragraph> paragraphs, List<String> notes) {
     public static final String HEADING = "What the conditions change";
 
-    /** Beyond this many sentences, a variant only gets one for each condition that has none yet. */
-    private static final int MAX_SENTENCES = 8;
+    private static final int MIN_LEAD = 2;
+    private static final int MAX_LEAD = 3;
 
-    /** If a confidence interval includes this factor, finding no effect does not mean that there is none. */
-    private static final double HIDDEN_FACTOR = 1.5;
+    /** Beyond this many findings, a variant only gets those that name a new condition or qualify the others. */
+    private static final int MAX_FINDINGS = 8;
 
     private static final int MAX_VARIANTS_ON_TERMINAL = 5;
 
-    /** @param label the variant; empty if the run has only one */
-    public record Paragraph(String label, List<String> sentences) {}
+    /**
+     * @param label the variant; empty if the run has only one
+     * @param lead the two or three findings that matter most
+     */
+    public record Paragraph(String label, List<String> lead, List<String> further) {
+        public List<String> sentences() {
+            return Stream.concat(lead.stream(), further.stream()).toList();
+        }
+    }
 
     public static EffectSummary of(Run run) {
         return of(Variation.of(run));
@@ -46,7 +57,8 @@ public record EffectSummary(List<VariantEffects> variants, List<Paragraph> parag
                 && TunedRun.of(run).isEmpty();
         List<VariantEffects> variants = isMatrix ? VariantEffects.of(run.cells()) : List.of();
         List<Paragraph> paragraphs = variants.stream()
-                .map(it -> new Paragraph(it.variant().label(), sentences(it)))
+                .map(EffectSummary::paragraph)
+                .filter(it -> !it.lead().isEmpty())
                 .toList();
         return new EffectSummary(variants, paragraphs, notes(variants));
     }
@@ -97,54 +109,74 @@ public record EffectSummary(List<VariantEffects> variants, List<Paragraph> parag
         return whole.isFound()
                 ? List.of(whole)
                 : largestFirst.stream()
-                        .filter(it -> it.isFound() && hasKnownNoise(it))
+                        .filter(it -> it.isFound() && it.hasKnownNoise())
                         .limit(1)
                         .toList();
     }
 
-    private static List<String> sentences(VariantEffects ofVariant) {
-        List<String> sentences = new ArrayList<>();
-        Set<Condition> named = new HashSet<>();
-        ofVariant.failures().forEach(failures -> {
-            sentences.add(EffectWords.of(failures));
-            named.add(failures.condition());
-        });
-        int more = 0;
-        for (Effect effect : foremost(ofVariant)) {
-            if (!named.add(effect.condition()) && sentences.size() >= MAX_SENTENCES) {
-                more++;
+    private static Paragraph paragraph(VariantEffects ofVariant) {
+        List<Finding> findings = VariantFindings.of(ofVariant);
+        List<Finding> lead = lead(findings);
+        Set<TestOption> named = EnumSet.noneOf(TestOption.class);
+        lead.forEach(finding -> named.add(finding.condition()));
+        List<String> further = new ArrayList<>();
+        int leftOut = 0;
+        for (Finding finding :
+                findings.stream().filter(it -> !lead.contains(it)).toList()) {
+            boolean isEffect = finding.weight() == Weight.MAJOR || finding.weight() == Weight.MINOR;
+            boolean isNeeded = named.add(finding.condition()) || !isEffect || finding.aspect() == Aspect.OUTAGES;
+            if (isNeeded || lead.size() + further.size() < MAX_FINDINGS) {
+                further.add(finding.text());
             } else {
-                sentences.add(EffectWords.of(effect));
+                leftOut++;
             }
         }
-        if (more > 0) {
-            sentences.add("effects.csv has %s.".formatted(Plural.of(more, "smaller effect")));
+        if (leftOut > 0) {
+            further.add("effects.csv has %s.".formatted(Plural.of(leftOut, "more effect")));
         }
-        for (Condition condition : ofVariant.variant().conditions()) {
-            List<Effect> tested = ofVariant.effects().stream()
-                    .filter(effect -> effect.condition().equals(condition))
-                    .toList();
-            if (!tested.isEmpty() && !named.contains(condition)) {
-                sentences.add(withoutEffect(condition, tested));
+        return new Paragraph(
+                ofVariant.variant().label(), lead.stream().map(Finding::text).toList(), further);
+    }
+
+    /** The most important findings, about different aspects and more than one condition if there are such. */
+    private static List<Finding> lead(List<Finding> findings) {
+        List<Finding> lead = new ArrayList<>();
+        Predicate<Finding> isMajor = finding -> finding.weight().compareTo(Weight.MAJOR) <= 0;
+        Predicate<Finding> hasNewAspect = finding ->
+                finding.weight() == Weight.FAILURE || lead.stream().noneMatch(it -> it.aspect() == finding.aspect());
+        Predicate<Finding> leavesRoom = finding -> lead.stream()
+                        .filter(it -> it.condition() == finding.condition())
+                        .count()
+                < MAX_LEAD - 1;
+        fill(lead, MAX_LEAD, findings, isMajor.and(hasNewAspect).and(leavesRoom));
+        fill(lead, MAX_LEAD, findings, isMajor);
+        fill(lead, MIN_LEAD, findings, any -> true);
+        lead.sort(comparingInt(findings::indexOf));
+        return lead;
+    }
+
+    private static void fill(List<Finding> lead, int size, List<Finding> findings, Predicate<Finding> isWanted) {
+        for (Finding finding : findings) {
+            if (lead.size() < size && !lead.contains(finding) && isWanted.test(finding)) {
+                lead.add(finding);
             }
         }
-        return sentences;
     }
 
-    private static String withoutEffect(Condition condition, List<Effect> tested) {
-        if (!tested.stream().allMatch(EffectSummary::hasKnownNoise)) {
-            return "Changing %s has no large, consistent effect on any metric.".formatted(condition.name());
+    private static List<String> notesOnService(List<Effect> effects) {
+        List<Effect> ofThroughput =
+                effects.stream().filter(it -> it.metric() == Metric.THROUGHPUT).toList();
+        if (ofThroughput.isEmpty()) {
+            return effects.isEmpty() ? List.of() : List.of("Throughput and outages were not measured in this run.");
         }
-        boolean isNoisy = tested.stream()
-                .flatMap(effect -> effect.change().ratioInterval().stream())
-                .anyMatch(interval -> interval.high() > HIDDEN_FACTOR || interval.low() < 1 / HIDDEN_FACTOR);
-        return "Changing %s has no clear effect on any metric%s."
-                .formatted(
-                        condition.name(), isNoisy ? ", but with so few seeds, the noise could hide a large one" : "");
-    }
-
-    private static boolean hasKnownNoise(Effect effect) {
-        return effect.change().estimate().isPresent();
+        List<String> notes = new ArrayList<>();
+        if (ofThroughput.stream().anyMatch(Effect::isOfFault)) {
+            notes.add("An outage is a second or more in which no request was served.");
+        }
+        if (ofThroughput.stream().anyMatch(Effect::isFound)) {
+            notes.add("Each client waits for its response, so slow responses also lower throughput.");
+        }
+        return notes;
     }
 
     private static List<String> notes(List<VariantEffects> variants) {
@@ -152,13 +184,15 @@ public record EffectSummary(List<VariantEffects> variants, List<Paragraph> parag
                 variants.stream().flatMap(it -> it.effects().stream()).toList();
         List<String> notes = new ArrayList<>();
         if (effects.stream().anyMatch(it -> it.isFound() && it.change().settings() > 1)) {
-            notes.add("Values are geometric means over the other conditions.");
+            notes.add("Values are means over the other conditions: arithmetic for curves, outages and indeterminate"
+                    + " operations, and otherwise geometric.");
         }
-        boolean isAnyKnown = effects.stream().anyMatch(EffectSummary::hasKnownNoise);
+        notes.addAll(notesOnService(effects));
+        boolean isAnyKnown = effects.stream().anyMatch(Effect::hasKnownNoise);
         if (isAnyKnown) {
             notes.add("Differences that are small or within the noise of the seeds are left out.");
         }
-        if (!effects.stream().allMatch(EffectSummary::hasKnownNoise)) {
+        if (!effects.stream().allMatch(Effect::hasKnownNoise)) {
             notes.add((isAnyKnown ? "Some settings have" : "Each setting has")
                     + " results from only one seed, so the noise is unknown, and a change may be chance.");
             notes.add((isAnyKnown ? "There, only" : "Only")

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The cells of a case in which only one number varies, in its order. A repeated cell is one step, with medians. */
+/** The cells of a case in which only one number varies, in its order. A group of repeats is one step, with medians. */
 public record ScalingSeries(String name, Parameter over, List<CellGroup> steps) {
     private static final int MIN_VALUES = 3;
     /** The pauses of clients are random, so slightly fewer ops than the rate are normal. */

@@ -26,17 +26,18 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
-/** Charts with a row for each cell. Repeated cells share a row. */
+/** Charts with a row for each group of cells. */
 public record CellCharts(ChartData chartData) {
     /** With more repetitions than this, a row has no marks for them, since they would hide each other. */
     private static final int MAX_MARKS = 30;
 
     private static final List<Chart.Entry> QUANTILES = List.of(
-            new Chart.Entry(MarkStyle.ofSeries(0, true), "p50"),
-            new Chart.Entry(new MarkStyle("#009e73", MarkStyle.Shape.SQUARE, true), "p95"),
-            new Chart.Entry(new MarkStyle("#e69f00", MarkStyle.Shape.TRIANGLE, true), "p99"),
-            new Chart.Entry(new MarkStyle("#8a63d2", MarkStyle.Shape.DIAMOND, true), "max"));
+            new Chart.Entry(MarkStyle.ofSeries(0, true), "median"),
+            new Chart.Entry(new MarkStyle("#009e73", MarkStyle.Shape.SQUARE, true), "95th percentile"),
+            new Chart.Entry(new MarkStyle("#e69f00", MarkStyle.Shape.TRIANGLE, true), "99th percentile"),
+            new Chart.Entry(new MarkStyle("#8a63d2", MarkStyle.Shape.DIAMOND, true), "maximum"));
     private static final List<Chart.Entry> REPEATS = List.of(
             new Chart.Entry(MarkStyle.ofSeries(0, true), "a cell"),
             new Chart.Entry(new MarkStyle("#d55e00", MarkStyle.Shape.TRIANGLE, false), "not valid"),
@@ -50,17 +51,26 @@ public record CellCharts(ChartData chartData) {
     public List<Figure> latencies() {
         Map<String, Picture> choices = new LinkedHashMap<>();
         for (String kind : List.of("stable", "op")) {
-            List<Metric> metrics = QUANTILES.stream()
-                    .flatMap(quantile -> Metric.of(kind + "-latency." + quantile.name()).stream())
+            List<Metric> metrics = Stream.of("p50", "p95", "p99", "max")
+                    .flatMap(quantile -> Metric.of(kind + "-latency." + quantile).stream())
                     .toList();
             List<CellGroup> groups = chartData.variation().groups().stream()
                     .filter(group -> !medians(group, metrics).isEmpty())
                     .toList();
             if (!groups.isEmpty()) {
-                choices.put(kind + "-latency", latencies(kind, metrics, groups));
+                choices.put(name(kind), latencies(kind, metrics, groups));
             }
         }
-        return Figure.of("latencies", "Latencies of each cell", "of", choices);
+        return Figure.of("latencies", "Latencies", "of", choices);
+    }
+
+    private static String name(String kind) {
+        return kind.equals("op") ? "operation latency" : "stable latency";
+    }
+
+    /** {@code 8 groups}, or {@code 8 cells} if none was repeated. */
+    static String count(List<CellGroup> groups) {
+        return Plural.of(groups.size(), CellGroup.areRepeated(groups) ? "group" : "cell");
     }
 
     /** The median of each metric that the cells have, by its place in the list. */
@@ -80,9 +90,9 @@ public record CellCharts(ChartData chartData) {
                 chartData.variation().cells().size() - ChartData.cells(groups).size();
         return rows.picture(
                 "report-latencies-" + kind + ".svg",
-                kind.equals("op") ? "Latency of ops, by cell" : "Stable latency, by cell",
-                kind + "-latency quantiles of " + Plural.of(groups.size(), "cell"),
-                kind + "-latency in ms",
+                kind.equals("op") ? "Operation latency" : "Stable latency",
+                "quantiles of %s in %s".formatted(name(kind), count(groups)),
+                name(kind) + " in ms",
                 measurements -> Scale.over(measurements, true),
                 group -> {
                     SortedMap<Integer, Double> medians = medians(group, metrics);
@@ -92,7 +102,7 @@ public record CellCharts(ChartData chartData) {
                     return rows.row(group, List.of(span), marks);
                 },
                 Figure.sentences(
-                        CellGroup.areRepeated(groups) ? "Repeated cells are shown by their medians." : "",
+                        CellGroup.areRepeated(groups) ? "Each group of repeats is shown by its medians." : "",
                         without == 0
                                 ? ""
                                 : Plural.of(without, "cell") + (without == 1 ? " has none." : " have none.")));
@@ -107,7 +117,7 @@ public record CellCharts(ChartData chartData) {
         }
         List<CellGroup> missing =
                 having.stream().filter(it -> it.median(share).orElseThrow() < 1).toList();
-        List<Chart.Entry> legend = List.of(new Chart.Entry(MarkStyle.ofSeries(0, true), share.label()));
+        List<Chart.Entry> legend = List.of(new Chart.Entry(MarkStyle.ofSeries(0, true), share.words()));
         CellRows rows = new CellRows(chartData, legend, missing, List.of(share), group -> 1);
         int whole = ChartData.cells(having).size() - ChartData.cells(missing).size();
         // Correct nodes reject some requests, and Jepsen's stats count these as failed.
@@ -115,8 +125,8 @@ public record CellCharts(ChartData chartData) {
                 .anyMatch(group -> "lin-kv".equals(group.parameters().get("workload")));
         Picture picture = rows.picture(
                 missing.isEmpty() ? "" : "report-availability.svg",
-                "Availability",
-                "share of requests that succeeded, of " + Plural.of(missing.size(), "cell"),
+                "Successful operations",
+                "share of requests that succeeded, of " + count(missing),
                 "share of requests that succeeded",
                 Scale::ofShares,
                 group -> {
@@ -132,7 +142,7 @@ public record CellCharts(ChartData chartData) {
         return List.of(new Figure("availability", picture));
     }
 
-    /** The spread of each metric over the repetitions of a cell; empty if no cell was repeated. */
+    /** The spread of each metric over the cells of a group; empty without repeats. */
     public List<Figure> spreads() {
         Map<String, Picture> choices = new LinkedHashMap<>();
         for (Metric metric : chartData.costs()) {
@@ -141,7 +151,7 @@ public record CellCharts(ChartData chartData) {
                     .filter(group -> group.figures(metric).size() > 1)
                     .toList();
             if (!groups.isEmpty()) {
-                choices.put(metric.label(), spread(metric, groups));
+                choices.put(metric.words(), spread(metric, groups));
             }
         }
         return Figure.of("spread", "Spread over repeats", "metric", choices);
@@ -152,8 +162,8 @@ public record CellCharts(ChartData chartData) {
         CellRows rows = new CellRows(chartData, REPEATS, groups, List.of(metric), most);
         return rows.picture(
                 chartData.isForemost(metric) ? "report-spread-%s.svg".formatted(metric.label()) : "",
-                "Spread of " + metric.label() + " over repeats",
-                "%s of repeated cells, %s rows".formatted(metric.label(), UnitFormat.count(groups.size())),
+                "Spread over repeats: " + metric.words(),
+                metric.words() + " in " + count(groups),
                 Numbers.nameWithUnit(metric),
                 measurements -> Scale.over(measurements, metric.unit() == Metric.Unit.MILLIS),
                 group -> {
@@ -202,7 +212,7 @@ public record CellCharts(ChartData chartData) {
         String caption = Figure.sentences(
                 "A mark to the left of the limit meets the limit.",
                 CellGroup.areRepeated(chartData.variation().groups())
-                        ? "For repeated cells, the mark is the median, and the line runs from the lowest to"
+                        ? "For a group of repeats, the mark is the median, and the line runs from the lowest to"
                                 + " the highest value."
                         : "");
         Chart chart = Chart.of(title, MARGINS, List.of(panel));
@@ -220,10 +230,10 @@ public record CellCharts(ChartData chartData) {
                 marks.add(new Mark(2, bound.value() / limit.value(), name, bound.words()));
             }
         }
-        String words = "%s %s, expected %s".formatted(metric.label(), found, limit.text());
+        String words = "%s %s, expected %s".formatted(metric.words(), found, limit.text());
         marks.add(new Mark(0, measurements.median() / limit.value(), "", words));
         return new Row(
-                group.name() + " " + metric.label(),
+                group.name() + ": " + metric.words(),
                 found + " of " + limit.text().replaceAll("^[<=]+\\s*", ""),
                 chartData.focus().all(group.cells()),
                 List.of(new Span(measurements.min() / limit.value(), measurements.max() / limit.value(), false)),

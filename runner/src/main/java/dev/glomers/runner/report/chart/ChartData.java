@@ -25,6 +25,8 @@ public record ChartData(
             Metric.OP_P50,
             Metric.OP_P95,
             Metric.REALTIME_LAG,
+            Metric.THROUGHPUT,
+            Metric.DOWNTIME,
             Metric.LONGEST_GAP);
 
     public static ChartData of(Variation variation) {

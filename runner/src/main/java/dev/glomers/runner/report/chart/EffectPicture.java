@@ -12,6 +12,7 @@ import dev.glomers.checkers.drawing.RowPanel.Span;
 import dev.glomers.checkers.drawing.Scale;
 import dev.glomers.runner.effects.Change;
 import dev.glomers.runner.effects.Effect;
+import dev.glomers.runner.effects.HarnessEffect;
 import dev.glomers.runner.effects.VariantEffects;
 import dev.glomers.runner.report.analysis.EffectSummary;
 import dev.glomers.runner.report.analysis.EffectWords;
@@ -49,7 +50,9 @@ public final class EffectPicture {
         for (VariantEffects ofVariant : summary.variants()) {
             List<Effect> effects = EffectSummary.foremost(ofVariant);
             List<Row> rows = effects.stream()
-                    .filter(effect -> effect.largest().hasRatio())
+                    .filter(effect -> EffectWords.hasMeaningfulRatio(effect.metric(), effect.largest()))
+                    .filter(effect ->
+                            HarnessEffect.of(ofVariant.variant(), effect).isEmpty())
                     .limit(panels.size() < MAX_PANELS ? MAX_ROWS : 0)
                     .map(EffectPicture::row)
                     .toList();
@@ -70,15 +73,20 @@ public final class EffectPicture {
         String caption = Figure.sentences(
                 "A mark to the right of 1 is a rise, and a mark to the left is a fall.",
                 hasInteraction ? "An effect with * depends on another condition, and is drawn where it is larger." : "",
-                leftOut == 0 ? "" : "effects.csv also has the smaller effects, and changes from or to 0.");
-        return List.of(new Figure("factors", new Figure.Picture("report-effects.svg", "Effects", chart, caption)));
+                leftOut == 0
+                        ? ""
+                        : "effects.csv also has the effects that no factor describes, and those of the harness.");
+        return List.of(
+                new Figure("factors", new Figure.Picture("report-effects.svg", "Effects as factors", chart, caption)));
     }
 
     private static Row row(Effect effect) {
         Change change = effect.largest();
         double ratio = change.ratio();
-        String label = "%s: %s %s → %s"
-                .formatted(effect.metric().label(), effect.condition().name(), effect.from(), effect.to());
+        String cause = effect.isOfFault()
+                ? EffectWords.underNemesis(effect.to())
+                : EffectWords.range(effect.condition(), effect.from(), effect.to());
+        String label = effect.metric().words() + ", " + cause;
         String words = EffectWords.of(effect);
         Interval interval = change.ratioInterval().orElse(new Interval(ratio, ratio));
         Span span = new Span(

@@ -77,7 +77,7 @@ public final class GrowthCharts {
             List<Panel> panels =
                     over.stream().flatMap(it -> chart.panel(it).stream()).toList();
             if (!panels.isEmpty()) {
-                choices.put(metric.label(), chart.picture(over, panels));
+                choices.put(metric.words(), chart.picture(over, panels));
             }
         }
         return Figure.of("growth", "How metrics grow", "metric", choices);
@@ -95,13 +95,13 @@ public final class GrowthCharts {
             List<Panel> panels =
                     cases.stream().flatMap(it -> chart.panel(it).stream()).toList();
             if (!panels.isEmpty()) {
-                String title = metric.label() + " grows in each case";
+                String title = "growth of " + metric.words() + " in each case";
                 Picture picture = new Picture(
                         "report-ramps-" + metric.label() + ".svg",
-                        "How " + title,
-                        new Chart("how " + title, legend, "", panels, List.of(metric.label()), false),
+                        "Growth in each case: " + metric.words(),
+                        new Chart(title, legend, "", panels, List.of(metric.label()), false),
                         "A vertical line marks the first value at which a limit was reached.");
-                choices.put(metric.label(), picture);
+                choices.put(metric.words(), picture);
             }
         }
         return Figure.of("ramps", "How the metrics of each case grow", "metric", choices);
@@ -155,11 +155,11 @@ public final class GrowthCharts {
         List<Chart.Entry> legend = new ArrayList<>();
         series.forEach(name -> legend.add(new Chart.Entry(MarkStyle.ofSeries(legend.size(), true), name)));
         String parameters = over.stream().map(Parameter::name).collect(joining(" and "));
-        String title = "how %s grows over %s".formatted(metric.label(), parameters);
+        String title = "growth of %s over %s".formatted(metric.words(), parameters);
         ChartFocus focus = chartData.focus();
         return new Picture(
                 chartData.isForemost(metric) ? "report-growth-" + metric.label() + ".svg" : "",
-                "How " + metric.label() + " grows",
+                "Growth: " + metric.words(),
                 new Chart(title, legend, "", panels, List.of(metric.label()), false),
                 focus.setting().isEmpty() ? "" : "At " + focus.describe() + ", but for the axis below.",
                 Figure.sentences("Valid cells; lines go through the medians.", Bound.beyond(far)));

@@ -2,7 +2,6 @@ package dev.glomers.runner.report.chart;
 
 import static java.util.Comparator.comparingDouble;
 
-import dev.glomers.checkers.advice.Plural;
 import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.drawing.Axis;
 import dev.glomers.checkers.drawing.CellReference;
@@ -33,7 +32,7 @@ import java.util.stream.Stream;
 
 /**
  * Messages per op against latency, or what {@code tune} minimized against the limits. Each cell is a point, and
- * repeated cells share one. The setting in focus is in front of the others, with its own limits, published results and
+ * the cells of a group share one. The setting in focus is in front of the others, with its own limits, published results and
  * best cells. Cases with names have no picture, since they are not comparable. Neither has a single program, because
  * conditions are no trade-offs.
  */
@@ -79,7 +78,7 @@ public final class TradeoffPicture {
         for (Metric latency : latencies) {
             if (!having(chartData, latency).isEmpty()) {
                 Picture picture = new TradeoffPicture(chartData, latency).picture(choices.isEmpty());
-                choices.put(latency.label(), picture);
+                choices.put(latency.words(), picture);
             }
         }
         return Figure.of("tradeoff", title(chartData), "latency", choices);
@@ -91,7 +90,7 @@ public final class TradeoffPicture {
 
     private static String title(ChartData chartData) {
         Metric cost = cost(chartData);
-        return cost == Metric.MSGS_PER_OP ? "Messages against latency" : "The price of a lower " + cost.label();
+        return cost == Metric.MSGS_PER_OP ? "Messages against latency" : "The price of lowering " + cost.words();
     }
 
     /** Settings that {@code tune} found have their names beside them, so they need no colours. */
@@ -153,7 +152,7 @@ public final class TradeoffPicture {
         Axis across = new Axis(Numbers.nameWithUnit(x), Scale.over(measurements(true), true));
         Axis upwards = new Axis(Numbers.nameWithUnit(y), Scale.over(measurements(false), false));
         PointPanel panel = new PointPanel("", HEIGHT, across, upwards, layers, lines, names, "");
-        String words = "%s against %s of %s".formatted(y.label(), x.label(), Plural.of(cells.size(), "cell"));
+        String words = "%s against %s of %s".formatted(y.words(), x.words(), CellCharts.count(cells));
         return new Picture(
                 isFirst ? "report-tradeoff.svg" : "",
                 title(chartData),
@@ -230,7 +229,7 @@ public final class TradeoffPicture {
                 chartData.tuned().isPresent()
                         ? "Hollow marks missed an expectation with some seed."
                         : areValid ? "" : "Hollow marks are cells that are not valid.",
-                CellGroup.areRepeated(cells) ? "Repeated cells are one mark, at their medians." : "",
+                CellGroup.areRepeated(cells) ? "A group of repeats is one mark, at its medians." : "",
                 lines.stream().anyMatch(Line::published)
                         ? "Finely dotted lines across are what others have published."
                         : "",

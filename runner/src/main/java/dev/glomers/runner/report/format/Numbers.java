@@ -92,10 +92,12 @@ public final class Numbers {
         return (metric.label() + " " + metric.unit().suffix()).strip();
     }
 
-    /** A metric with its unit: {@code stable-latency.p50 in ms}. */
+    /** A metric with its unit: {@code median stable latency in ms}. */
     public static String nameWithUnit(Metric metric) {
-        String suffix = metric.unit().suffix();
-        return suffix.isEmpty() ? metric.label() : metric.label() + " in " + suffix;
+        String unit = metric == Metric.THROUGHPUT
+                ? "operations per second"
+                : metric.unit().suffix();
+        return unit.isEmpty() ? metric.words() : metric.words() + " in " + unit;
     }
 
     /** A share in percent: {@code 7 %}, {@code 0.2 %}. */

@@ -15,8 +15,8 @@ function toldOf(cells, metrics) {
   const figures = metrics.map(metric => [metric, cells.map(cell => figureOf(cell, metric)).filter(figure => figure !== null).sort((a, b) => a - b)]);
   return [parts.join(", ") + (cells.length > 1 ? `, medians of ${cells.length}` : ""),
     ...figures.filter(([, all]) => all.length).map(([metric, all]) => {
-      const {name, unit, suffix} = run.metrics[metric];
-      return `${name} ${shown((all[(all.length - 1) >> 1] + all[all.length >> 1]) / 2, unit)} ${suffix}`.trim();
+      const {words, unit, suffix} = run.metrics[metric];
+      return `${words} ${shown((all[(all.length - 1) >> 1] + all[all.length >> 1]) / 2, unit)} ${suffix}`.trim();
     }),
     ...new Set(cells.map(statusOf))].join("\n");
 }

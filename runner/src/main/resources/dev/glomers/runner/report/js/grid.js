@@ -1,7 +1,7 @@
 // The verdict grid over two other axes, and with other figures. The one in the page was made without a script.
 
 /** What cells cost: less is better of each. */
-const COSTS = ["msgs-per-op", "stable-latency.p50", "stable-latency.max", "op-latency.p50", "op-latency.p95", "realtime-lag.max", "longest-gap"]
+const COSTS = ["msgs-per-op", "stable-latency.p50", "stable-latency.max", "op-latency.p50", "op-latency.p95", "realtime-lag.max", "throughput", "downtime", "longest-gap"]
   .map(metricNamed).filter(metric => metric >= 0);
 let cost = COSTS[0] ?? -1;
 

@@ -1,0 +1,73 @@
+package dev.glomers.runner.report;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.cli.Printed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the overview of a real run says first. */
+final class ConclusionsIT {
+    @TempDir
+    private Path results = Path.of("");
+
+    private Printed run(String experiment) {
+        String file = "src/test/resources/verdicts/" + experiment;
+        Printed printed =
+                Printed.by("run", file, "--seed", "7", "--engine", "embedded", "--results", results.toString());
+        assertEquals(0, printed.exitCode(), printed::toString);
+        return printed;
+    }
+
+    private String read(String file) throws IOException {
+        return Files.readString(Archive.open(results).runs().get(0).resolve(file));
+    }
+
+    private List<String> summary() throws IOException {
+        return read("report.md")
+                .lines()
+                .takeWhile(line -> !line.equals("## Pass rates"))
+                .filter(line -> line.startsWith("- "))
+                .toList();
+    }
+
+    @Test
+    void partitionsCostRaftOutagesAndThroughput() throws IOException {
+        run("summary-denies-partition-effect/raft.yaml");
+        List<String> summary = summary();
+        assertTrue(summary.get(0).matches("- With partitions, [1-5] of 5 cells had an outage, .*"), summary::toString);
+        assertTrue(summary.get(1).startsWith("- Partitions lower throughput by "), summary::toString);
+        assertTrue(summary.get(2).contains("of the operations were indeterminate"), summary::toString);
+        assertTrue(read("report-faults.svg").contains("class=\"shade\""), "the partitions are shaded");
+        assertTrue(read("report.html").contains("<figure id=\"faults\">"));
+    }
+
+    @Test
+    void theDelayOfTheHarnessIsNeitherFirstNorAFactor() throws IOException {
+        run("summary-leads-with-harness-delay/counter.yaml");
+        List<String> summary = summary();
+        assertFalse(summary.get(0).contains("operation latency rises"), summary::toString);
+        assertTrue(
+                summary.stream()
+                        .anyMatch(line -> line.matches(".*latency rises by \\S+ ms .*comes from the harness.*")),
+                summary::toString);
+    }
+
+    @Test
+    void theOverviewShowsTheWarningsOfTheTerminal() throws IOException {
+        Printed printed = run("html-report-hides-warnings/raft.yaml");
+        Matcher warning = Pattern.compile("warning: (.* late: \\d+ response)").matcher(printed.out());
+        assertTrue(warning.find(), printed::toString);
+        String withoutData = read("report.html").replaceAll("(?s)<script.*?</script>", "");
+        assertTrue(withoutData.contains(warning.group(1)), warning.group(1));
+    }
+}
