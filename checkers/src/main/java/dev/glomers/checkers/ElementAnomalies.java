@@ -109,14 +109,22 @@ public record ElementAnomalies(History history) {
                 .map(op -> "to process " + op.shownProcess() + OpText.at(op))
                 .collect(Collectors.joining(", and "));
         String cause = OpText.value(id) + " was given out " + Edn.write(count) + " times";
-        boolean isOfSeveralProcesses = ops.stream().map(Op::process).distinct().count() > 1;
         Advice advice = RoundedNumbers.advice(Collections.singletonList(id), cause, receivers)
-                .orElseGet(() -> new Advice(
-                        cause + (receivers.isEmpty() ? "" : ": " + receivers),
-                        isOfSeveralProcesses
-                                ? "put the node's own id into each id, and let one thread at a time create ids"
-                                : ""));
+                .orElseGet(() -> new Advice(cause + (receivers.isEmpty() ? "" : ": " + receivers), fixForId(ops)));
         return new Finding(advice.text(), "", ops);
+    }
+
+    /** The node's id helps only if no node gave out the id twice. */
+    private String fixForId(List<Op> ops) {
+        String fix = "put the node's own id into each id";
+        List<String> nodes =
+                ops.stream().flatMap(op -> history.node(op).stream()).toList();
+        if (nodes.isEmpty()) {
+            boolean isOfSeveralProcesses =
+                    ops.stream().map(Op::process).distinct().count() > 1;
+            return isOfSeveralProcesses ? "if different nodes gave it out, " + fix : "";
+        }
+        return nodes.stream().distinct().count() == ops.size() ? fix : "";
     }
 
     private static String whatWasRead(Op read) {

@@ -7,6 +7,7 @@ import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.picture.FaultInterval;
 import dev.glomers.checkers.picture.Finding;
+import dev.glomers.checkers.picture.MissingValue;
 import dev.glomers.checkers.picture.Operation;
 import dev.glomers.checkers.picture.Scene;
 import java.io.IOException;
@@ -285,13 +286,27 @@ public final class Spacetime {
 
     /** A sentence for each value that findings name, with what happened to it. */
     public static List<String> stories(Scene scene, MessageJournal journal, List<Finding> findings) {
-        return followed(scene, journal, List.of(), findings).values().stream()
-                .map(ValueStory::words)
-                .toList();
+        return words(followed(scene, journal, List.of(), findings));
     }
 
     public List<String> stories() {
-        return stories.values().stream().map(ValueStory::words).toList();
+        return words(stories);
+    }
+
+    /** The finding about a register already names the write and the read, so a story of only these two is left out. */
+    private static List<String> words(Map<Finding, ValueStory> stories) {
+        return stories.entrySet().stream()
+                .filter(each -> each.getValue().steps().size() > 2
+                        || each.getKey()
+                                .missing()
+                                .filter(Spacetime::isOfRegister)
+                                .isEmpty())
+                .map(each -> each.getValue().words())
+                .toList();
+    }
+
+    private static boolean isOfRegister(MissingValue missing) {
+        return missing.key() != null && missing.missed().isPresent();
     }
 
     /** The index of the op's bar, or -1 if the diagram does not show the op. */

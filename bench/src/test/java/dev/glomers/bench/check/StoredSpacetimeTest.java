@@ -39,11 +39,9 @@ class StoredSpacetimeTest {
     }
 
     @Test
-    void theValueThatAReadMissedIsFollowed() throws IOException {
-        assertEquals(
-                List.of("What happened to 2 of key 0: n0 acknowledged it at 1.80 s; missing in what n1 returned at"
-                        + " 2.15 s."),
-                spacetime().stories());
+    void theValueThatAReadMissedIsFollowedInThePageAndNotRepeatedInWords() throws IOException {
+        assertTrue(data().toString().contains("missing in what n1 returned at 2.15 s"));
+        assertEquals(List.of(), spacetime().stories());
     }
 
     /** The journal has a clock of its own. */
