@@ -14,6 +14,9 @@ import java.util.TreeSet;
 
 /** What the services of a test say about each other: their start order, what they wait for, and their other names. */
 final class Relations {
+    /** Only this many are reported, since each is compared with all names. */
+    private static final int MAX_UNKNOWN_SERVICES = 100;
+
     private static final String STARTED = "service_started";
     private static final String HEALTHY = "service_healthy";
     private static final String COMPLETED = "service_completed_successfully";
@@ -26,6 +29,7 @@ final class Relations {
     private final Set<String> leftOut;
     private final Support support;
     private final Notices notices;
+    private int unknownServices;
 
     /**
      * Reads the relations.
@@ -99,7 +103,7 @@ final class Relations {
     private void addDependency(String service, Yaml.Scalar other) {
         if (present.contains(other.text())) {
             after.computeIfAbsent(service, first -> new LinkedHashMap<>()).putIfAbsent(other.text(), other);
-        } else if (!leftOut.contains(other.text())) {
+        } else if (!leftOut.contains(other.text()) && ++unknownServices <= MAX_UNKNOWN_SERVICES) {
             other.refuse(
                     "the service " + other.text() + ", which does not exist or is in no active profile",
                     "one of " + String.join(", ", present),

@@ -32,8 +32,13 @@ import java.util.stream.Stream;
  * @param requests the requests that were read without mistakes
  */
 record CheckReader(Path directory, Yaml.Mapping declared, Map<String, Request> requests, boolean isKeyed) {
+    private static final int MAX_CHECKS = 100;
+
     Optional<WorkloadChecks> read(Yaml yaml) {
         List<CheckEntry> entries = CheckEntry.readAll(yaml, checkerNames());
+        if (entries.size() > MAX_CHECKS) {
+            return yaml.refuse(entries.size() + " checks", "at most " + MAX_CHECKS, "");
+        }
         List<Check> checks = new ArrayList<>();
         for (CheckEntry entry : entries) {
             readCheck(entry, entries.size() == 1)

@@ -19,11 +19,21 @@ import java.util.Set;
  * @param directory the base of relative paths
  */
 record DefinitionReader(Path directory) {
+    private static final int MAX_REQUESTS = 500;
+    private static final int MAX_VARIABLES = 5_000;
     private static final int MAX_KEYS = 1000;
     private static final String REQUESTS = "the requests of clients, by name";
 
     /** Returns empty if the definition has a mistake. It reads on after a mistake, so as to report all of them. */
     Optional<Definition> read(Yaml.Mapping asWritten) {
+        if (dollarSigns(asWritten) > MAX_VARIABLES) {
+            return asWritten
+                    .place()
+                    .refuseWhole(
+                            "more than " + MAX_VARIABLES + " dollar signs",
+                            "at most " + MAX_VARIABLES + " variables",
+                            "");
+        }
         Yaml.Mapping workload = CheckShorthands.expand(asWritten);
         Optional<Yaml.Mapping> written = workload.required(
                         "requests", REQUESTS, "write requests: and below it the first one")
@@ -33,6 +43,9 @@ record DefinitionReader(Path directory) {
         RequestReader reader = new RequestReader(isHttp ? Optional.of(HttpReader.of(workload)) : Optional.empty());
 
         Optional<Request> login = readLogin(workload, reader);
+        if (written.isPresent() && written.get().entries().size() > MAX_REQUESTS) {
+            return written.get().refuse(written.get().entries().size() + " requests", "at most " + MAX_REQUESTS, "");
+        }
         Optional<Integer> keys = workload.get("keys")
                 .flatMap(count -> count.asNumber(1, MAX_KEYS))
                 .map(Long::intValue);
@@ -60,6 +73,22 @@ record DefinitionReader(Path directory) {
             return Optional.empty();
         }
         return Optional.of(new Definition(keys, setUp, login, requests, checks.get(), http));
+    }
+
+    /** The self-test fills in each variable thousands of times. */
+    private static long dollarSigns(Yaml tree) {
+        if (tree instanceof Yaml.Mapping map) {
+            return map.entries().values().stream()
+                    .mapToLong(entry -> dollarSigns(entry.value()))
+                    .sum();
+        }
+        return tree instanceof Yaml.Sequence list
+                ? list.items().stream().mapToLong(DefinitionReader::dollarSigns).sum()
+                : ((Yaml.Scalar) tree)
+                        .text()
+                        .chars()
+                        .filter(letter -> letter == '$')
+                        .count();
     }
 
     private static boolean hasHttpRequest(Yaml.Mapping requests) {

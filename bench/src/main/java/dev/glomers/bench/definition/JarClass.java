@@ -15,7 +15,10 @@ import java.util.regex.Pattern;
 record JarClass(Path jar, String shown, String name) {
     private static final String CLASS = ":([\\w.$]+)";
     private static final Pattern FORM = Pattern.compile("(.+[.]jar)" + CLASS);
-    private static final Pattern IN_TEXT = Pattern.compile("([^\\s:,\"'\\[\\]{}]+[.]jar)" + CLASS);
+    private static final String OF_PATH = "[^\\s:,\"'\\[\\]{}]";
+
+    /** A match begins only where a word does. Trying each letter of a long word would take quadratic time. */
+    private static final Pattern IN_TEXT = Pattern.compile("(?<!" + OF_PATH + ")(" + OF_PATH + "+[.]jar)" + CLASS);
 
     /** @param directory for a relative path */
     static Optional<JarClass> of(String text, Path directory) {

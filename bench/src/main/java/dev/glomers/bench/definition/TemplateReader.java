@@ -35,15 +35,16 @@ record TemplateReader(Collection<String> names, Map<String, @Nullable Object> ex
     /** The example of a variable that is a number. */
     static final Object NUMBER = 0L;
 
+    private static final int MAX_VARIABLE_LENGTH = 10_000;
     private static final String DRAWS = "$1..9, $a|b|c";
     /** A hyphen can be inside a name or a step, but not at its end. */
     private static final String REST_OF_WORD = "(?:[\\w-]*\\w)?";
 
     private static final Pattern REFERENCE = Pattern.compile("\\$(?:(?<dollar>\\$)"
             + "|(?<least>-?[0-9]{1,18})\\.\\.(?<most>-?[0-9]{1,18})"
-            + "|(?<choice>[\\w-]+(?:\\|[\\w-]+)+)"
-            + "|\\{(?<braced>[A-Za-z][\\w-]*(?:\\.[^.{}]+)*)}"
-            + "|(?<plain>[A-Za-z]" + REST_OF_WORD + "(?:\\.(?:\\*|\\w" + REST_OF_WORD + "))*))");
+            + "|(?<choice>[\\w-]+(?:\\|[\\w-]+)++)"
+            + "|\\{(?<braced>[A-Za-z][\\w-]*(?:\\.[^.{}]+)*+)}"
+            + "|(?<plain>[A-Za-z]" + REST_OF_WORD + "(?:\\.(?:\\*|\\w" + REST_OF_WORD + "))*+))");
 
     Template read(Yaml yaml) {
         if (yaml instanceof Yaml.Mapping mapping) {
@@ -104,6 +105,10 @@ record TemplateReader(Collection<String> names, Map<String, @Nullable Object> ex
         Matcher match = REFERENCE.matcher(text);
         int end = 0;
         while (match.find(end)) {
+            if (match.end() - match.start() > MAX_VARIABLE_LENGTH) {
+                scalar.refuse("variables of at most " + MAX_VARIABLE_LENGTH + " characters", "");
+                return List.of();
+            }
             addLiteral(parts, text.substring(end, match.start()), literal, scalar);
             end = match.end();
             Optional<Reference> reference = Optional.empty();

@@ -129,6 +129,8 @@ public record SystemReader(Path directory) {
         for (Service service : all.values()) {
             service.after().stream()
                     .filter(other -> !written.containsKey(other))
+                    // All mistakes in the list have the same place, where only one is shown.
+                    .limit(1)
                     .forEach(other -> afterOf(service, written)
                             .refuse(
                                     "the unknown service " + other,

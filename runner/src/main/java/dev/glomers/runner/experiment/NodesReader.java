@@ -29,6 +29,7 @@ record NodesReader(SubmissionReader submissionReader) {
     private static final String COMMAND = "command";
     private static final String RUN = "./run";
 
+    private static final int MAX_DIRECTORIES = 10_000;
     private static final Pattern WILDCARD = Pattern.compile("[*?\\[{]");
 
     Map<String, Submission> read(Yaml value) {
@@ -125,6 +126,13 @@ record NodesReader(SubmissionReader submissionReader) {
                     "unpack it yourself, and write a pattern of the directories in it");
             return List.of();
         }
+        if (found.size() > MAX_DIRECTORIES) {
+            pattern.refuse(
+                    "a pattern that leads through more than " + MAX_DIRECTORIES + " directories",
+                    "at most " + MAX_DIRECTORIES,
+                    "");
+            return List.of();
+        }
         if (found.isEmpty()) {
             String fix = WILDCARD.matcher(text.get()).find()
                     ? "a pattern is relative to the experiment's directory, " + submissionReader.folder()
@@ -153,7 +161,11 @@ record NodesReader(SubmissionReader submissionReader) {
             if (!part.isEmpty()) {
                 found = found.stream()
                         .flatMap(directory -> inside(directory, part))
+                        .limit(MAX_DIRECTORIES + 1)
                         .toList();
+            }
+            if (found.size() > MAX_DIRECTORIES) {
+                return found;
             }
         }
         return found.stream().filter(each -> !each.name().isEmpty()).toList();

@@ -11,6 +11,7 @@ import dev.glomers.bench.yaml.Yaml;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,8 +22,12 @@ import java.util.stream.Collectors;
 /**
  * The keys {@code compose}, {@code services} and {@code faults} of an experiment. The node of its cells is the file itself, which the
  * bench reads again for each test.
+ *
+ * @param nodeCounts the number of nodes for each combination of arguments and workload that has been checked
  */
-record SystemKeys(Path file, SystemDescription description) {
+record SystemKeys(Path file, SystemDescription description, Map<List<Object>, Integer> nodeCounts) {
+    private static final int MAX_CHECKED_SERVICES = 50_000;
+
     static final String FAULTS = "faults";
 
     private static final String ALL = "all";
@@ -30,7 +35,8 @@ record SystemKeys(Path file, SystemDescription description) {
     /** Empty if the experiment has no services. */
     static Optional<SystemKeys> of(Path file, Yaml.Mapping root) {
         return SystemDescription.of(file, root)
-                .map(description -> new SystemKeys(file.toAbsolutePath().normalize(), description));
+                .map(description ->
+                        new SystemKeys(file.toAbsolutePath().normalize(), description, new LinkedHashMap<>()));
     }
 
     Case.Node node() {
@@ -43,14 +49,32 @@ record SystemKeys(Path file, SystemDescription description) {
             Map<String, Yaml.Scalar> arguments,
             SortedMap<String, Yaml.Scalar> options,
             Optional<NamedWorkload> workload) {
-        List<Service> all = description.read(arguments, workload);
-        int count = Math.max(1, all.stream().mapToInt(Service::count).sum());
+        List<Object> variant = List.of(Map.copyOf(arguments), workload.map(NamedWorkload::flag));
+        int count = nodeCounts.computeIfAbsent(variant, first -> countNodes(arguments, workload));
         Yaml.Scalar given = options.put(
                 TestOption.NODE_COUNT.label(),
                 new Yaml.Scalar(description.services().place(), Integer.toString(count), Yaml.Kind.NUMBER));
         if (given != null) {
             given.refuse("node-count beside services", "a count in each service", "remove it");
         }
+    }
+
+    private int countNodes(Map<String, Yaml.Scalar> arguments, Optional<NamedWorkload> workload) {
+        if ((long) nodeCounts.size() * description.names().size() > MAX_CHECKED_SERVICES) {
+            description
+                    .services()
+                    .place()
+                    .refuseWhole(
+                            "more than " + MAX_CHECKED_SERVICES + " services in all variants of the system",
+                            "a matrix that can be run",
+                            "remove values that change the services");
+            return 1;
+        }
+        return Math.max(
+                1,
+                description.read(arguments, workload).stream()
+                        .mapToInt(Service::count)
+                        .sum());
     }
 
     /** The options {@code nemesis} and {@code nemesis-targets} for a map from faults to services and links. */
