@@ -30,6 +30,7 @@ struct counters {
     uint64_t slept_in_kernel;    // A thread slept in the kernel, or sent a message to another machine.
     uint64_t interrupted_loops;  // A thread was preempted because it computed while no time passed.
     uint64_t connections;        // The command connected to a program that runs in real time.
+    uint64_t real_state;         // A program learned something about the host that differs between runs.
     nanos interrupted_at;        // The first preemption happened at this virtual time.
 };
 

@@ -32,6 +32,7 @@ void write_report(const char *path) {
     write_cause(file, "firstSleep", &cause_of_sleep);
     write_cause(file, "firstLoop", &cause_of_loop);
     write_cause(file, "firstConnection", &cause_of_connection);
+    write_cause(file, "firstRealState", &cause_of_real_state);
     fprintf(file, "\"turns\": %lu, \"stops\": %lu, \"calls\": {", shared->turns, stops);
     const char *comma = "";
     for (int i = 0; i < MAX_COUNTED_SYSCALL; i++) {

@@ -156,6 +156,12 @@ long inject_syscall(struct thread *t, long number, const uint64_t args[6]) {
     return run_syscall(t);
 }
 
+long execute_syscall(struct thread *t) {
+    uint64_t args[6];
+    for (int i = 0; i < 6; i++) args[i] = syscall_arg(t, i);
+    return inject_syscall(t, syscall_number(t), args);
+}
+
 long inject_syscall_at(struct thread *t, uint64_t instruction, long number, const uint64_t args[6]) {
     assert_tracer_has_turn();
     struct registers r = t->registers;

@@ -30,8 +30,11 @@ void return_from_syscall(struct thread *t, long result);
 // syscall. Other events may be handled meanwhile, and `t` may have been killed when this returns.
 long inject_syscall(struct thread *t, long number, const uint64_t args[6]);
 
-// Does the same for a thread that is not before a syscall, as after execve. `instruction` is the address of any syscall
-// instruction in its process.
+// Executes the thread's own syscall in that way, so that the handler can look at the result before it returns it.
+long execute_syscall(struct thread *t);
+
+// Injects a syscall into a thread that is not before a syscall, as after execve. `instruction` is the address of any
+// syscall instruction in its process.
 long inject_syscall_at(struct thread *t, uint64_t instruction, long number, const uint64_t args[6]);
 
 // Runs a thread from a ptrace event in the middle of a syscall to the end of that syscall. Returns the wait status,

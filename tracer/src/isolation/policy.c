@@ -11,6 +11,7 @@
 #include "net/address.h"
 #include "net/namespace.h"
 #include "net/ports.h"
+#include "net/sockets.h"
 #include "protocol/protocol.h"
 #include "shared/nanos.h"
 #include "shared/run_queue.h"
@@ -192,9 +193,19 @@ bool intercept_bind(struct thread *t) {
 
 void on_listen(struct thread *t) {
     struct socket_address a;
-    if (policy != UNCHECKED && read_bound_address(t, &a) && is_internet(&a)) {
-        note_ip_socket();
-        before_listening(&a);
-    }
-    resume_thread(t);
+    if (policy == UNCHECKED || !read_bound_address(t, &a) || !is_internet(&a)) return resume_thread(t);
+    note_ip_socket();
+    before_listening(&a);
+    listen_on_socket(t, &a);
+}
+
+static bool is_multicast_option(int level, int name) {
+    if (level != IPPROTO_IP && level != IPPROTO_IPV6) return false;
+    if (name == MCAST_JOIN_GROUP || name == MCAST_JOIN_SOURCE_GROUP) return true;
+    if (level == IPPROTO_IPV6) return name == IPV6_JOIN_GROUP || name == IPV6_MULTICAST_IF;
+    return name == IP_ADD_MEMBERSHIP || name == IP_ADD_SOURCE_MEMBERSHIP || name == IP_MULTICAST_IF;
+}
+
+void check_socket_option(int level, int name) {
+    if (policy != UNCHECKED && !has_test_network && is_multicast_option(level, name)) exit_for_network();
 }

@@ -21,3 +21,6 @@ bool intercept_bind(struct thread *t);
 // Handles listen, and resumes the thread. A socket can listen without having been bound, so checking bind is not
 // enough.
 void on_listen(struct thread *t);
+
+// Checks setsockopt. Multicast needs the test's network, because joining a group already sends a packet.
+void check_socket_option(int level, int name);

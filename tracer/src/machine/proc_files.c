@@ -177,6 +177,34 @@ static void write_sorted_lines(FILE *to, char *text, pid_t pid) {
     for (size_t i = 0; i < count; i++) fprintf(to, "%s\n", lines[i]);
 }
 
+// The seventh and eighth column count the references to a route and its uses.
+static void write_ipv6_routes(FILE *to, char *text, pid_t pid) {
+    for (char *line = strtok(text, "\n"); line; line = strtok(NULL, "\n")) {
+        int start = 0, end = 0;
+        sscanf(line, "%*s %*s %*s %*s %*s %*s%n %*s %*s%n", &start, &end);
+        fprintf(to, "%.*s 00000001 00000000%s\n", start, line, line + end);
+    }
+}
+
+// The line of a group is indented. After the number of its users, it describes the timer of its reports.
+static void write_ipv4_groups(FILE *to, char *text, pid_t pid) {
+    for (char *line = strtok(text, "\n"); line; line = strtok(NULL, "\n")) {
+        int kept = 0;
+        if (*line == '\t') sscanf(line, "%*s %*s%n", &kept);
+        if (kept) fprintf(to, "%.*s 0:00000000\t\t0\n", kept, line);
+        else fprintf(to, "%s\n", line);
+    }
+}
+
+// The last two columns describe the timer of a group's reports.
+static void write_ipv6_groups(FILE *to, char *text, pid_t pid) {
+    for (char *line = strtok(text, "\n"); line; line = strtok(NULL, "\n")) {
+        int kept = 0;
+        sscanf(line, "%*s %*s %*s %*s%n", &kept);
+        fprintf(to, "%.*s 00000004 0\n", kept, line);
+    }
+}
+
 // On a sealed machine, these files in the directory of a process or thread are rewritten too. The counters of the
 // network depend on TCP's timers, which count real time, and some include the sockets of the host.
 static const struct {
@@ -188,6 +216,9 @@ static const struct {
     {"net/netstat", write_zero_counters},
     {"net/sockstat*", write_zero_counters},
     {"net/if_inet6", write_sorted_lines},
+    {"net/ipv6_route", write_ipv6_routes},
+    {"net/igmp", write_ipv4_groups},
+    {"net/igmp6", write_ipv6_groups},
     {"net/tcp*", write_ip_sockets},
     {"net/udp*", write_ip_sockets},
     {"net/unix", write_unix_sockets},

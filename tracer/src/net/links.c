@@ -18,7 +18,7 @@
 #define NODE_LINK_NAME "net0"
 #define TRACER_LINK_NAME "wire"
 
-enum { IPV4_PREFIX_LENGTH = 16, IPV6_PREFIX_LENGTH = 64, LOOPBACK_LINK = 1 };
+enum { IPV4_PREFIX_LENGTH = 16, MULTICAST_PREFIX_LENGTH = 4, IPV6_PREFIX_LENGTH = 64, LOOPBACK_LINK = 1 };
 
 static const struct in6_addr IPV6_PREFIX = {{{0x20, 0x01, 0, 2}}};
 
@@ -77,11 +77,11 @@ static void set_flags(int routing, int index, unsigned flags) {
     if (!send_request(routing, &r)) fail_to_configure_network("bringing up an interface");
 }
 
-// A route to a single address leads to the node itself.
+// A route to a single address leads to the node itself, unless that is the broadcast address.
 static void begin_route_request(struct request *r, unsigned short type, int link, unsigned char family,
                                 const void *prefix, unsigned char prefix_length) {
     size_t size = family == AF_INET ? sizeof(struct in_addr) : sizeof(struct in6_addr);
-    bool is_local = prefix_length == 8 * size;
+    bool is_local = prefix_length == 8 * size && memcmp(prefix, &(uint32_t){INADDR_BROADCAST}, sizeof(uint32_t)) != 0;
     *r = (struct request){.header = {NLMSG_LENGTH(sizeof(struct rtmsg)), type, NLM_F_REQUEST | NLM_F_ACK, 0, 0},
                           .route = {.rtm_family = family,
                                     .rtm_dst_len = prefix_length,
@@ -234,6 +234,9 @@ void create_links(int tracer_side, uint32_t address) {
     add_ipv6_address(&ipv6);
     replace_ipv4_route(node_side, NODE_LINK, address, 32);
     replace_ipv4_route(node_side, NODE_LINK, address, IPV4_PREFIX_LENGTH);
+    // On other machines, the default route serves for these.
+    replace_ipv4_route(node_side, NODE_LINK, INADDR_UNSPEC_GROUP, MULTICAST_PREFIX_LENGTH);
+    replace_ipv4_route(node_side, NODE_LINK, INADDR_BROADCAST, 32);
     replace_ipv6_route(node_side, NODE_LINK, &ipv6, 128);
     replace_ipv6_route(node_side, NODE_LINK, &IPV6_PREFIX, IPV6_PREFIX_LENGTH);
     close(node_side);

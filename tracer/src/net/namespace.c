@@ -58,12 +58,23 @@ void exit_for_network(void) {
     exit(0);
 }
 
+// The address is in host byte order.
+static bool is_ipv4_group(uint32_t address) {
+    return IN_MULTICAST(address) || address == INADDR_BROADCAST || address == (TEST_NETWORK | 0xffff);
+}
+
+bool is_group(const struct endpoint *endpoint) {
+    uint32_t ipv4;
+    memcpy(&ipv4, endpoint->address, sizeof ipv4);
+    return endpoint->is_ipv6 ? endpoint->address[0] == 0xff : is_ipv4_group(ntohl(ipv4));
+}
+
 bool is_test_address(const struct sockaddr_in6 *address) {
-    uint32_t ipv4 = ntohl(((const struct sockaddr_in *) address)->sin_addr.s_addr);
-    const uint8_t *ipv6 = address->sin6_addr.s6_addr;
-    static const uint8_t mapped[12] = {[10] = 0xff, 0xff}, range[8] = {0x20, 0x01, 0, 2};
-    if (address->sin6_family == AF_INET) return IN_TEST_NETWORK(ipv4);
-    return !memcmp(ipv6, range, sizeof range)
-           || (!memcmp(ipv6, mapped, sizeof mapped) && ipv6[12] == TEST_NETWORK >> 24
-               && ipv6[13] == (TEST_NETWORK >> 16 & 255));
+    static const uint8_t prefix[8] = {0x20, 0x01, 0, 2};
+    const struct in6_addr *ipv6 = &address->sin6_addr;
+    bool is_ipv4 = address->sin6_family == AF_INET;
+    if (!is_ipv4 && !IN6_IS_ADDR_V4MAPPED(ipv6))
+        return !memcmp(ipv6, prefix, sizeof prefix) || IN6_IS_ADDR_MULTICAST(ipv6);
+    uint32_t ipv4 = ntohl(is_ipv4 ? ((const struct sockaddr_in *) address)->sin_addr.s_addr : ipv6->s6_addr32[3]);
+    return IN_TEST_NETWORK(ipv4) || is_ipv4_group(ipv4);
 }

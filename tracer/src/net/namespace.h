@@ -2,6 +2,8 @@
 // time. All hosts of a test have addresses in 198.18.0.0/16 and 2001:2::/64, which are reserved for benchmarks.
 #pragma once
 
+#include "protocol/segment.h"
+
 #include <netinet/in.h>
 #include <stdbool.h>
 
@@ -21,5 +23,8 @@ void enter_namespace(bool with_test_network);
 // Exits because the node cannot continue in the network that it has. The controller may start it again in another one.
 void exit_for_network(void) __attribute__((noreturn));
 
-// Returns whether an IPv4 or IPv6 address belongs to the test network.
+// Returns whether the address is for multicast or broadcast, and so stands for all nodes.
+bool is_group(const struct endpoint *endpoint);
+
+// Returns whether an IPv4 or IPv6 address belongs to the test network. All groups do.
 bool is_test_address(const struct sockaddr_in6 *address);

@@ -77,6 +77,8 @@ void write_packet(const struct packet *p) {
     unsigned char *checksum = bytes + header + (p->protocol == IPPROTO_TCP ? 16 : p->protocol == IPPROTO_UDP ? 6 : 2);
     checksum[0] = checksum[1] = 0;
     checksum_store(checksum, checksum_add(bytes + header, p->length, p->protocol == IPPROTO_ICMP ? 0 : pseudo));
+    // For UDP, 0 would mean that there is no checksum, which IPv6 forbids.
+    if (p->protocol == IPPROTO_UDP && !read_be16(checksum)) checksum[0] = checksum[1] = 0xff;
     inject_packet(bytes, header + p->length);
 }
 

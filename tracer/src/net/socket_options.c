@@ -8,6 +8,7 @@
 #include "net/namespace.h"
 #include "net/socket_lookup.h"
 #include "net/tcp.h"
+#include "net/tcp_info.h"
 
 #include <errno.h>
 #include <limits.h>
@@ -24,7 +25,8 @@
 // that a program asks for.
 enum { MAX_BUFFER_REQUEST = 212992 };
 
-const struct socket_options DEFAULT_SOCKET_OPTIONS = {.keepidle = 7200, .keepintvl = 75, .keepcnt = 9, .syncnt = 6};
+const struct socket_options DEFAULT_SOCKET_OPTIONS = {
+    .keepidle = 7200, .keepintvl = 75, .keepcnt = 9, .syncnt = 6, .quickack = 1, .pacing_rate = -1};
 
 // These are the options whose value is an int, with the ranges that Linux accepts. A flag accepts any value.
 static const struct int_option {
@@ -39,9 +41,12 @@ static const struct int_option {
     {IPPROTO_TCP, TCP_KEEPCNT, offsetof(struct socket_options, keepcnt), false, 1, 127},
     {IPPROTO_TCP, TCP_USER_TIMEOUT, offsetof(struct socket_options, user_timeout), false, 0, INT_MAX},
     {IPPROTO_TCP, TCP_SYNCNT, offsetof(struct socket_options, syncnt), false, 1, 127},
-    // These two only let the kernel wait for more data, which it is free not to do.
+    // These only let the kernel wait, which it is free not to do.
     {IPPROTO_TCP, TCP_DEFER_ACCEPT, offsetof(struct socket_options, defer_accept), false, INT_MIN, INT_MAX},
     {IPPROTO_TCP, TCP_CORK, offsetof(struct socket_options, cork), true, 0, 1},
+    {IPPROTO_TCP, TCP_NODELAY, offsetof(struct socket_options, nodelay), true, 0, 1},
+    {IPPROTO_TCP, TCP_QUICKACK, offsetof(struct socket_options, quickack), true, 0, 1},
+    {SOL_SOCKET, SO_MAX_PACING_RATE, offsetof(struct socket_options, pacing_rate), false, INT_MIN, INT_MAX},
 };
 
 // The tracer does not see sockets being closed, so an entry is never freed. A cookie is never reused.
@@ -50,7 +55,7 @@ struct socket_entry {
     struct socket_options options;
 };
 
-bool has_small_send_buffer;
+bool has_small_send_buffer, has_shared_ports;
 
 static void *entries;
 static struct socket_options *by_port[UINT16_MAX + 1];
@@ -184,20 +189,25 @@ static int keep_option(struct thread *t, int copy) {
 }
 
 // Applies the same limit to the buffers of all sockets on all hosts.
-static bool limit_buffer(struct thread *t) {
+static bool limit_buffer(struct thread *t, int name) {
     unsigned request;
     if (!has_namespace || read_value(t, &request, sizeof request)) return false;
     int copy = copy_fd(t, (int) syscall_arg(t, 0));
     if (copy < 0) return false;
     bool is_socket = kernel_option(copy, SO_TYPE) >= 0;
-    if (is_socket) set_buffer(copy, (int) syscall_arg(t, 2), request);
+    if (is_socket) set_buffer(copy, name, request);
     close(copy);
     if (is_socket) return_from_syscall(t, 0);
     return is_socket;
 }
 
 bool set_socket_option(struct thread *t) {
-    if (is_option(t, SOL_SOCKET, SO_SNDBUF) || is_option(t, SOL_SOCKET, SO_RCVBUF)) return limit_buffer(t);
+    // Whether the kernel would let a program exceed the limit depends on who runs the test.
+    if (is_option(t, SOL_SOCKET, SO_SNDBUF) || is_option(t, SOL_SOCKET, SO_SNDBUFFORCE))
+        return limit_buffer(t, SO_SNDBUF);
+    if (is_option(t, SOL_SOCKET, SO_RCVBUF) || is_option(t, SOL_SOCKET, SO_RCVBUFFORCE))
+        return limit_buffer(t, SO_RCVBUF);
+    has_shared_ports |= is_option(t, SOL_SOCKET, SO_REUSEPORT);
     // Other congestion controls than Reno use real time.
     bool is_ignored = is_option(t, IPPROTO_TCP, TCP_CONGESTION);
     int copy = is_ignored || is_kept(t) ? copy_tcp_socket(t) : -1;
@@ -218,7 +228,18 @@ static int write_value(struct thread *t, const void *value, int size) {
     return is_written && write_memory(t, syscall_arg(t, 4), &size, sizeof size) ? 0 : -EFAULT;
 }
 
+static bool get_tcp_info(struct thread *t) {
+    int copy = copy_tcp_socket(t);
+    if (copy < 0) return false;
+    size_t size;
+    const void *info = simulate_tcp_info(copy, &size);
+    close(copy);
+    return_from_syscall(t, write_value(t, info, (int) size));
+    return true;
+}
+
 bool get_socket_option(struct thread *t) {
+    if (is_option(t, IPPROTO_TCP, TCP_INFO)) return get_tcp_info(t);
     int copy = is_kept(t) ? copy_tcp_socket(t) : -1;
     if (copy < 0) return false;
     struct socket_options *options = options_of(copy);

@@ -11,7 +11,8 @@
 
 // Holds what a program has set on a TCP socket, under the names of socket(7) and tcp(7).
 struct socket_options {
-    int keepalive, keepidle, keepintvl, keepcnt, user_timeout, syncnt, defer_accept, cork;
+    int keepalive, keepidle, keepintvl, keepcnt, user_timeout, syncnt, defer_accept, cork, nodelay, quickack,
+        pacing_rate;
     nanos send_timeout;  // This is SO_SNDTIMEO, or 0.
     struct linger linger;
     bool has_send_buffer, has_receive_buffer;  // The size of this buffer has been set.
@@ -22,6 +23,9 @@ extern const struct socket_options DEFAULT_SOCKET_OPTIONS;
 
 // This is true once a program has asked for a send buffer of less than 64 KiB.
 extern bool has_small_send_buffer;
+
+// This is true once a program has used SO_REUSEPORT.
+extern bool has_shared_ports;
 
 // Returns the options of a TCP socket, which stay at this address. An accepted socket has inherited its listener's.
 struct socket_options *options_of(int copy);
@@ -41,5 +45,5 @@ bool is_tcp_socket(int copy);
 // Handles setsockopt, resumes the thread and returns true, if the option is one that the tracer keeps or limits.
 bool set_socket_option(struct thread *t);
 
-// Does the same for getsockopt.
+// Does the same for getsockopt, and also answers TCP_INFO.
 bool get_socket_option(struct thread *t);

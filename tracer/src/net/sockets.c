@@ -10,6 +10,7 @@
 #include "core/resume.h"
 #include "net/address.h"
 #include "net/namespace.h"
+#include "net/netlink.h"
 #include "net/ports.h"
 #include "net/socket_options.h"
 #include "net/tcp.h"
@@ -18,6 +19,8 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/filter.h>
+#include <linux/netlink.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <string.h>
@@ -118,6 +121,40 @@ nanos send_deadline(int copy) {
     return timeout ? shared->now + timeout : NEVER;
 }
 
+// Executes bind or listen. Among sockets that share a port, the kernel would choose by a hash with a secret key. A
+// filter makes it choose the first one. It cannot be attached earlier, or else the socket would form a group of its
+// own.
+static void take_port(struct thread *t) {
+    if (!has_namespace || !has_shared_ports) return resume_thread(t);
+    struct sock_filter first = BPF_STMT(BPF_RET | BPF_K, 0);
+    long result = execute_syscall(t);
+    int copy = result ? -1 : copy_fd(t, (int) syscall_arg(t, 0));
+    if (copy >= 0 && (syscall_number(t) == SYS_listen || !is_tcp_socket(copy)))
+        setsockopt(copy, SOL_SOCKET, SO_ATTACH_REUSEPORT_CBPF, &(struct sock_fprog){1, &first},
+                   sizeof(struct sock_fprog));
+    if (copy >= 0) close(copy);
+    return_from_syscall(t, result);
+}
+
+void listen_on_socket(struct thread *t, const struct socket_address *bound) {
+    // The kernel would choose a random port.
+    int copy = has_namespace && !port_of(bound) ? copy_fd(t, (int) syscall_arg(t, 0)) : -1;
+    if (copy >= 0) {
+        set_default_buffers(copy);
+        prepare_socket(copy, &bound->ipv6);
+        close(copy);
+    }
+    take_port(t);
+}
+
+// If the tracer's attempt fails, the program's own call returns the error.
+static void bind_netlink(struct thread *t) {
+    struct sockaddr_nl address;
+    bool is_any = has_namespace && read_memory(t, syscall_arg(t, 1), &address, sizeof address) && !address.nl_pid;
+    if (is_any && !bind_netlink_socket(t, address.nl_groups)) return_from_syscall(t, 0);
+    else resume_thread(t);
+}
+
 // Accepted sockets inherit the options of the socket that listens.
 static void prepare_to_receive(struct thread *t, const struct sockaddr_in6 *address) {
     int copy = has_namespace ? copy_fd(t, (int) syscall_arg(t, 0)) : -1;
@@ -137,10 +174,11 @@ void bind_socket(struct thread *t) {
     uint64_t size = syscall_arg(t, 2);
     bool is_known = size <= sizeof address && read_memory(t, syscall_arg(t, 1), &address, size);
     bool is_internet = address.sin6_family == AF_INET || address.sin6_family == AF_INET6;
+    if (is_known && address.sin6_family == AF_NETLINK) return bind_netlink(t);
     if (!is_known || !is_internet) return resume_thread(t);
     if (address.sin6_port) {
         prepare_to_receive(t, &address);
-        return resume_thread(t);
+        return take_port(t);
     }
     long result = -EADDRINUSE;
     for (int i = 0; i < TRIES && result == -EADDRINUSE; i++) {
@@ -164,7 +202,12 @@ void note_destination(struct thread *t) {
     uint64_t from =
         has_message ? (uint64_t) message.msg_name : syscall_arg(t, syscall_number(t) == SYS_connect ? 1 : 4);
     uint64_t size = has_message ? message.msg_namelen : syscall_arg(t, syscall_number(t) == SYS_connect ? 2 : 5);
-    if (!from || !read_socket_address(t, from, size, &address) || !is_internet(&address)) return;
+    if (!from || !read_socket_address(t, from, size, &address)) return;
+    if (address.family == AF_NETLINK) {
+        watch_netlink_socket((int) syscall_arg(t, 0));
+        if (has_namespace) bind_netlink_socket(t, 0);
+    }
+    if (!is_internet(&address)) return;
     // C libraries connect to port 0 to find out whether there is a route.
     if (!port_of(&address) || prepare_to_send(t, from)) return;
     bool is_lookup = port_of(&address) == DNS_PORT;

@@ -1,6 +1,7 @@
 // Emulates the parts of bind, connect and send that would otherwise depend on chance or on real time.
 #pragma once
 
+#include "net/address.h"
 #include "shared/state.h"
 
 #include <stdbool.h>
@@ -14,6 +15,9 @@ nanos send_deadline(int copy);
 
 // Handles bind, and resumes the thread. A request for any free port gets one that follows from the seed.
 void bind_socket(struct thread *t);
+
+// Handles listen for an IP socket that has this address so far, and resumes the thread.
+void listen_on_socket(struct thread *t, const struct socket_address *bound);
 
 // Looks at the destination of connect, sendto, sendmsg or sendmmsg, and does not resume the thread. Without a
 // namespace, the destination runs in real time. A DNS query or a datagram then gets some real time for its response,

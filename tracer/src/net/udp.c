@@ -1,6 +1,7 @@
 // Converts between the node's UDP packets and the datagrams that the controller carries. udp.h describes the interface.
 #include "net/udp.h"
 
+#include "net/namespace.h"
 #include "protocol/protocol.h"
 
 #include <errno.h>
@@ -47,7 +48,8 @@ void udp_deliver(const struct segment *datagram) {
     static unsigned char payload[MAX_PACKET_SIZE];
     size_t length = sizeof(struct udphdr) + datagram->length;
     if (length > sizeof payload) return;
-    if (is_port_closed(&datagram->destination))
+    // The kernel knows which sockets have joined a group, and nobody answers such a datagram with an error.
+    if (!is_group(&datagram->destination) && is_port_closed(&datagram->destination))
         return emit_segment(&(struct segment){datagram->destination, datagram->source, SEGMENT_UNREACHABLE, NULL, 0});
     struct udphdr header = {.uh_sport = htons(datagram->source.port),
                             .uh_dport = htons(datagram->destination.port),

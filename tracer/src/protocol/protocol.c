@@ -166,8 +166,10 @@ void emit_last_line(enum stream stream, const char *text, size_t length) {
 }
 
 void emit_nondeterminism(enum nondeterminism reason) {
-    static const char *const reasons[] = {
-        [NONDETERMINISM_SLEEP] = "sleep", [NONDETERMINISM_LOOP] = "loop", [NONDETERMINISM_CONNECTION] = "connection"};
+    static const char *const reasons[] = {[NONDETERMINISM_SLEEP] = "sleep",
+                                          [NONDETERMINISM_LOOP] = "loop",
+                                          [NONDETERMINISM_CONNECTION] = "connection",
+                                          [NONDETERMINISM_STATE] = "state"};
     printf("doubt %s\n", reasons[reason]);
 }
 

@@ -29,6 +29,7 @@ enum {
     MAX_TURN_CALLS = 50000,    // A thread must pause after this many intercepted syscalls in one turn.
     POLLS_PER_STOP = 10,       // A poll or call that needs a ptrace stop counts this many times.
     PIPE_SIZE = 1 << 20,       // Pipes are enlarged to this size, so that writers seldom sleep in the kernel.
+    NETLINK_SLOTS = 1024,      // File descriptors that differ by this number share a slot of `netlink_fds`.
     MAX_STEPS = 1000,          // The shim may begin this many steps before the tracer has to report them.
 };
 
@@ -192,6 +193,7 @@ struct shared_memory {
     struct thread threads[MAX_THREADS];
     char shim_stacks[MAX_THREADS][SHIM_STACK_SIZE];
     struct timerfd_setting timerfd_setting;
+    int netlink_fds[NETLINK_SLOTS];  // A slot has 1 plus a file descriptor, or 0.
     struct sealed_machine sealed;
 };
 
@@ -204,6 +206,9 @@ struct shared_memory {
 
 // Returns the index of a thread in the thread table.
 static inline int thread_index(const struct thread *t) { return (int) (t - shared->threads); }
+
+// Returns whether this file descriptor may be a netlink socket in some process, so that only the tracer may read it.
+static inline bool is_netlink_fd(int fd) { return fd >= 0 && shared->netlink_fds[fd % NETLINK_SLOTS] == fd + 1; }
 
 // Returns whether a code address belongs to the shim.
 static inline bool is_shim_address(uint64_t address) { return address >> 28 == SHIM_ADDRESS >> 28; }

@@ -17,6 +17,7 @@
 
 bool shim_read(struct thread *t, struct syscall *call) {
     if (shared->traces_reads || (call->number == SYS_recvfrom && call->args[3] & MSG_WAITALL)) return false;
+    if (is_netlink_fd((int) call->args[0])) return false;
     struct pollfd polled = {(int) call->args[0], POLLIN, 0};
     poll_now(&polled, 1);
     bool may_wait = !(call->number == SYS_recvfrom && call->args[3] & MSG_DONTWAIT);

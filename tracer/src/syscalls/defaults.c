@@ -107,7 +107,6 @@ static const int harmless[] = {
 #endif
 
     // These name no destination. sendto stops if it has one.
-    SYS_socket,
     SYS_socketpair,
     SYS_sendto,
     SYS_shutdown,

@@ -11,6 +11,12 @@
 // epoll.
 void on_signalfd(struct thread *t);
 
+// Handles socket, and reports a kind of socket that shows real state.
+void on_socket(struct thread *t);
+
+// Handles SIOCGSTAMP and its variants, which return a real time, and reports that.
+void on_timestamp_ioctl(struct thread *t);
+
 // Handles setsockopt. After SO_RCVTIMEO or SO_PASSCRED, the shim leaves all reads to the tracer.
 void on_setsockopt(struct thread *t);
 

@@ -7,6 +7,7 @@
 #include "core/resume.h"
 #include "core/threads.h"
 #include "machine/credentials.h"
+#include "net/netlink.h"
 #include "patch/redirect.h"
 #include "shared/nanos.h"
 #include "shared/run_queue.h"
@@ -63,6 +64,7 @@ void on_read(struct thread *t) {
     int fd = (int) syscall_arg(t, 0);
     if (redirect_to_shim(t)) return;
     short found = poll_fd(t, fd, POLLIN);
+    if (read_from_netlink(t, found)) return;
     uint64_t flags = syscall_number(t) == SYS_recvfrom || syscall_number(t) == SYS_recvmmsg ? syscall_arg(t, 3)
                      : syscall_number(t) == SYS_recvmsg                                     ? syscall_arg(t, 2)
                                                                                             : 0;

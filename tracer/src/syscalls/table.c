@@ -34,6 +34,7 @@
 #include <linux/filter.h>
 #include <linux/fs.h>
 #include <linux/seccomp.h>
+#include <linux/sockios.h>
 #include <sched.h>
 #include <signal.h>
 #include <stddef.h>
@@ -85,7 +86,8 @@ static const struct rule rules[] = {
     {SYS_bind, on_bind},
     {SYS_listen, on_listen},
 
-    // These may start timers of TCP, change how reads wait, or return process ids.
+    // These may start timers of TCP, change how reads wait, or show process ids and other real state.
+    {SYS_socket, on_socket},
     {SYS_setsockopt, on_setsockopt},
     {SYS_getsockopt, on_getsockopt},
 
@@ -323,6 +325,10 @@ static const struct conditional_rule {
     {SYS_ioctl, 1, EQUALS, TIOCSPGRP, on_set_owner_ioctl},
     {SYS_ioctl, 1, EQUALS, FIOSETOWN, on_set_owner_ioctl},
     {SYS_ioctl, 1, EQUALS, SIOCSPGRP, on_set_owner_ioctl},
+    {SYS_ioctl, 1, EQUALS, SIOCGSTAMP_OLD, on_timestamp_ioctl},
+    {SYS_ioctl, 1, EQUALS, SIOCGSTAMP_NEW, on_timestamp_ioctl},
+    {SYS_ioctl, 1, EQUALS, SIOCGSTAMPNS_OLD, on_timestamp_ioctl},
+    {SYS_ioctl, 1, EQUALS, SIOCGSTAMPNS_NEW, on_timestamp_ioctl},
 };
 
 // For a node, these syscalls succeed at once. Its files need not survive a crash of this machine, and disks are slow.

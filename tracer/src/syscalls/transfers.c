@@ -82,7 +82,7 @@ static long transfer_part(struct thread *t, const struct transfer *transfer) {
     if (transfer->direction == WRITING_PIPE) return write_to_pipe(t, next_part(t, transfer->done));
     uint64_t args[6];
     for (int i = 0; i < 6; i++) args[i] = syscall_arg(t, i);
-    uint64_t flags = (flags_of(t) & ~MSG_WAITALL) | MSG_DONTWAIT;
+    uint64_t flags = (flags_of(t) & ~(MSG_WAITALL | MSG_FASTOPEN)) | MSG_DONTWAIT;
     long number = syscall_number(t);
     if (!transfer->done && number != SYS_write && number != SYS_writev) {
         // The first bytes travel with the address and the control data.
@@ -235,6 +235,25 @@ bool receive_all(struct thread *t, int flags, nanos deadline) {
 }
 
 void await_handshake(struct thread *t, nanos deadline) { wait_for_socket(t, begin_transfer(t, CONNECTING, deadline)); }
+
+bool send_with_fast_open(struct thread *t) {
+    int flags = flags_of(t);
+    bool may_wait = has_namespace && flags & MSG_FASTOPEN && !(flags & MSG_DONTWAIT);
+    int copy = may_wait ? copy_stream_socket(t, (int) syscall_arg(t, 0)) : -1;
+    if (copy < 0) return false;
+    may_wait = !(fcntl(copy, F_GETFL) & O_NONBLOCK);
+    nanos deadline = send_deadline(copy);
+    close(copy);
+    if (!may_wait) return false;
+    uint64_t args[6];
+    for (int i = 0; i < 6; i++) args[i] = syscall_arg(t, i);
+    args[has_message(t) ? 2 : 3] |= MSG_DONTWAIT;
+    // No peer hands out cookies, so this only begins the handshake.
+    long result = inject_syscall(t, syscall_number(t), args);
+    if (result == -EINPROGRESS || result == -EALREADY) wait_for_socket(t, begin_transfer(t, SENDING, deadline));
+    else return_from_syscall(t, result);
+    return true;
+}
 
 // Ends the syscall because of a signal, as signal(7) describes.
 static void interrupt_transfer(struct thread *t, struct transfer *transfer) {

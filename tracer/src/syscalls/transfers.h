@@ -23,6 +23,10 @@ bool receive_all(struct thread *t, int flags, nanos deadline);
 // Blocks a thread whose connect has begun the handshake.
 void await_handshake(struct thread *t, nanos deadline);
 
+// Handles a blocking send with MSG_FASTOPEN as a connect and a send, and returns true. Returns false for any other
+// call.
+bool send_with_fast_open(struct thread *t);
+
 // Returns whether the thread was blocked in one of these calls.
 bool has_transfer(struct thread *t);
 

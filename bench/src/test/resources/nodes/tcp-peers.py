@@ -167,6 +167,18 @@ def muted():
     return wait_all_unpeeked()
 
 
+def tcp_info():
+    """Returns tcpi_rto, tcpi_last_data_recv, tcpi_rtt, tcpi_rttvar and tcpi_snd_cwnd."""
+    with connect(READING) as connection:
+        connection.send(b"x")
+        return struct.unpack_from("8xI40xI12xII4xI", connection.getsockopt(IPPROTO_TCP, socket.TCP_INFO, 104))
+
+
+def timestamps():
+    so_timestamp = 29
+    socket.socket().setsockopt(SOL_SOCKET, so_timestamp, 1)
+
+
 def run(name):
     begin = time.monotonic()
     try:

@@ -117,6 +117,21 @@ class TcpIT {
     }
 
     @Test
+    void tcpInfoHasNoRealTimes() throws IOException {
+        BenchRun run = call("tcp_info");
+
+        assertEquals(List.of("tcp_info: (201000, 0, 1000, 500, 10) after 1.0 s"), log(run, "n0"));
+    }
+
+    @Test
+    void aNodeThatAsksForTheTimestampsOfPacketsGetsAWarning() throws IOException {
+        BenchRun run = playAnyOutcome("tcp-peers.py", "1000 client 0 echo \"timestamps\"\n");
+
+        assertEquals(1, run.warnings().size(), run::toString);
+        assertTrue(run.console().contains("setsockopt"), run::toString);
+    }
+
+    @Test
     void dataThatArrivedDuringAPauseIsUnreadAtAKill() throws IOException {
         BenchRun run = call("all_read", "1500 pause n1", "3000 kill n1");
 

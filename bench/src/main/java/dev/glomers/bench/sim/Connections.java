@@ -2,6 +2,7 @@ package dev.glomers.bench.sim;
 
 import dev.glomers.bench.sim.Network.Receiver;
 import dev.glomers.bench.sim.Segment.Kind;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * faults, but it waits in no {@link Inbox}.
  *
  * <p>TCP segments arrive once and in order: see {@link RetransmissionQueue}. UDP datagrams can be lost, delayed and
- * duplicated, and are not retransmitted.
+ * duplicated, and are not retransmitted. A multicast or a broadcast is a packet for each other node, as on a switch that
+ * does not track groups. The kernel of each node knows whether a socket wants it, and loops a node's own back.
  *
  * <p>What kernels exchange without their programs is no packet: acknowledgements, window updates, probes and ICMP errors.
  * It is not counted or drawn, needs no random numbers, and is lost only in a partition or a power failure.
@@ -30,6 +32,8 @@ public final class Connections {
     private final EventLoop loop;
     private final Network network;
     private final Map<String, String> idsByAddress = new TreeMap<>();
+    /** The ids of the nodes, in the order of their addresses. */
+    private final Set<String> nodes = new LinkedHashSet<>();
     /** By the ids of their machines. */
     private final Map<String, Receiver> programs = new TreeMap<>();
     /** The machines without power, which get nothing. */
@@ -51,6 +55,7 @@ public final class Connections {
     /** Assigns the nodes their addresses. Clients and mocks get theirs with {@link #join}. */
     public void add(Addresses addresses) {
         for (String id : addresses.ids()) {
+            nodes.add(id);
             idsByAddress.put(addresses.of(id), id);
             idsByAddress.put(addresses.inBrackets(id), id);
         }
@@ -81,8 +86,15 @@ public final class Connections {
 
     /** Whether a segment goes to another machine that is not a client. */
     boolean isForPeer(String src, Segment segment) {
+        return receiversOf(src, segment).stream().anyMatch(dest -> !dest.equals(src) && !Packet.isClient(dest));
+    }
+
+    private List<String> receiversOf(String src, Segment segment) {
+        if (segment.isForGroup()) {
+            return nodes.stream().filter(id -> !id.equals(src)).toList();
+        }
         String dest = idsByAddress.get(Segment.address(segment.to()));
-        return dest != null && !dest.equals(src) && !Packet.isClient(dest);
+        return dest == null ? List.of() : List.of(dest);
     }
 
     public String addressOf(String id) {
@@ -125,11 +137,15 @@ public final class Connections {
         String src = idsByAddress.get(Segment.address(segment.from()));
         String dest = idsByAddress.get(Segment.address(segment.to()));
         TcpEndpoint endpoint = endpoints.get(TcpEndpoint.key(segment.from(), segment.to()));
+        if (src == null && segment.kind() == Kind.DATAGRAM) {
+            // Linux sends a multicast even from the address ::1, and its receivers drop it.
+            return;
+        }
         if (src == null) {
             throw new IllegalArgumentException("no machine has the address of the sender in: " + segment.text());
         }
         if (segment.kind() == Kind.DATAGRAM) {
-            sendDatagram(src, dest, segment);
+            receiversOf(src, segment).forEach(receiver -> sendDatagram(src, receiver, segment));
         } else if (segment.kind() == Kind.UNREACHABLE) {
             sendUnreachable(src, dest, segment);
         } else if (segment.kind() != Kind.CONNECT) {
@@ -143,10 +159,7 @@ public final class Connections {
         }
     }
 
-    private void sendDatagram(String src, @Nullable String dest, Segment segment) {
-        if (dest == null) {
-            return;
-        }
+    private void sendDatagram(String src, String dest, Segment segment) {
         Packet packet = Packet.ofSegment(src, dest, segment);
         for (long delay : network.transmit(packet, true)) {
             loop.schedule(delay, () -> {
@@ -156,7 +169,7 @@ public final class Connections {
                 network.arrived(packet);
                 if (hasProgram(dest)) {
                     deliver(dest, segment);
-                } else if (!isPoweredOff(dest)) {
+                } else if (!isPoweredOff(dest) && !segment.isForGroup()) {
                     sendUnreachable(dest, src, segment.answer(Kind.UNREACHABLE));
                 }
             });

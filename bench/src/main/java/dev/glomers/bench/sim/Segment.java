@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * What one machine sends another over TCP or UDP, between addresses with ports: {@code 198.18.0.1:10000}, or {@code
@@ -14,6 +15,10 @@ public record Segment(String from, String to, Kind kind, String base64) {
     private static final int MAX_LABEL_LENGTH = 60;
     /** More than the length of a label, since a request of Redis has a length before each word. */
     private static final int MAX_BYTES = 300;
+
+    /** 224.0.0.0/4, ff00::/8, and the broadcast addresses of any network and of the test's. */
+    private static final Pattern GROUP =
+            Pattern.compile("(22[4-9]|23\\d)\\.|\\[ff\\p{XDigit}{2}:|(255\\.255|198\\.18)\\.255\\.255:");
 
     public enum Kind {
         /** SYN. */
@@ -81,6 +86,11 @@ public record Segment(String from, String to, Kind kind, String base64) {
         int letters = Math.min(base64.length(), (maxBytes + 2) / 3 * 4);
         byte[] bytes = Base64.getDecoder().decode(base64.substring(0, letters));
         return Arrays.copyOf(bytes, Math.min(bytes.length, maxBytes));
+    }
+
+    /** Whether it is a multicast or a broadcast. Nobody answers those with an error. */
+    public boolean isForGroup() {
+        return GROUP.matcher(to).lookingAt();
     }
 
     /** The address without the port, as in {@link Addresses}. */

@@ -242,6 +242,34 @@ class ConnectionsTest {
     }
 
     @Test
+    void multicastsAndBroadcastsReachEachOtherNode() throws Exception {
+        connections.join("c1", "198.18.200.1", program("c1"));
+        for (String group : List.of("224.0.0.1", "239.1.2.3", "[ff02::1]", "198.18.255.255", "255.255.255.255")) {
+            connections.send(Segment.read("198.18.0.2:5 " + group + ":5 datagram " + base64("a")));
+        }
+        connections.send(Segment.read("198.18.0.2:5 198.18.0.255:5 datagram " + base64("b")));
+        runUntil(100);
+        assertEquals(Collections.nCopies(5, "10 n0 a, 10 n2 a").toString(), news().toString());
+    }
+
+    @Test
+    void faultsHitEachCopyOfAMulticastAndNobodyAnswersWithAnError() throws Exception {
+        Segment multicast = Segment.read("198.18.0.1:5 239.1.2.3:5 datagram " + base64("a"));
+        partition.drop("n0", "n1");
+        connections.send(multicast);
+        runUntil(100);
+        partition.heal();
+        lost = "udp 1 bytes";
+        losses = 1;
+        connections.send(multicast);
+        runUntil(200);
+        connections.end("n2");
+        connections.send(multicast);
+        runUntil(300);
+        assertEquals(List.of("10 n2 a", "110 n2 a", "210 n1 a"), news());
+    }
+
+    @Test
     void datagramsAreLostAndDoubledAsMessagesAre() throws Exception {
         network.addFault(
                 (packet, delays) -> packet.type().equals("udp 1 bytes") ? List.of(30 * MILLI, 5 * MILLI) : delays);

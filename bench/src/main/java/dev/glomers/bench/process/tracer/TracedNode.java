@@ -133,7 +133,7 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
         } else if (segment.kind() == Segment.Kind.CONNECT && exitStatus == RUNNING) {
             // The node's kernel would do the same, but the node may already have run past this moment.
             life.send(segment.answer(Segment.Kind.REFUSED));
-        } else if (segment.kind() == Segment.Kind.DATAGRAM && exitStatus == RUNNING) {
+        } else if (segment.kind() == Segment.Kind.DATAGRAM && !segment.isForGroup() && exitStatus == RUNNING) {
             life.send(segment.answer(Segment.Kind.UNREACHABLE));
         }
     }

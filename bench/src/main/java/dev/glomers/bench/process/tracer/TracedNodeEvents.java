@@ -18,6 +18,10 @@ final class TracedNodeEvents {
             "waited for something that virtual time can't control, such as a FIFO or the network, so another"
                     + " run with the same seed may differ";
 
+    private static final String REAL_STATE =
+            "asked for something that Glomers does not simulate, such as the timestamps of packets or the table in"
+                    + " /proc/net/tcp, so another run with the same seed may differ";
+
     private final TracedProgram program;
     private final NodeLife life;
     private final ProcessReport report;
@@ -102,6 +106,7 @@ final class TracedNodeEvents {
             }
             case REAL_CONNECTION -> program.observers().sockets().noteRealTime(where);
             case SLEPT_IN_KERNEL -> life.warn(new Advice(SLEPT_IN_KERNEL, "", where));
+            case REAL_STATE -> life.warn(new Advice(REAL_STATE, "", where));
         }
     }
 

@@ -86,6 +86,8 @@ sealed interface TracerEvent {
         /** A thread has computed for seconds while no virtual time passed, and was preempted. */
         BUSY_LOOP,
         /** The node has connected to a program that runs in real time. */
-        REAL_CONNECTION
+        REAL_CONNECTION,
+        /** A program has learned something about this machine that differs between runs. */
+        REAL_STATE
     }
 }

@@ -158,6 +158,7 @@ final class TracerProtocol {
             case "sleep" -> TracerEvent.Nondeterminism.SLEPT_IN_KERNEL;
             case "loop" -> TracerEvent.Nondeterminism.BUSY_LOOP;
             case "connection" -> TracerEvent.Nondeterminism.REAL_CONNECTION;
+            case "state" -> TracerEvent.Nondeterminism.REAL_STATE;
             default -> throw new IllegalArgumentException("unknown kind of nondeterminism");
         };
     }
