@@ -9,7 +9,7 @@ if [[ -x /usr/bin/python3 ]]; then
   chosen=()
   is_emulated && chosen=(synchronous_writes however_they_were_made direct_write removed_file full_disk during_a_sync signal)
   expect 'properties of the disk' '' "$(/usr/bin/python3 -BS test/disk/cases.py build/disks "${chosen[@]}" 2>&1 || echo failed)"
-  expect 'random file calls' '' "$(/usr/bin/python3 -BS test/disk/sequences.py build/disks "$(amount 40 2)" 2>&1 || echo failed)"
+  expect 'random file calls' '' "$(/usr/bin/python3 -BS test/disk/sequences.py build/disks "$(amount 32 4)" 2>&1 || echo failed)"
 else
   skip 'the disk' 'Python is missing'
 fi

@@ -1,10 +1,12 @@
 // Keeps the changes to the content of a file until they are durable. changes.h describes the interface.
 #include "disk/changes.h"
 
+#include "base/log.h"
 #include "disk/files.h"
 #include "disk/heap.h"
 #include "shared/state.h"
 
+#include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 #include <unistd.h>
@@ -43,35 +45,53 @@ void drop_change(struct file *file, struct change *previous) {
     heap_free(change);
 }
 
-static bool save_pages(struct file *file, int reader, enum change_kind kind, sequence number, off_t from, off_t to) {
-    char old[PAGE_BYTES];
-    for (off_t end; from < to; from = end) {
+static void save_pages(struct old_bytes *old, const struct file *file, int reader, enum change_kind kind, off_t from,
+                       off_t to) {
+    for (off_t end; from < to && !old->is_incomplete; from = end) {
         end = MIN(to, (from / PAGE_BYTES + 1) * PAGE_BYTES);
-        ssize_t saved = from < file->size ? pread(reader, old, (size_t) (end - from), from) : 0;
-        if (saved < 0) return false;
-        struct change change = {.number = number, .time = shared->now, .from = from, .to = end, .kind = kind};
-        change.saved = (int) saved;
-        add_change(file, &change, old);
+        size_t length = from < file->size ? (size_t) (end - from) : 0;
+        struct change *change = malloc(sizeof *change + length);
+        if (!change) fail("malloc");
+        *change = (struct change){.time = shared->now, .from = from, .to = end, .kind = kind};
+        ssize_t saved = length ? pread(reader, change->old, length, from) : 0;
+        change->saved = (int) MAX(saved, 0);
+        old->is_incomplete = saved < 0;
+        *(old->last ? &old->last->next : &old->first) = change;
+        old->last = change;
     }
-    return true;
 }
 
-// Holes are skipped, because a sparse file may have billions of them.
-static bool save_written_pages(struct file *file, int reader, sequence number, off_t from, off_t to) {
-    for (size_t i = 0; i < file->written.count; i++) {
-        struct page_range pages = file->written.ranges[i];
-        off_t begin = MAX(from, pages.first * PAGE_BYTES), end = MIN(to, pages.end * PAGE_BYTES);
-        if (!save_pages(file, reader, CHANGE_ERASURE, number, begin, end)) return false;
-    }
-    return true;
-}
-
-bool save_old_bytes(struct file *file, int fd, enum change_kind kind, sequence number, off_t from, off_t to) {
+struct old_bytes save_old_bytes(const struct file *file, int fd, enum change_kind kind, off_t from, off_t to) {
+    struct old_bytes old = {0};
     int reader = from < file->size ? reopen_for_reading(fd) : -1;
-    bool is_saved = kind == CHANGE_ERASURE ? save_written_pages(file, reader, number, from, MIN(to, file->size))
-                                           : save_pages(file, reader, kind, number, from, to);
+    if (kind != CHANGE_ERASURE) save_pages(&old, file, reader, kind, from, to);
+    // An erasure skips holes, because a sparse file may have billions of them.
+    for (size_t i = 0; i < file->written.count && kind == CHANGE_ERASURE; i++) {
+        struct page_range pages = file->written.ranges[i];
+        off_t begin = MAX(from, pages.first * PAGE_BYTES), end = MIN(MIN(to, file->size), pages.end * PAGE_BYTES);
+        save_pages(&old, file, reader, kind, begin, end);
+    }
     if (reader >= 0) close(reader);
-    return is_saved;
+    return old;
+}
+
+void add_old_bytes(struct file *file, struct old_bytes old, sequence number, off_t end) {
+    for (const struct change *saved = old.first; saved && saved->from < end; saved = saved->next) {
+        struct change change = *saved;
+        change.next = NULL;
+        change.number = number;
+        change.to = MIN(change.to, end);
+        change.saved = (int) MIN(change.saved, change.to - change.from);
+        add_change(file, &change, saved->old);
+    }
+    free_old_bytes(old);
+}
+
+void free_old_bytes(struct old_bytes old) {
+    for (struct change *change = old.first, *next; change; change = next) {
+        next = change->next;
+        free(change);
+    }
 }
 
 bool is_covered(const struct change *change, struct page_range pages, sequence until) {

@@ -11,9 +11,20 @@ void add_change(struct file *file, const struct change *change, const char *old)
 // Frees the change that follows `previous`, or the first one if that is null.
 void drop_change(struct file *file, struct change *previous);
 
-// Adds the changes of a syscall that is about to write or erase these bytes. `fd` is any file descriptor of the tracer
-// for the file. Returns false if the old content cannot be read.
-bool save_old_bytes(struct file *file, int fd, enum change_kind kind, sequence number, off_t from, off_t to);
+// Holds the bytes that a syscall may replace, as changes that are not yet part of the model.
+struct old_bytes {
+    struct change *first, *last;
+    bool is_incomplete;  // The old content was too large, or could not be read.
+};
+
+// Saves these bytes before a syscall writes or erases them. `fd` is any file descriptor of the tracer for the file.
+struct old_bytes save_old_bytes(const struct file *file, int fd, enum change_kind kind, off_t from, off_t to);
+
+// Adds the changes of a syscall that has replaced the saved bytes before `end`, and frees all saved bytes.
+void add_old_bytes(struct file *file, struct old_bytes old, sequence number, off_t end);
+
+// Frees the saved bytes of a syscall that has changed nothing.
+void free_old_bytes(struct old_bytes old);
 
 // Returns whether a change lies in these pages, and has a number up to `until`.
 bool is_covered(const struct change *change, struct page_range pages, sequence until);

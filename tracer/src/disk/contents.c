@@ -1,7 +1,6 @@
 // Applies the model to changes of the content or the size of a file. contents.h describes the interface.
 #include "disk/contents.h"
 
-#include "disk/changes.h"
 #include "disk/files.h"
 #include "disk/journal.h"
 #include "disk/snapshots.h"
@@ -11,44 +10,55 @@
 #include <errno.h>
 #include <sys/param.h>
 
-off_t begin_write(const struct open_file *opened, off_t offset, off_t length) {
-    struct file *file = opened->file;
-    if (draw_write_error()) {
-        emit_io_error(FILE_WRITTEN, file->path);
-        return -EIO;
-    }
+off_t permitted_length(const struct file *file, off_t offset, off_t length) {
+    if (draw_write_error()) return -EIO;
     length = writable_length(file, offset, length);
-    if (!length) return -ENOSPC;
-    if (disk->saved_bytes > MAX_SAVED_BYTES) write_back_in_background();
-    off_t end = offset + length, size = MAX(file->size, end);
-    scan_for_stores(file, opened->fd, pages_of(offset, end));
-    allocate_pages(file, pages_of(offset, end));
-    if (!save_old_bytes(file, opened->fd, CHANGE_WRITE, ++disk->last_number, offset, end)) settle_file(file, size);
-    file->size = size;
-    return length;
+    return length ? length : -ENOSPC;
 }
 
-void begin_resize(const struct open_file *opened, off_t size, off_t from, off_t to) {
-    struct file *file = opened->file;
+struct old_bytes save_before_write(const struct open_file *opened, off_t offset, off_t length) {
+    if (disk->saved_bytes > MAX_SAVED_BYTES) write_back_in_background();
+    scan_for_stores(opened->file, opened->fd, pages_of(offset, offset + length));
+    return save_old_bytes(opened->file, opened->fd, CHANGE_WRITE, offset, offset + length);
+}
+
+void note_write(struct file *file, struct old_bytes old, off_t offset, off_t length) {
+    if (length <= 0) return free_old_bytes(old);
+    off_t end = offset + length, size = MAX(file->size, end);
+    allocate_pages(file, pages_of(offset, end));
+    add_old_bytes(file, old, ++disk->last_number, end);
+    if (old.is_incomplete) settle_file(file, size);
+    file->size = size;
+}
+
+struct old_bytes save_before_erasure(const struct open_file *opened, off_t from, off_t to) {
     struct page_range erased = pages_of(from, to);
-    if (from < to) scan_for_stores(file, opened->fd, erased);
+    scan_for_stores(opened->file, opened->fd, erased);
+    if (count_pages(&opened->file->written, erased) * PAGE_BYTES > MAX_SAVED_BYTES)
+        return (struct old_bytes){.is_incomplete = true};
+    return save_old_bytes(opened->file, opened->fd, CHANGE_ERASURE, from, to);
+}
+
+void note_resize(struct file *file, struct old_bytes old, off_t size, off_t from, off_t to) {
     struct operation resize = {.kind = OPERATION_RESIZE, .file = file, .size = size, .from = from, .to = to};
     file->resized_at = add_operation(resize)->number;
     activate_file(file);
+    add_old_bytes(file, old, file->resized_at, to);
+    if (old.is_incomplete) commit_journal(file->resized_at);
     if (from < to) {
-        bool fits = count_pages(&file->written, erased) * PAGE_BYTES <= MAX_SAVED_BYTES;
-        if (!fits || !save_old_bytes(file, opened->fd, CHANGE_ERASURE, file->resized_at, from, to))
-            commit_journal(file->resized_at);
         erase_in_snapshot(file, from, to);
         remove_pages(&file->written, pages_within(from, to));
     }
     file->size = size;
 }
 
-void begin_truncation(const struct open_file *opened, off_t size) {
-    struct file *file = opened->file;
+struct old_bytes save_before_truncation(const struct open_file *opened, off_t size) {
+    return size < opened->file->size ? save_before_erasure(opened, size, MAX_FILE_SIZE) : (struct old_bytes){0};
+}
+
+void note_truncation(struct file *file, struct old_bytes old, off_t size) {
     if (size <= file->size) free_pages(file, pages_within(size, MAX_FILE_SIZE));
-    if (size < file->size) begin_resize(opened, size, size, MAX_FILE_SIZE);
-    else if (size > file->size) begin_resize(opened, size, 0, 0);
+    if (size < file->size) note_resize(file, old, size, size, MAX_FILE_SIZE);
+    else if (size > file->size) note_resize(file, old, size, 0, 0);
     if (!size) file->was_emptied = true;
 }

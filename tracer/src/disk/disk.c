@@ -6,12 +6,13 @@
 #include "base/log.h"
 #include "disk/files.h"
 #include "disk/heap.h"
-#include "disk/name_calls.h"
+#include "disk/open_calls.h"
 #include "disk/power_failure.h"
 #include "disk/snapshots.h"
 #include "disk/space.h"
 #include "disk/state.h"
 #include "disk/syncs.h"
+#include "disk/unnamed_files.h"
 #include "disk/watch.h"
 
 #include <errno.h>
@@ -75,6 +76,7 @@ static void load_state(void) {
     open_root(directory);
     disk = open_heap(state_fd, sizeof *disk);
     mark_heap_consistent(false);
+    forget_unnamed_files();
     end_mappings();
     disk->syncing_until = 0;
     FOR_EACH_ACTIVE_FILE (file) file->syncing_until = 0;
@@ -100,7 +102,7 @@ void begin_disk_step(void) {
 
 void end_disk_step(void) {
     if (!disk) return;
-    note_created_file();
+    note_last_open();
     mark_heap_consistent(true);
 }
 

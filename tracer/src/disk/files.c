@@ -46,11 +46,7 @@ void add_path_alias(const char *mount_point, const char *source) {
     aliases = alias;
 }
 
-void path_of_fd(int fd, char *path) {
-    char link[32];
-    snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
-    ssize_t length = readlink(link, path, PATH_MAX - 1);
-    path[length > 0 ? length : 0] = 0;
+void resolve_alias(char *path) {
     for (const struct alias *alias = aliases; alias; alias = alias->earlier) {
         const char *rest = path + strlen(alias->mount_point);
         if (strncmp(path, alias->mount_point, (size_t) (rest - path)) || (*rest && *rest != '/')) continue;
@@ -59,6 +55,26 @@ void path_of_fd(int fd, char *path) {
             memcpy(path, original, strlen(original) + 1);
         return;
     }
+}
+
+bool is_stale_path(const char *path) {
+    static const char mark[] = " (deleted)";
+    size_t length = strlen(path);
+    return length >= strlen(mark) && !strcmp(path + length - strlen(mark), mark);
+}
+
+void path_of_fd(int fd, char *path) {
+    char link[32];
+    snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
+    ssize_t length = readlink(link, path, PATH_MAX - 1);
+    path[length > 0 ? length : 0] = 0;
+    // Linux names a file from O_TMPFILE after its inode number, which differs between runs.
+    char *number = is_stale_path(path) ? strrchr(path, '/') : NULL;
+    if (number && number[1] == '#') {
+        const char *rest = number + 2 + strspn(number + 2, "0123456789");
+        memmove(number + 2, rest, strlen(rest) + 1);
+    }
+    resolve_alias(path);
 }
 
 int reopen_for_reading(int fd) {
@@ -72,6 +88,12 @@ static struct file **bucket_of(ino_t inode) { return &disk->buckets[inode % FILE
 struct file *look_up_file(const struct stat *s) {
     struct file *file = *bucket_of(s->st_ino);
     while (file && (file->inode != s->st_ino || file->device != s->st_dev)) file = file->next_in_bucket;
+    return file;
+}
+
+struct file *look_up_inode(ino_t inode) {
+    struct file *file = *bucket_of(inode);
+    while (file && file->inode != inode) file = file->next_in_bucket;
     return file;
 }
 
@@ -161,7 +183,7 @@ static int note_path(const char *path, const struct stat *s, int type, struct FT
 }
 
 bool locate_file(struct file *file) {
-    if (file->is_removed) return false;
+    if (file->is_removed || file->is_unnamed) return false;
     if (is_at_path(file)) return true;
     if (are_paths_current) return false;
     nftw(root_path, note_path, 16, FTW_PHYS);

@@ -18,11 +18,20 @@ const char *path_on_disk(const char *path);
 // Stores the path of one of the tracer's file descriptors in a buffer of PATH_MAX bytes.
 void path_of_fd(int fd, char *path);
 
+// Returns whether a path from /proc may be a name that its file has lost.
+bool is_stale_path(const char *path);
+
+// Rewrites a path below a mount point of add_path_alias, in a buffer of PATH_MAX bytes.
+void resolve_alias(char *path);
+
 // Opens the file of one of the tracer's file descriptors anew, for reading. Returns -1 if that is forbidden.
 int reopen_for_reading(int fd);
 
 // Returns the file with this status, or null if it is not in the table.
 struct file *look_up_file(const struct stat *s);
+
+// Returns the file with this inode number on any device, or null.
+struct file *look_up_inode(ino_t inode);
 
 // Adds a file, and regards its present content as durable. It replaces an earlier file with the same inode number.
 struct file *add_disk_file(const struct stat *s, const char *path);

@@ -89,6 +89,13 @@ void commit_journal(sequence until) {
     if (until > disk->committed) disk->committed = until;
 }
 
+void commit_removals(sequence until) {
+    const struct operation *last = disk->last_operation;
+    while (last && (last->number > until || !last->removal.file || !last->removal.file->is_removed))
+        last = last->previous;
+    if (last) commit_journal(last->number);
+}
+
 void commit_sizes(const struct file *file, sequence until) {
     for (struct operation *each = disk->first_operation, *next; each && each->number <= until; each = next) {
         next = each->next;

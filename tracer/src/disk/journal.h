@@ -25,6 +25,10 @@ void discard_operation(struct operation *operation);
 // Makes all operations durable, up to this number.
 void commit_journal(sequence until);
 
+// Makes the journal durable as far as it has removed regular files, up to this number. A file without a name may be one
+// of those, and must not come back without the data that was synced after its removal.
+void commit_removals(sequence until);
+
 // Makes the sizes of a file durable, up to this number, and no other operations.
 void commit_sizes(const struct file *file, sequence until);
 

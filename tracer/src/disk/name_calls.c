@@ -1,15 +1,15 @@
-// Handles the syscalls that change names. disk.h and name_calls.h describe the interface.
-#include "disk/name_calls.h"
+// Handles the syscalls that change names. disk.h describes the interface.
+#include "disk/disk.h"
 
 #include "core/memory.h"
 #include "core/resume.h"
-#include "disk/contents.h"
-#include "disk/disk.h"
 #include "disk/files.h"
 #include "disk/journal.h"
+#include "disk/open_calls.h"
 #include "disk/open_files.h"
 #include "disk/snapshots.h"
 #include "disk/space.h"
+#include "disk/unnamed_files.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -17,13 +17,6 @@
 #include <string.h>
 #include <sys/syscall.h>
 #include <unistd.h>
-
-// Describes a directory entry that a syscall names. The entry need not exist.
-struct entry {
-    bool is_on_disk;
-    char path[PATH_MAX];  // This is relative to the root.
-    ino_t directory;
-};
 
 // Says where a syscall has its paths. A directory index of -1 stands for the working directory.
 static const struct name_call {
@@ -39,18 +32,6 @@ static const struct name_call {
     {SYS_renameat, OPERATION_RENAME, 0, 1, 2, 3}, {SYS_renameat2, OPERATION_RENAME, 0, 1, 2, 3},
 };
 
-// The last open has created this entry, if it is on the disk and exists by now.
-static struct entry created;
-
-static void resolve_entry(struct thread *t, int dirfd, const char *name, struct entry *entry) {
-    char absolute[PATH_MAX];
-    entry->directory = resolve_name(t, dirfd, name, absolute);
-    const char *path = entry->directory ? path_on_disk(absolute) : NULL;
-    // The name of the root itself lies outside the disk.
-    entry->is_on_disk = path && strcmp(path, ".");
-    if (entry->is_on_disk) snprintf(entry->path, sizeof entry->path, "%s", path);
-}
-
 static void resolve_argument(struct thread *t, int directory_index, int path_index, struct entry *entry) {
     char name[PATH_MAX];
     read_string(t, syscall_arg(t, path_index), name, sizeof name);
@@ -63,29 +44,6 @@ static void examine_entry(const struct entry *entry, struct open_file *opened) {
 
 static struct operation operation_on(enum operation_kind kind, struct entry *entry, struct file *file) {
     return (struct operation){.kind = kind, .file = file, .path = entry->path, .directory = entry->directory};
-}
-
-void note_created_file(void) {
-    struct stat s;
-    if (!created.is_on_disk) return;
-    created.is_on_disk = false;
-    if (fstatat(root_fd, created.path, &s, AT_SYMLINK_NOFOLLOW) || !S_ISREG(s.st_mode)) return;
-    struct file *file = add_disk_file(&s, created.path);
-    file->resized_at = add_operation(operation_on(OPERATION_CREATE, &created, file))->number;
-}
-
-void before_open(struct thread *t, int dirfd, uint64_t name_address, uint64_t flags) {
-    char name[PATH_MAX];
-    struct open_file opened;
-    if (!disk || !(flags & (O_CREAT | O_TRUNC))) return;
-    note_created_file();
-    read_string(t, name_address, name, sizeof name);
-    bool is_exclusive = flags & O_CREAT && flags & O_EXCL;
-    bool is_file =
-        examine_fd(open_for_program(t, dirfd, name, is_exclusive ? O_NOFOLLOW : flags & O_NOFOLLOW), &opened);
-    if (is_file && flags & O_TRUNC && !is_exclusive) begin_truncation(&opened, 0);
-    if (opened.fd < 0 && flags & O_CREAT) resolve_entry(t, dirfd, name, &created);
-    close_file(&opened);
 }
 
 static long execute(struct thread *t) {
@@ -119,9 +77,12 @@ static void add_removing_operation(struct operation operation, const struct open
     if (S_ISLNK(s->st_mode) && readlinkat(removed->fd, "", target, sizeof target - 1) > 0)
         operation.removal.target = target;
     if (S_ISDIR(s->st_mode)) add_free_pages(1);
+    bool was_mapped = removed->file && removed->file->is_mapped;
     bool can_be_undone = !removed->file || keep_removed_file(removed);
     sequence number = add_operation(operation)->number;
     if (!can_be_undone) commit_journal(number);
+    // An msync must still find the file.
+    if (was_mapped && removed->file->is_removed) add_unnamed_file(removed->fd, s, removed->file->path);
     release_file(removed->file);
 }
 
@@ -139,7 +100,7 @@ static long run_addition(struct thread *t, enum operation_kind kind, struct entr
     struct open_file added;
     struct stat s;
     bool lacks_space = kind == OPERATION_MKDIR && !count_free_pages();
-    if (lacks_space && fstatat(root_fd, entry->path, &s, AT_SYMLINK_NOFOLLOW)) return -ENOSPC;
+    if (lacks_space && fstatat(root_fd, entry->path, &s, AT_SYMLINK_NOFOLLOW) && errno == ENOENT) return -ENOSPC;
     long result = execute(t);
     if (result) return result;
     if (kind == OPERATION_MKDIR) add_free_pages(-1);
@@ -187,7 +148,7 @@ void on_name_change(struct thread *t) {
     const struct name_call *call = name_calls;
     struct entry entry, new_entry = {0};
     while (call->number != syscall_number(t)) call++;
-    note_created_file();
+    note_last_open();
     resolve_argument(t, call->directory_index, call->path_index, &entry);
     if (call->kind == OPERATION_RENAME)
         resolve_argument(t, call->new_directory_index, call->new_path_index, &new_entry);

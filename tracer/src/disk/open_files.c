@@ -5,6 +5,7 @@
 #include "core/threads.h"
 #include "disk/files.h"
 #include "disk/journal.h"
+#include "disk/unnamed_files.h"
 #include "shared/replaced_files.h"
 
 #include <dirent.h>
@@ -26,10 +27,14 @@ bool examine_fd(int fd, struct open_file *opened) {
     if (!S_ISREG(s->st_mode)) return false;
     const char *path = path_on_disk(opened->path);
     struct file *file = look_up_file(s);
-    // A file on the disk may have a further name elsewhere.
-    if (!path && !(file && s->st_nlink > 1 && locate_file(file))) return false;
-    if (!file) file = add_disk_file(s, path);
-    else if (path && s->st_nlink) set_path(file, path);
+    // A file on the disk may have been opened by a name elsewhere, which may be gone by now.
+    if (!path && !(file && (s->st_nlink > 1 || is_stale_path(opened->path)) && locate_file(file))) return false;
+    if (!file) file = s->st_nlink ? add_disk_file(s, path) : add_unnamed_file(fd, s, path);
+    if (path && s->st_nlink) {
+        note_named_file(file);
+        if (is_stale_path(path)) locate_file(file);
+        else set_path(file, path);
+    }
     // A syscall has done less than the tracer expected, or the file has changed without one.
     if (file->size != s->st_size) settle_file(file, s->st_size);
     opened->file = file;
@@ -40,15 +45,20 @@ bool examine_descriptor(struct thread *t, int fd, struct open_file *opened) {
     return examine_fd(copy_fd(t, fd), opened);
 }
 
+bool is_path_only(const struct open_file *opened) { return fcntl(opened->fd, F_GETFL) & O_PATH; }
+
 void close_file(struct open_file *opened) {
     if (opened->fd >= 0) close(opened->fd);
     opened->fd = -1;
 }
 
 int open_for_program(struct thread *t, int dirfd, const char *name, int flags) {
-    static const char self[] = "/proc/self/";
+    // These paths would name the tracer's own files.
+    static const char self[] = "/proc/self/", thread[] = "/proc/thread-self/", fds[] = "/dev/fd/";
     char path[PATH_MAX + 48];
     if (starts_with(name, self)) snprintf(path, sizeof path, "/proc/%d/%s", t->tid, name + strlen(self));
+    else if (starts_with(name, thread)) snprintf(path, sizeof path, "/proc/%d/%s", t->tid, name + strlen(thread));
+    else if (starts_with(name, fds)) snprintf(path, sizeof path, "/proc/%d/fd/%s", t->tid, name + strlen(fds));
     else if (*name == '/') snprintf(path, sizeof path, "%s", name);
     else if (dirfd == AT_FDCWD) snprintf(path, sizeof path, "/proc/%d/cwd/%s", t->tid, name);
     else snprintf(path, sizeof path, "/proc/%d/fd/%d/%s", t->tid, dirfd, name);
@@ -70,6 +80,15 @@ ino_t resolve_name(struct thread *t, int dirfd, const char *name, char *path) {
     close(fd);
     int length = snprintf(path, PATH_MAX, "%s/%.*s", strcmp(parent, "/") ? parent : "", end - begin, name + begin);
     return is_known && length < PATH_MAX ? s.st_ino : 0;
+}
+
+void resolve_entry(struct thread *t, int dirfd, const char *name, struct entry *entry) {
+    char absolute[PATH_MAX];
+    entry->directory = resolve_name(t, dirfd, name, absolute);
+    const char *path = entry->directory ? path_on_disk(absolute) : NULL;
+    // The name of the root itself lies outside the disk.
+    entry->is_on_disk = path && strcmp(path, ".");
+    if (entry->is_on_disk) snprintf(entry->path, sizeof entry->path, "%s", path);
 }
 
 bool is_kernel_path(const char *path) {

@@ -24,6 +24,9 @@ bool examine_fd(int fd, struct open_file *opened);
 // Does the same for a file descriptor of a program.
 bool examine_descriptor(struct thread *t, int fd, struct open_file *opened);
 
+// Returns whether a file descriptor was opened with O_PATH, so that Linux neither writes nor syncs through it.
+bool is_path_only(const struct open_file *opened);
+
 // Closes the tracer's file descriptor.
 void close_file(struct open_file *opened);
 
@@ -33,6 +36,16 @@ int open_for_program(struct thread *t, int dirfd, const char *name, int flags);
 // Stores the absolute path of a directory entry, which need not exist, in a buffer of PATH_MAX bytes. Returns the inode
 // number of the entry's directory, or 0 if there is no such directory.
 ino_t resolve_name(struct thread *t, int dirfd, const char *name, char *path);
+
+// Describes a directory entry that a syscall names. The entry need not exist.
+struct entry {
+    bool is_on_disk;
+    char path[PATH_MAX];  // This is relative to the root.
+    ino_t directory;
+};
+
+// Finds the entry for a path of a program.
+void resolve_entry(struct thread *t, int dirfd, const char *name, struct entry *entry);
 
 // Returns whether an absolute path lies in /proc, /sys or /dev, where no data outlives the node.
 bool is_kernel_path(const char *path);

@@ -5,7 +5,7 @@
 #include "core/resume.h"
 #include "disk/contents.h"
 #include "disk/journal.h"
-#include "disk/name_calls.h"
+#include "disk/open_calls.h"
 #include "disk/open_files.h"
 #include "disk/space.h"
 
@@ -16,8 +16,12 @@
 
 static void run_truncation(struct thread *t, const struct open_file *opened) {
     off_t size = (off_t) syscall_arg(t, 1);
-    if (size >= 0 && size <= MAX_FILE_SIZE) begin_truncation(opened, size);
-    resume_thread(t);
+    if (size < 0 || size > MAX_FILE_SIZE) return resume_thread(t);
+    struct old_bytes old = save_before_truncation(opened, size);
+    long result = inject_syscall(t, syscall_number(t), (uint64_t[6]){syscall_arg(t, 0), size});
+    if (result) free_old_bytes(old);
+    else note_truncation(opened->file, old, size);
+    return_from_syscall(t, result);
 }
 
 static bool has_room(const struct file *file, struct page_range pages) {
@@ -34,21 +38,26 @@ static void run_fallocate(struct thread *t, const struct open_file *opened) {
     bool allocates = !action || action == FALLOC_FL_ZERO_RANGE;
     bool erases = action == FALLOC_FL_PUNCH_HOLE || action == FALLOC_FL_ZERO_RANGE;
     if (allocates && !has_room(file, pages_of(from, to))) return return_from_syscall(t, -ENOSPC);
-    if (erases) begin_resize(opened, size, from, to);
+    struct old_bytes old = erases ? save_before_erasure(opened, from, to) : (struct old_bytes){0};
     long result = inject_syscall(t, SYS_fallocate, (uint64_t[6]){syscall_arg(t, 0), mode, from, length});
+    if (result) {
+        free_old_bytes(old);
+        return return_from_syscall(t, result);
+    }
+    if (erases) note_resize(file, old, size, from, to);
+    else if (!action && size > file->size) note_resize(file, old, size, 0, 0);
+    if (allocates) allocate_pages(file, pages_of(from, to));
+    if (action == FALLOC_FL_PUNCH_HOLE) free_pages(file, pages_within(from, to));
+    // The tracer cannot undo the modes that shift data.
     struct stat s;
-    if (!result && !action && size > file->size) begin_resize(opened, size, 0, 0);
-    if (!result && allocates) allocate_pages(file, pages_of(from, to));
-    if (!result && action == FALLOC_FL_PUNCH_HOLE) free_pages(file, pages_within(from, to));
-    // The tracer cannot undo the modes that shift data, and must not keep an erasure that has not happened.
-    if ((result ? erases : !allocates && !erases) && !fstat(opened->fd, &s)) settle_file(file, s.st_size);
-    return_from_syscall(t, result);
+    if (!allocates && !erases && !fstat(opened->fd, &s)) settle_file(file, s.st_size);
+    return_from_syscall(t, 0);
 }
 
 void on_resize(struct thread *t) {
     struct open_file opened;
     bool is_handled;
-    note_created_file();
+    note_last_open();
     if (syscall_number(t) == SYS_truncate) {
         char name[PATH_MAX];
         read_string(t, syscall_arg(t, 0), name, sizeof name);

@@ -4,9 +4,9 @@
 #include "disk/changes.h"
 #include "disk/files.h"
 #include "disk/heap.h"
+#include "disk/unnamed_files.h"
 #include "shared/state.h"
 
-#include <fcntl.h>
 #include <string.h>
 #include <sys/param.h>
 #include <unistd.h>
@@ -79,7 +79,7 @@ bool update_snapshot(struct file *file, int fd, struct page_range pages) { retur
 
 void scan_for_stores(struct file *file, int fd, struct page_range pages) {
     if (!file->is_mapped) return;
-    int own = fd < 0 && locate_file(file) ? openat(root_fd, file->path, O_PATH | O_CLOEXEC) : -1;
+    int own = fd < 0 ? open_disk_file(file) : -1;
     update_pages(file, fd < 0 ? own : fd, pages, ++disk->last_number);
     if (!pages.first && pages.end * PAGE_BYTES >= file->size) file->scanned_at = shared->now;
     if (own >= 0) close(own);

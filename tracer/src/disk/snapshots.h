@@ -11,7 +11,7 @@
 bool update_snapshot(struct file *file, int fd, struct page_range pages);
 
 // Does the same, and adds the differences to the file's changes. Does nothing unless the file is mapped. `fd` may be
-// -1, and the file is then opened by its name.
+// -1.
 void scan_for_stores(struct file *file, int fd, struct page_range pages);
 
 // Zeroes these bytes of the copy, because a syscall erases them in the file.

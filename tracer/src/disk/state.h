@@ -90,6 +90,8 @@ struct file {
     bool has_failures;           // Some of its changes may have failed.
     bool was_emptied;            // It was truncated to 0, and ext4 has not flushed its new content yet.
     bool is_mapped;              // It has had a shared, writable mapping in this life of the node.
+    bool is_unnamed;             // It is one of unnamed_files.h,
+    sequence unnamed_since;      // and had no name at this number.
     bool is_removed;             // It has lost its last name, and is no longer in the table.
     struct snapshot snapshot;    // A mapped file had this content at its last scan, and a removed one at its removal.
     nanos scanned_at;            // All stores through mappings before this time are among `changes`.

@@ -132,6 +132,7 @@ static long finish_file_sync(const struct sync *sync) {
         fail_to_write_back(file, sync->pages, sync->until);
         visit_descriptors(file->device, file->inode, add_unseen_error, file);
     } else {
+        if (file->is_unnamed) commit_removals(file->unnamed_since);
         if (is_posix) commit_sizes(file, sync->until);
         write_back(file, sync->pages, sync->until);
         if (!file->changes && file->size) file->was_emptied = false;

@@ -7,7 +7,7 @@
 #include "core/threads.h"
 #include "disk/contents.h"
 #include "disk/journal.h"
-#include "disk/name_calls.h"
+#include "disk/open_calls.h"
 #include "disk/open_files.h"
 #include "disk/snapshots.h"
 #include "disk/sync_calls.h"
@@ -23,6 +23,9 @@
 
 // Linux writes at most this many bytes in one call. Older headers lack the name of RWF_NOAPPEND.
 enum { MAX_WRITE_LENGTH = 0x7ffff000, AT_POSITION = -1, FLAG_NOAPPEND = 0x20 };
+
+// This is ERESTARTSYS, which is internal to the kernel.
+enum { RESTART_ERROR = 512 };
 
 // Describes any syscall or asynchronous request that writes to a file.
 struct write {
@@ -40,6 +43,7 @@ struct write {
     off_t length;            // The program may write this many bytes.
     uint64_t shortened_at;   // The tracer has shortened the entry of `parts` at this address, unless it is 0.
     struct iovec shortened;  // The entry had this value.
+    struct old_bytes old;    // The write may replace these bytes.
 };
 
 static off_t read_offset(struct thread *t, uint64_t address) {
@@ -117,11 +121,11 @@ static long prepare_write(struct thread *t, const struct open_file *opened, stru
     off_t requested = requested_length(t, w);
     if ((w->open_flags & O_ACCMODE) == O_RDONLY || requested <= 0) return 0;
     if (w->offset < 0 || w->offset > MAX_FILE_SIZE - requested) return 0;
-    off_t length = begin_write(opened, w->offset, requested);
+    off_t length = permitted_length(opened->file, w->offset, requested);
     if (length < 0) return length;
     w->length = length;
+    w->old = save_before_write(opened, w->offset, length);
     if (length < requested) shorten(t, w);
-    if (w->open_flags & O_DIRECT) order_before_journal(opened->file, w->offset, w->offset + length);
     return 0;
 }
 
@@ -129,9 +133,19 @@ static bool is_synchronous(const struct write *w) {
     return w->open_flags & O_DSYNC || w->flags & (RWF_DSYNC | RWF_SYNC);
 }
 
-static void finish_write(struct thread *t, const struct open_file *opened, const struct write *w) {
+static void finish_write(struct thread *t, const struct open_file *opened, struct write *w, long result) {
+    struct file *file = opened->file;
     if (w->shortened_at) write_memory(t, w->shortened_at, &w->shortened, sizeof w->shortened);
-    if (opened->file->is_mapped) update_snapshot(opened->file, opened->fd, pages_of(w->offset, w->offset + w->length));
+    note_write(file, w->old, w->offset, MIN(result, w->length));
+    w->old = (struct old_bytes){0};
+    if (result <= 0) return;
+    if (file->is_mapped) update_snapshot(file, opened->fd, pages_of(w->offset, w->offset + result));
+    if (w->open_flags & O_DIRECT) order_before_journal(file, w->offset, w->offset + result);
+}
+
+static long report_fault(const struct file *file, long error) {
+    if (error == -EIO) emit_io_error(FILE_WRITTEN, file->path);
+    return error;
 }
 
 // As in Linux, a synchronous write syncs only its own pages.
@@ -146,18 +160,19 @@ static struct sync sync_of(struct thread *t, const struct open_file *opened, con
                          .result = written};
 }
 
-// Most writes are left to the kernel without a second stop. If one does less than expected, the saved bytes are still
-// right, and examine_fd notices a wrong size.
 static void run_write(struct thread *t, const struct open_file *opened, struct write *w) {
     uint64_t args[6];
     for (int i = 0; i < 6; i++) args[i] = syscall_arg(t, i);
     long error = prepare_write(t, opened, w);
-    if (error) return return_from_syscall(t, error);
-    bool is_shortened = w->shortened_at || w->count != args[w->count_index];
-    if (!w->length || !(is_shortened || is_synchronous(w) || opened->file->is_mapped)) return resume_thread(t);
-    args[w->count_index] = w->count;
-    long result = inject_syscall(t, syscall_number(t), args);
-    finish_write(t, opened, w);
+    if (!error && !w->length) return resume_thread(t);
+    // Linux checks the arguments before the disk can fail, and does so even for an empty write.
+    args[w->count_index] = error ? 0 : w->count;
+    // A pending signal can end a copy before it has begun. The tracer defers that signal when it tries again.
+    long result;
+    do result = inject_syscall(t, syscall_number(t), args);
+    while (result == -RESTART_ERROR);
+    if (error) return return_from_syscall(t, result < 0 ? result : report_fault(opened->file, error));
+    finish_write(t, opened, w, result);
     if (result > 0 && is_synchronous(w) && t->state != EXITED) run_sync(t, sync_of(t, opened, w, result));
     else return_from_syscall(t, result);
 }
@@ -165,7 +180,7 @@ static void run_write(struct thread *t, const struct open_file *opened, struct w
 bool handle_disk_write(struct thread *t) {
     struct open_file opened;
     struct write w = describe_syscall(t);
-    note_created_file();
+    note_last_open();
     bool is_handled = examine_descriptor(t, w.fd, &opened);
     if (is_handled) run_write(t, &opened, &w);
     else report_if_elsewhere(&opened, FILE_WRITTEN);
@@ -176,7 +191,7 @@ bool handle_disk_write(struct thread *t) {
 bool is_on_disk(struct thread *t, int fd) {
     struct open_file opened;
     if (!disk) return false;
-    note_created_file();
+    note_last_open();
     bool is_there = examine_descriptor(t, fd, &opened);
     close_file(&opened);
     return is_there;
@@ -193,14 +208,17 @@ long before_async_request(struct thread *t, struct iocb *request) {
     struct open_file opened;
     long error = 0;
     if (!disk || !is_async_write(request)) return 0;
+    // The kernel may have refused to submit the previous request.
+    free_old_bytes(async_write.old);
     async_write = (struct write){.fd = (int) request->aio_fildes,
                                  .offset = request->aio_offset,
                                  .count = request->aio_nbytes,
                                  .parts = request->aio_lio_opcode == IOCB_CMD_PWRITEV ? request->aio_buf : 0,
                                  .flags = request->aio_rw_flags,
                                  .source = -1};
-    note_created_file();
-    if (examine_descriptor(t, async_write.fd, &opened)) error = prepare_write(t, &opened, &async_write);
+    note_last_open();
+    if (examine_descriptor(t, async_write.fd, &opened))
+        error = report_fault(opened.file, prepare_write(t, &opened, &async_write));
     else report_if_elsewhere(&opened, FILE_WRITTEN);
     close_file(&opened);
     request->aio_nbytes = async_write.count;
@@ -214,7 +232,7 @@ long after_async_request(struct thread *t, const struct iocb *request, long resu
     if (!disk || !(is_sync || (is_async_write(request) && async_write.length))) return result;
     if (is_sync) return sync_descriptor_at_once(t, (int) request->aio_fildes, opcode == IOCB_CMD_FDSYNC);
     if (examine_descriptor(t, async_write.fd, &opened)) {
-        finish_write(t, &opened, &async_write);
+        finish_write(t, &opened, &async_write, result);
         if (result > 0 && is_synchronous(&async_write))
             result = run_sync_at_once(sync_of(t, &opened, &async_write, result));
     }

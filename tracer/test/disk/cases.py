@@ -6,6 +6,7 @@ import unittest
 
 from machine import MILLISECOND, TIMEOUT, Machine
 from oracle import SYNCHRONOUS_WAYS
+from sequences import REFUSED_WAYS, Machines
 
 DIRECTORY = os.path.abspath(sys.argv[1]) if __name__ == "__main__" else None
 PAGE = 4096
@@ -91,6 +92,26 @@ class Durability(unittest.TestCase):
         for sync in "fsync a", "fdatasync a", "aio-fsync a", "aio-fdatasync a", "sync", "syncfs":
             machine = after_failure([*OLD_FILE, "write a 0 1 120 mmap", "write a 8192 1 121 write", sync], "posix")
             self.assertEqual({"a": b"x" + OLD[1:] + b"y"}, machine.tree(), sync)
+
+    def test_msync_finds_its_file_under_any_name(self):
+        stored = b"x" + OLD[1:]
+        for calls, name in ((["map a", "link a b", "unlink a"], "b"), (["map a", "rename a b^"], "b^"),
+                            (["unlink a", "hold +", f"write - 0 {len(OLD)} 111 write", "map -", "link - b", "release"], "b")):
+            machine = after_failure([*OLD_FILE, *calls, "sync", "store * 0 1 120", "msync *", "store * 1 1 120"])
+            self.assertEqual({name: stored}, machine.tree(), calls)
+            self.assertEqual([name.replace("^", "%0A")], [loss.split()[-1] for loss in machine.find("lost")])
+
+    def test_a_file_can_be_synced_before_it_has_a_name_and_after_it_has_lost_it(self):
+        calls = ["hold +", "truncate - 1", "map -", "store * 0 1 120", "msync *", "link - a", "fsync ."]
+        self.assertEqual({"a": b"x"}, after_failure(calls, "posix").tree())
+        for change in ["store * 0 1 120", "msync *"], ["write - 0 1 120 write", "fdatasync -"]:
+            tree = after_failure([*OLD_FILE, "hold a", "map a", "unlink a", *change], "posix").tree()
+            self.assertIn(tree, ({}, {"a": b"x" + OLD[1:]}))
+
+    def test_refused_calls_change_nothing_and_fail_as_on_linux(self):
+        machines = Machines(DIRECTORY, "ext4")
+        machines.live([*OLD_FILE, "write a 0 1 120 write", "create b", *(f"?refuse a {way}" for way in REFUSED_WAYS), "!power-failure"])
+        self.assertEqual(({"a": OLD}, True), (machines.main.tree(), machines.have_same_losses()))
 
     def test_unsynced_writes_are_lost_however_they_were_made(self):
         ways = "write", "pwrite", "parts", "position", "mmap", "sendfile", "splice", "copy", "aio"
@@ -178,6 +199,9 @@ class Names(unittest.TestCase):
     def test_a_file_without_a_name_can_lose_its_data(self):
         self.assertEqual({"a": b""}, after_failure(["hold +", "write - 0 1 120 write", "link - a", "fsync ."]).tree())
 
+    def test_a_creation_through_a_dangling_link_can_be_lost(self):
+        self.assertEqual({"a": "b"}, after_failure(["symlink b a", "sync", "touch a"]).tree())
+
     def test_a_durable_rename_of_a_directory_keeps_its_entries(self):
         machine = after_failure(["mkdir d", "sync", "create d/a", "rename d e", "create e/b", "fsync ."], "posix")
         self.assertEqual({"e": {"a": b""}}, machine.tree())
@@ -242,6 +266,11 @@ class Faults(unittest.TestCase):
         machine = Machine(DIRECTORY)
         results = machine.live([*OLD_FILE, "!disk-errors 100 0", "write a 0 1 120 write", "write a 0 1 120 aio"])
         self.assertEqual((["EIO", "EIO"], {"a": OLD}, ["write a"] * 2), (results[3:], machine.tree(), machine.find("failed")))
+
+    def test_linux_checks_the_arguments_of_a_write_before_the_disk_fails(self):
+        machine = Machine(DIRECTORY)
+        results = machine.live([*OLD_FILE, "!disk-errors 100 0", "refuse a negative-offset", "refuse a copy-to-append"])
+        self.assertEqual((["EINVAL", "EBADF"], []), (results[3:], machine.find("failed")))
 
     def test_the_sync_after_a_failed_one_succeeds_without_the_data(self):
         machine = Machine(DIRECTORY)

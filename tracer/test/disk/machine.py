@@ -9,6 +9,11 @@ MILLISECOND = 1_000_000
 TIMEOUT = 60 * int(os.environ.get("SLOWER", 1))
 
 
+def encoded(name):
+    """Returns a name as build/files reads it."""
+    return name.replace(" ", "~").replace("\n", "^")
+
+
 def read_tree(directory):
     """Returns each entry of a directory as bytes for a file, a string for a symbolic link, or a dict for a directory."""
     tree = {}
@@ -17,9 +22,9 @@ def read_tree(directory):
         mode = os.lstat(path).st_mode
         if stat.S_ISREG(mode):
             with open(path, "rb") as file:
-                tree[name] = file.read()
+                tree[encoded(name)] = file.read()
         else:
-            tree[name] = read_tree(path) if stat.S_ISDIR(mode) else os.readlink(path)
+            tree[encoded(name)] = read_tree(path) if stat.S_ISDIR(mode) else os.readlink(path)
     return tree
 
 
@@ -59,6 +64,12 @@ class Machine:
         """Returns the results of the calls. Unless the power fails, the node is killed at the end."""
         self.run(self.node(*options), "".join(self.commands(lines)))
         return self.find("output")
+
+    def live_on_linux(self, lines):
+        """Makes the same calls without the tracer, and returns their results."""
+        calls = "".join(f"{line.rstrip('&')}\n" for line in lines if not line.startswith(("!", "wait ")))
+        self.run([f"{BUILD}/files", self.root], calls)
+        return self.events
 
     def cut_power(self, seed=None):
         """Lets the power fail while the node is not running."""

@@ -4,6 +4,8 @@ It shares nothing with the tracer's model. It keeps every content that a file ha
 everything that a name has referred to since its directory was last synced."""
 import os
 
+from machine import encoded
+
 SYNCHRONOUS_WAYS = ("o-dsync", "o-sync", "rwf-dsync", "rwf-sync", "msync", "aio-dsync")
 KEEP_SIZE, PUNCH_HOLE = 1, 2
 SECTOR = 512
@@ -80,6 +82,13 @@ class Oracle:
         self.nodes = {}
         self.root = self.load(path) if path else self.add(Directory())
         self.listings = [listing(self.root)]
+        self.begin_life()
+
+    def begin_life(self):
+        # The path "-" stands for the file that the program holds open, and "*" for the one that it has mapped.
+        self.open_files = {}
+        self.holds_new_file = False
+        self.mapped_files = []
 
     def add(self, node, key=None):
         return self.nodes.setdefault(key or object(), node)
@@ -91,11 +100,11 @@ class Oracle:
             with open(path, "rb") as file:
                 return self.add(File(file.read()), os.stat(path).st_ino)
         directory = self.add(Directory())
-        directory.versions = [{name: self.load(os.path.join(path, name)) for name in os.listdir(path)}]
+        directory.versions = [{encoded(name): self.load(os.path.join(path, name)) for name in os.listdir(path)}]
         return directory
 
     def find(self, path):
-        return self.root if path in ("", ".") else self.listings[-1].get(path)
+        return self.root if path in ("", ".") else self.open_files.get(path) or self.listings[-1].get(path)
 
     def name(self, *assignments):
         for parent, path, node in [(self.find(os.path.dirname(path)), path, node) for path, node in assignments]:
@@ -106,9 +115,20 @@ class Oracle:
         """Follows a call of build/files. A sync promises nothing before it has returned."""
         call, path, *rest = line.split() + ["."]
         node = self.find(path)
+        self.mapped_files += [node] * (call == "map" or line.endswith((" mmap", " msync")))
         if call in ("create", "mkdir", "unlink", "rmdir"):
             self.name((path, self.add(File()) if call == "create" else self.add(Directory()) if call == "mkdir" else None))
+        elif call == "hold":
+            self.holds_new_file = path == "+"
+            self.open_files["-"] = self.add(File()) if path == "+" else node
+        elif call == "release":
+            del self.open_files["-"]
+        elif call == "map":
+            self.open_files["*"] = node
+        elif call == "store":
+            node.versions.append(overwritten(node.content, int(rest[0]), bytes([int(rest[2])]) * int(rest[1])))
         elif call in ("link", "symlink"):
+            self.holds_new_file &= path != "-"
             self.name((rest[0], node if call == "link" else path))
         elif call in ("rename", "exchange"):
             other = self.find(rest[0])
