@@ -10,10 +10,12 @@ import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.simulation.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
@@ -106,6 +108,25 @@ class RacesIT {
 
         assertEquals(Bench.INVALID, run.exitCode(), run::toString);
         assertFalse(run.console().matches("(?s).*(a race|was paused|were preempted).*"), run::toString);
+    }
+
+    @Test
+    @Tag("long")
+    void theMessageOfAFailedUnitTestNamesTheRace() {
+        Simulation ids = Simulation.of("unique-ids", built.resolve("ids"), "counter")
+                .nodes(1)
+                .clients(4)
+                .rate(100)
+                .timeLimit(Duration.ofSeconds(4))
+                .preempt();
+        String message = IntStream.rangeClosed(1, 10)
+                .mapToObj(seed -> ids.seed(seed).run())
+                .filter(outcome -> !outcome.isValid())
+                .findFirst()
+                .orElseThrow()
+                .toString();
+
+        assertTrue(message.contains("the same test passes without preemptions"), message);
     }
 
     @Test
