@@ -1,6 +1,7 @@
 @import dev.glomers.checkers.drawing.Chart
 @import dev.glomers.runner.compare.ComparisonPage
 @import dev.glomers.runner.compare.ComparisonReport
+@import dev.glomers.runner.compare.Conclusion
 @import dev.glomers.runner.compare.RunComparison
 @import dev.glomers.runner.report.Assets
 @param ComparisonPage page
@@ -9,23 +10,35 @@
 <header><p><b>Glomers</b> ${report.title()}</p></header>
 <main>
 $unsafe{Chart.shapes()}
-<p class="quiet"><b>${report.baseName()}</b> ${report.base()}</p>
 @for(int place = 0; place < report.runs().size(); place++)
 !{RunComparison run = report.runs().get(place);}
 !{var picture = report.picture(place);}
+!{Conclusion conclusion = report.conclusion(run);}
 <section>
-<h1>${run.describe()}</h1>
-@if(!run.gate().isEmpty())
-<p class="gate ${run.regressions() > 0 ? "worse" : "better"}">${run.gate()}</p>
-@endif
-<p>${run.summary()}</p>
-@if(!run.notes().isEmpty())
+<div class="conclusion ${conclusion.overall().label()}">
+<h1>${conclusion.headline()}</h1>
+@if(!conclusion.findings().isEmpty())
 <ul>
-@for(String note : run.notes())
-<li>${note}</li>
+@for(String finding : conclusion.findings())
+<li>${finding}</li>
 @endfor
 </ul>
 @endif
+@if(!conclusion.advice().isEmpty())
+<p>${conclusion.advice()}</p>
+@endif
+@if(!conclusion.command().isEmpty())
+<pre><code>${conclusion.shellCommandFromAnywhere()}</code></pre>
+@endif
+</div>
+<ul class="quiet">
+<li><b>${report.baseName()}</b> ${report.base()}</li>
+<li><b>run</b> ${run.describe()}</li>
+@for(String note : run.notes())
+<li>${note}</li>
+@endfor
+<li>${run.summary()}</li>
+</ul>
 @if(picture != null)
 @template.figure(figure = picture)
 @endif

@@ -11,18 +11,18 @@
 <table>
 <thead><tr>
 @for(ChangeColumn column : columns)
-<th scope="col" class="${column.isNumber() ? "number" : null}">@if(column == ChangeColumn.SIGN)<span class="hidden">direction</span>@else${column.title()}@endif</th>
+<th scope="col" class="${column.isNumber() ? "number" : null}">@if(column == ChangeColumn.SIGN)<span class="hidden">direction</span>@else${column.title(rows)}@endif</th>
 @endfor
 </tr></thead>
 <tbody>
 @for(ChangedMetric row : rows)
-<tr class="${row.direction().label()}">
+<tr class="${row.judgement().label()}">
 @for(ChangeColumn column : columns)
 !{String link = page.link(run, row, column);}
 @if(column == ChangeColumn.CELL)
 <th scope="row">${row.cell()}</th>
 @else
-<td class="${column.label()}${column.isNumber() ? " number" : ""}">@if(link.isEmpty())${column.text(row)}@else<a href="${link}" title="the cell in the ${column.title()}">${column.text(row)}</a>@endif@if(column == ChangeColumn.JUDGEMENT && row.regression()) <b class="regression">regression</b>@endif</td>
+<td class="${column.label()}${column.isNumber() ? " number" : ""}">@if(link.isEmpty())${column.text(row)}@else<a href="${link}" title="the cell in the ${column.title()}">${column.text(row)}</a>@endif</td>
 @endif
 @endfor
 </tr>

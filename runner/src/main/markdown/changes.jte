@@ -4,10 +4,10 @@
 @param String title
 @param List<ChangedMetric> rows
 !{List<ChangeColumn> columns = ChangeColumn.of(rows);}
-### ${title}
+## ${title}
 
-|@for(ChangeColumn column : columns) ${column.title()} |@endfor
+|@for(ChangeColumn column : columns) ${column.title(rows)} |@endfor
 |@for(ChangeColumn column : columns) --- |@endfor
 @for(ChangedMetric row : rows)
-|@for(ChangeColumn column : columns) @if(column == ChangeColumn.CELL)**${row.cell()}**@else${column.text(row)}@endif@if(column == ChangeColumn.JUDGEMENT && row.regression()), **regression**@endif |@endfor
+|@for(ChangeColumn column : columns) @if(column == ChangeColumn.CELL)**${row.cell()}**@elseif(column == ChangeColumn.SIGN)$unsafe{column.text(row).strip()}@else${column.text(row)}@endif |@endfor
 @endfor

@@ -1,22 +1,40 @@
 @import dev.glomers.runner.compare.ComparisonReport
+@import dev.glomers.runner.compare.Conclusion
 @import dev.glomers.runner.compare.RunComparison
+@import dev.glomers.runner.report.format.Markdown
 @param ComparisonReport page
 # ${page.title()}
 
-${page.baseName() + ": " + page.base()}
-
 @for(RunComparison run : page.runs())
-## ${run.describe()}
+!{Conclusion conclusion = page.conclusion(run);}
+**${conclusion.headline()}**
 
-@if(!run.gate().isEmpty())**${run.gate()}** @endif${run.summary()}
+@if(!conclusion.findings().isEmpty())
+@for(String finding : conclusion.findings())
+- ${finding}
+@endfor
 
-@if(!run.notes().isEmpty())
+
+@endif
+@if(!conclusion.advice().isEmpty())
+${conclusion.advice()}
+
+@endif
+@if(!conclusion.command().isEmpty())
+$unsafe{Markdown.block("sh", conclusion.shellCommand())}
+
+@endif
+## What was compared
+
+- ${page.baseName() + ": " + page.base()}
+- ${"run: " + run.describe()}
 @for(String note : run.notes())
 - ${note}
 @endfor
 
 
-@endif
+${run.summary()}
+
 @if(!run.changedVerdicts().isEmpty())
 @template.changes(title = "Verdicts that changed", rows = run.changedVerdicts())
 @endif

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * The directory with all runs: {@code results/<experiment>/<run-id>/}. A finished run never changes, except for its
- * reports.
+ * reports, and for the repeats that {@code compare --add-seeds} adds.
  */
 public record Archive(Path folder) {
     static final String MANIFEST = "run.json";

@@ -147,6 +147,26 @@ public record RunManifest(
         return with(provenance, runId, null, all);
     }
 
+    RunManifest withPlan(List<PlannedCell> newPlan) {
+        return new RunManifest(
+                experiment,
+                runId,
+                question,
+                source,
+                engine,
+                engineReason,
+                harness,
+                provenance,
+                seed,
+                argv,
+                newPlan,
+                shard,
+                start,
+                end,
+                resumptions,
+                clock);
+    }
+
     RunManifest withProvenance(SortedMap<String, String> facts) {
         SortedMap<String, String> all = new TreeMap<>(provenance);
         all.putAll(facts);

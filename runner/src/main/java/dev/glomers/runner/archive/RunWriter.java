@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -41,10 +42,16 @@ public final class RunWriter {
 
     /** Resumes a run. Complete cells stay, and the files of incomplete ones are deleted: see {@link #isWritten}. */
     public static RunWriter resume(Path directory, RunManifest.Resumption resumption) {
+        return extend(directory, Archive.manifest(directory).plan(), resumption);
+    }
+
+    /** Resumes a run with a plan that has further cells. */
+    public static RunWriter extend(
+            Path directory, List<RunManifest.PlannedCell> plan, RunManifest.Resumption resumption) {
         return WriteLock.hold(directory, resumption.argv(), lock -> {
             // The manifest has no end any more before anything is deleted, so that the run counts as unfinished.
-            RunWriter writer =
-                    new RunWriter(directory, Archive.manifest(directory).withResumption(resumption), lock);
+            RunWriter writer = new RunWriter(
+                    directory, Archive.manifest(directory).withPlan(plan).withResumption(resumption), lock);
             // Deletes temporary files of a killed writer, but not those of a report, which another process may be
             // writing.
             CellDirectory.list(directory, ".{run.json,cells.csv}.*.tmp").forEach(Removal::remove);

@@ -7,7 +7,8 @@ import dev.glomers.runner.archive.EvidenceExpectation;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Replay;
-import dev.glomers.runner.statistics.Interval;
+import dev.glomers.runner.effects.Difference;
+import dev.glomers.runner.effects.Repeats;
 import dev.glomers.runner.statistics.PassRate;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,42 +69,54 @@ record CellComparison(CellGroup base, CellGroup other, List<Delta> deltas) {
         return String.join(", ", differences);
     }
 
-    enum VerdictChange {
-        /** It fails now, or fails more often than chance explains. */
-        WORSE,
-        /** It passes now, or fails less often than chance explains. */
-        BETTER,
-        SAME,
-        /** One of the runs did not run it, or did not judge it. */
-        UNKNOWN
+    boolean hasFaults() {
+        return Repeats.hasFaults(base.parameters()) || Repeats.hasFaults(other.parameters());
     }
 
-    /** A first failure counts as worse. If both had some, Newcombe's interval of the difference must exclude 0. */
-    VerdictChange change() {
+    boolean isDisturbed() {
+        return base.undisturbed().isEmpty() || other.undisturbed().isEmpty();
+    }
+
+    private boolean isJudgedInBoth() {
+        return !base.passRate().isEmpty() && !other.passRate().isEmpty();
+    }
+
+    boolean hasSameVerdict() {
+        return isJudgedInBoth()
+                && base.passRate().fraction() == other.passRate().fraction();
+    }
+
+    /** How many of its verdict and its metrics differ, so that chance could make each look like a regression. */
+    long differenceCount() {
+        return (isJudgedInBoth() && !hasSameVerdict() ? 1 : 0)
+                + deltas.stream().filter(Delta::needsEvidence).count();
+    }
+
+    Judgement judgement(Criteria criteria) {
+        if (!isJudgedInBoth()) {
+            return Judgement.NOT_JUDGED;
+        }
+        if (hasSameVerdict()) {
+            return Judgement.SAME;
+        }
         PassRate before = base.passRate();
         PassRate after = other.passRate();
-        if (before.isEmpty() || after.isEmpty()) {
-            return VerdictChange.UNKNOWN;
+        if (isPlainFlip(base, other)
+                || isPlainFlip(other, base)
+                || before.pValue(after) <= Difference.RISK / criteria.differences()) {
+            return criteria.ofShownChange(after.fraction() < before.fraction());
         }
-        if (before.hasFailures() != after.hasFailures()) {
-            return after.hasFailures() ? VerdictChange.WORSE : VerdictChange.BETTER;
-        }
-        Interval rise = before.riseTo(after);
-        return rise.isBelowZero()
-                ? VerdictChange.WORSE
-                : rise.isAboveZero() ? VerdictChange.BETTER : VerdictChange.SAME;
+        return before.hasFailures() || criteria.comparesEngines() ? Judgement.UNDECIDED : Judgement.NEW_FAILURE;
     }
 
-    String judgementInWords() {
-        boolean failed = base.passRate().hasFailures();
-        boolean isDisturbed =
-                base.undisturbed().isEmpty() || other.undisturbed().isEmpty();
-        boolean isRepeated = base.isRepeated() || other.isRepeated();
-        return switch (change()) {
-            case WORSE -> failed ? "fails more often" : "fails";
-            case BETTER -> other.passRate().hasFailures() ? "fails less often" : "passes";
-            case SAME -> !failed ? "passes, as before" : isRepeated ? "not sure" : "fails, as before";
-            case UNKNOWN -> isDisturbed ? "not judged: the machine was busy" : "did not run in both";
-        };
+    /**
+     * Whether one version always passes a test without faults, and the other is never valid. A missed limit does not
+     * count, because noise can move a metric across it.
+     */
+    private boolean isPlainFlip(CellGroup passing, CellGroup failing) {
+        return !hasFaults()
+                && passing.passRate().isPerfect()
+                && failing.passRate().passes() == 0
+                && !failing.statuses().containsKey(CellStatus.VALID);
     }
 }

@@ -7,14 +7,15 @@ import java.util.function.Function;
 
 /** The columns of the tables for people, in text, Markdown and HTML. */
 public enum ChangeColumn implements Labeled {
-    SIGN("", false, row -> row.direction().sign()),
+    SIGN("", false, row -> row.judgement().sign()),
     CELL("cell", false, ChangedMetric::cell),
     FIGURE("metric", false, ChangedMetric::figure),
     BASE("base", true, ChangedMetric::base),
     RUN("run", true, ChangedMetric::other),
     CHANGE("change", true, ChangedMetric::change),
-    INTERVAL("95 % interval", true, ChangedMetric::interval),
-    JUDGEMENT("judgement", false, ChangedMetric::judgement);
+    INTERVAL("99 % interval", true, ChangedMetric::interval),
+    REPEATS("repeats", true, ChangedMetric::repeats),
+    JUDGEMENT("judgement", false, row -> row.judgement().words());
 
     private final String title;
     private final boolean isNumber;
@@ -36,6 +37,14 @@ public enum ChangeColumn implements Labeled {
 
     public String title() {
         return title;
+    }
+
+    /** The title above these rows, which are groups if they have repeats. */
+    public String title(List<ChangedMetric> rows) {
+        boolean areGroups = rows.stream()
+                .anyMatch(
+                        row -> row.baseCells().isRepeated() || row.otherCells().isRepeated());
+        return this == CELL && areGroups ? "group" : title;
     }
 
     public boolean isNumber() {

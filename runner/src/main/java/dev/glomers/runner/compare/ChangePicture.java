@@ -13,7 +13,6 @@ import dev.glomers.checkers.drawing.RowPanel;
 import dev.glomers.checkers.drawing.Scale;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.chart.Figure;
-import dev.glomers.runner.report.format.Numbers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,13 +35,16 @@ final class ChangePicture {
     private ChangePicture() {}
 
     private static boolean hasMultiple(Delta delta) {
-        return delta.base().median() > 0 && delta.other().median() > 0;
+        return !delta.metric().isUsuallyZero()
+                && delta.difference().before() > 0
+                && delta.difference().after() > 0;
     }
 
     /** The base with this difference, as a multiple of the base. */
     private static double multiple(Delta delta, double difference) {
         return Math.max(
-                LEAST, (delta.base().median() + difference) / delta.base().median());
+                LEAST,
+                (delta.difference().before() + difference) / delta.difference().before());
     }
 
     private static String measurements(Delta delta) {
@@ -52,7 +54,7 @@ final class ChangePicture {
     /** Null if no comparable metric changed. */
     static @Nullable Figure of(RunComparison run, int place) {
         List<Delta> all = run.deltas()
-                .filter(delta -> delta.judgement() != Delta.Judgement.INCOMPARABLE)
+                .filter(delta -> delta.obstacle() == Comparability.Obstacle.NONE)
                 .toList();
         if (all.stream().allMatch(Delta::looksTheSame)) {
             return null;
@@ -62,7 +64,7 @@ final class ChangePicture {
                 .collect(groupingBy(Delta::metric, LinkedHashMap::new, toList()));
         RowLabels labels = RowLabels.of(all.stream().map(Delta::cell).toList());
         String title = "metrics as multiples of the base's; the table below has the values";
-        List<Panel> panels = panels(byMetric, labels);
+        List<Panel> panels = panels(run, byMetric, labels);
         Chart chart = new Chart(title, LEGEND, "times the base (logarithmic)", panels, List.of(), false);
         String heading = "Metrics as multiples of the base's";
         return new Figure(
@@ -70,13 +72,14 @@ final class ChangePicture {
                 new Figure.Picture("", heading, chart, Figure.sentences(labels.caption(), caption(all, byMetric))));
     }
 
-    private static List<Panel> panels(Map<Metric, List<Delta>> byMetric, RowLabels labels) {
+    private static List<Panel> panels(RunComparison run, Map<Metric, List<Delta>> byMetric, RowLabels labels) {
         List<Panel> panels = new ArrayList<>();
         byMetric.forEach((metric, deltas) -> {
-            List<RowPanel.Row> rows =
-                    farthest(deltas).stream().map(delta -> row(delta, labels)).toList();
+            List<RowPanel.Row> rows = farthest(deltas).stream()
+                    .map(delta -> row(delta, run.judgement(delta), labels))
+                    .toList();
             Axis axis = new Axis("", Scale.ofMultiples(RowPanel.values(rows)));
-            panels.add(new RowPanel(Numbers.head(metric), axis, rows, CellReference.NONE, 0));
+            panels.add(new RowPanel(deltas.get(0).title(), axis, rows, CellReference.NONE, 0));
         });
         return panels;
     }
@@ -84,46 +87,58 @@ final class ChangePicture {
     /** The largest changes, in the order of the cells. */
     private static List<Delta> farthest(List<Delta> deltas) {
         List<Delta> kept = deltas.stream()
-                .sorted(comparing(delta -> -Math.abs(StrictMath.log(multiple(delta, delta.difference())))))
+                .sorted(comparing(delta -> -Math.abs(
+                        StrictMath.log(multiple(delta, delta.difference().value())))))
                 .limit(MAX_ROWS)
                 .toList();
         return deltas.stream().filter(kept::contains).toList();
     }
 
-    private static RowPanel.Row row(Delta delta, RowLabels labels) {
-        double multiple = multiple(delta, delta.difference());
-        double low = delta.interval().map(it -> multiple(delta, it.low())).orElse(Math.min(1, multiple));
-        double high = delta.interval().map(it -> multiple(delta, it.high())).orElse(Math.max(1, multiple));
+    private static RowPanel.Row row(Delta delta, Judgement judgement, RowLabels labels) {
+        double multiple = multiple(delta, delta.difference().value());
+        double low = delta.difference()
+                .interval()
+                .map(it -> multiple(delta, it.low()))
+                .orElse(Math.min(1, multiple));
+        double high = delta.difference()
+                .interval()
+                .map(it -> multiple(delta, it.high()))
+                .orElse(Math.max(1, multiple));
         Metric metric = delta.metric();
-        String words = "%s: %s %s, %s, n=%s"
+        String words = "%s: %s %s, %s, %s"
                 .formatted(
-                        metric.label(),
+                        metric.words(),
                         measurements(delta),
                         metric.unit().suffix(),
                         delta.changeInWords(),
-                        delta.samples());
+                        judgement.words());
         List<RowPanel.Mark> marks =
                 List.of(new RowPanel.Mark(1, 1, "", "the base"), new RowPanel.Mark(0, multiple, "", words));
         return new RowPanel.Row(
-                labels.of(delta.cell()), measurements(delta), new RowPanel.Span(low, high, false), marks);
+                labels.of(delta.cell()),
+                (judgement.sign() + " " + measurements(delta)).strip(),
+                new RowPanel.Span(low, high, false),
+                marks);
     }
 
     private static String caption(List<Delta> all, Map<Metric, List<Delta>> byMetric) {
         List<String> rest = all.stream()
-                .filter(delta -> !hasMultiple(delta) && delta.difference() != 0)
+                .filter(delta -> !hasMultiple(delta) && delta.difference().value() != 0)
                 .map(delta ->
-                        "%s, %s: %s".formatted(delta.cell(), delta.metric().label(), measurements(delta)))
+                        "%s, %s: %s".formatted(delta.cell(), delta.metric().words(), measurements(delta)))
                 .toList();
         int shown = Math.min(MAX_IN_WORDS, rest.size());
         String more = rest.size() > shown ? " and %s more".formatted(rest.size() - shown) : "";
         return Figure.sentences(
                 byMetric.values().stream().anyMatch(deltas -> deltas.size() > MAX_ROWS)
-                        ? "Only the %s cells with the largest changes; the table has all.".formatted(MAX_ROWS)
+                        ? "Only the %s largest changes of each metric; the table has all.".formatted(MAX_ROWS)
                         : "",
-                all.stream().anyMatch(delta -> delta.interval().isPresent()) ? "Lines are 95 % intervals." : "",
+                all.stream().anyMatch(delta -> delta.difference().interval().isPresent())
+                        ? "Lines are 99 % intervals."
+                        : "",
                 rest.isEmpty()
                         ? ""
-                        : "Changed from or to 0, which has no multiple: " + String.join("; ", rest.subList(0, shown))
+                        : "Not drawn, because a value is 0, or usually is: " + String.join("; ", rest.subList(0, shown))
                                 + more + ".");
     }
 }

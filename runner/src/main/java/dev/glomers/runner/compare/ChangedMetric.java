@@ -1,9 +1,6 @@
 package dev.glomers.runner.compare;
 
 import dev.glomers.runner.archive.CellGroup;
-import dev.glomers.runner.archive.Labeled;
-import dev.glomers.runner.report.format.Numbers;
-import dev.glomers.runner.statistics.Interval;
 
 /**
  * A row of the tables for people.
@@ -11,9 +8,8 @@ import dev.glomers.runner.statistics.Interval;
  * @param figure {@code verdict}, or the metric with its unit
  * @param base {@code 1.92}, {@code valid}, {@code 6/6}
  * @param change {@code +25 %}; empty for a verdict, and for measurements that are not comparable
- * @param interval the 95 % interval of the difference: {@code −1.2 to −0.8}, or {@code −45 to −3 points} for a verdict;
- *     empty if there are too few measurements
- * @param judgement {@code worse}, {@code not sure}, {@code n=1}
+ * @param interval that of the change, {@code −8 to +12.5 %}; empty for a verdict, or if there are too few repeats
+ * @param repeats {@code 8}, or {@code 8, 2} if the base has another number than the run; empty for a verdict
  */
 public record ChangedMetric(
         String cell,
@@ -22,64 +18,37 @@ public record ChangedMetric(
         String other,
         String change,
         String interval,
-        String judgement,
-        Direction direction,
-        boolean regression,
+        String repeats,
+        Judgement judgement,
         CellGroup baseCells,
         CellGroup otherCells) {
-    /** With a sign for readers who see no colours. */
-    public enum Direction implements Labeled {
-        WORSE("✗"),
-        BETTER("✓"),
-        NEITHER(" ");
-
-        private final String sign;
-
-        Direction(String sign) {
-            this.sign = sign;
-        }
-
-        public String sign() {
-            return sign;
-        }
-    }
-
-    static ChangedMetric of(CellComparison cell, boolean isRegression) {
-        boolean areRepeated = cell.base().isRepeated() && cell.other().isRepeated();
-        Interval rise = cell.base().passRate().riseTo(cell.other().passRate());
-        String low = Delta.percent(rise.low());
-        Direction direction = switch (cell.change()) {
-            case WORSE -> Direction.WORSE;
-            case BETTER -> Direction.BETTER;
-            case SAME, UNKNOWN -> Direction.NEITHER;
-        };
+    static ChangedMetric of(CellComparison cell, Judgement judgement) {
         return new ChangedMetric(
                 cell.cell(),
                 "verdict",
                 cell.verdictBefore(),
                 cell.verdict(),
                 "",
-                areRepeated && cell.change() != CellComparison.VerdictChange.UNKNOWN
-                        ? low + " to " + Delta.percent(rise.high()) + " points"
-                        : "",
-                cell.judgementInWords(),
-                direction,
-                isRegression,
+                "",
+                "",
+                judgement,
                 cell.base(),
                 cell.other());
     }
 
-    static ChangedMetric of(CellComparison cell, Delta delta, Direction direction, boolean isRegression) {
+    static ChangedMetric of(CellComparison cell, Delta delta, Judgement judgement) {
+        boolean isComparable = judgement != Judgement.NOT_COMPARABLE;
+        int before = delta.base().count();
+        int after = delta.other().count();
         return new ChangedMetric(
                 delta.cell(),
-                Numbers.head(delta.metric()),
+                delta.title(),
                 delta.before(),
                 delta.after(),
-                delta.judgement() == Delta.Judgement.INCOMPARABLE ? "" : delta.changeInWords(),
-                delta.interval().map(Delta::signed).orElse(""),
-                delta.judgementInWords(),
-                direction,
-                isRegression,
+                isComparable ? delta.changeInWords() : "",
+                isComparable ? delta.intervalInWords() : "",
+                before == after ? Integer.toString(before) : before + ", " + after,
+                judgement,
                 cell.base(),
                 cell.other());
     }

@@ -10,24 +10,21 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
-import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Compares runs with a base run, which it calls {@code base} or {@code baseline release-1}. */
-public record ComparisonReport(Run baseRun, String baseName, List<RunComparison> runs) {
+public record ComparisonReport(
+        Run baseRun, String baseName, List<RunComparison> runs, List<Metric> metrics, OptionalDouble threshold) {
     /** The metrics that are compared if the user names none. */
     public static final List<Metric> USUAL_METRICS = Metric.key();
 
     /** How to read a comparison. */
     public static final String EXPLANATION =
-            "✗ marks a regression and ✓ an improvement: a change that is large enough to matter, and that chance does"
-                    + " not explain. Less is better, except for ok-fraction and counts of what succeeded."
-                    + " Metrics are medians over a cell's repetitions. The 95 % interval of a metric is that"
-                    + " of the difference of the"
-                    + " medians (percentile bootstrap, seeded), and that of a verdict is that of the difference of the"
-                    + " pass rates (Newcombe). If an interval contains 0, the change may be chance: not sure. n=1 means"
-                    + " one sample, which is too few for an interval. Such a change is marked only if both"
-                    + " runs used the same seeds in virtual time, or if it is worse than a threshold allows.";
+            "Metrics are means over a group's repeats. A difference counts as shown only if it is large enough to matter,"
+                    + " and if chance does not explain it, given how many differences were compared. Equal seeds do"
+                    + " not exclude chance once the node differs. A difference is negligible if its whole confidence"
+                    + " interval is too small to matter, and undecided if the repeats show neither.";
 
     private static final int MAX_TEXT_ROWS = 40;
 
@@ -41,11 +38,28 @@ public record ComparisonReport(Run baseRun, String baseName, List<RunComparison>
         JSON
     }
 
-    /** @param threshold the share by which a metric may get worse, 0.05 for 5 %; empty to judge nothing */
+    /** @param threshold the share by which a metric may get worse, 0.05 for 5 %; empty if nothing is to fail */
     public static ComparisonReport of(
             Run base, String baseName, List<Run> others, List<Metric> metrics, OptionalDouble threshold) {
-        Stream<RunComparison> runs = others.stream().map(run -> RunComparison.of(base, run, metrics, threshold));
-        return new ComparisonReport(base, baseName, runs.toList());
+        List<RunComparison> alone = others.stream()
+                .map(run -> RunComparison.of(base, run, metrics, threshold))
+                .toList();
+        int differences =
+                alone.stream().mapToInt(RunComparison::differenceCount).sum();
+        List<RunComparison> runs =
+                alone.stream().map(run -> run.among(differences)).toList();
+        return new ComparisonReport(base, baseName, runs, metrics, threshold);
+    }
+
+    /** The same comparison, after one of its runs has got more repeats. */
+    ComparisonReport with(Run grown) {
+        UnaryOperator<Run> current = run -> run.directory().equals(grown.directory()) ? grown : run;
+        List<Run> others = runs.stream().map(RunComparison::run).map(current).toList();
+        return of(current.apply(baseRun), baseName, others, metrics, threshold);
+    }
+
+    public Conclusion conclusion(RunComparison run) {
+        return run.criteria().comparesEngines() ? EngineAgreement.of(run) : Conclusion.of(run, metrics);
     }
 
     /** How many verdicts and metrics got worse beyond the threshold; 0 without one. */
@@ -87,17 +101,27 @@ public record ComparisonReport(Run baseRun, String baseName, List<RunComparison>
     }
 
     private String text() {
-        List<String> lines = new ArrayList<>(List.of(baseName + ": " + base()));
+        List<String> lines = new ArrayList<>();
         for (RunComparison run : runs) {
-            lines.add("run: " + run.describe());
+            if (!lines.isEmpty()) {
+                lines.add("");
+            }
+            Conclusion conclusion = conclusion(run);
+            lines.add(conclusion.headline());
+            conclusion.findings().forEach(finding -> lines.add("- " + finding));
+            if (!conclusion.advice().isEmpty()) {
+                lines.add(conclusion.advice());
+            }
+            if (!conclusion.command().isEmpty()) {
+                lines.add("    " + conclusion.shellCommand());
+            }
             lines.add("");
             addTable(lines, run.changedVerdicts());
             addTable(lines, run.changedFigures());
+            lines.add(baseName + ": " + base());
+            lines.add("run: " + run.describe());
             lines.addAll(run.notes());
             lines.add(run.summary());
-            if (!run.gate().isEmpty()) {
-                lines.add(run.gate());
-            }
         }
         return String.join("\n", lines) + "\n";
     }
@@ -109,10 +133,7 @@ public record ComparisonReport(Run baseRun, String baseName, List<RunComparison>
         List<ChangedMetric> shown = rows.stream().limit(MAX_TEXT_ROWS).toList();
         List<TextTable.Column<ChangedMetric>> columns = new ArrayList<>();
         for (ChangeColumn column : ChangeColumn.of(shown)) {
-            columns.add(new TextTable.Column<>(column.title(), column.isNumber(), row -> {
-                boolean isRegression = column == ChangeColumn.JUDGEMENT && row.regression();
-                return column.text(row) + (isRegression ? ", regression" : "");
-            }));
+            columns.add(new TextTable.Column<>(column.title(rows), column.isNumber(), column::text));
         }
         lines.addAll(new TextTable<>(columns).lines(shown));
         if (rows.size() > MAX_TEXT_ROWS) {

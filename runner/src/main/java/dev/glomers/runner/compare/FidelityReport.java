@@ -70,9 +70,7 @@ public record FidelityReport(Run maelstrom, Run bench, List<CellComparison> cell
     }
 
     public String verdicts() {
-        long same = cells.stream()
-                .filter(it -> it.change() == CellComparison.VerdictChange.SAME)
-                .count();
+        long same = cells.stream().filter(it -> it.hasSameVerdict()).count();
         return "the same in " + same + " of " + Plural.of(cells.size(), "cell");
     }
 
@@ -85,7 +83,7 @@ public record FidelityReport(Run maelstrom, Run bench, List<CellComparison> cell
                 delta(cell, metric).ifPresent(it -> {
                     String base = range(metric, it.base());
                     String other = range(metric, it.other());
-                    rows.add(List.of(it.cell(), base, other, it.changeInWords(), why(cell, it)));
+                    rows.add(List.of(it.cell(), base, other, Delta.inWords(it.changeOfMedians()), why(cell, it)));
                 });
             }
             if (!rows.isEmpty()) {
@@ -110,7 +108,8 @@ public record FidelityReport(Run maelstrom, Run bench, List<CellComparison> cell
         }
         // Clients pause for up to twice the mean, so the variance of the number of ops is a third of it.
         double variance = (delta.base().median() + delta.other().median()) / 3;
-        boolean isOfRandomGaps = Math.abs(delta.difference()) <= CERTAIN * Math.sqrt(variance);
+        boolean isOfRandomGaps =
+                Math.abs(delta.other().median() - delta.base().median()) <= CERTAIN * Math.sqrt(variance);
         if (delta.metric() == Metric.OPS && isOfRandomGaps) {
             return "chance: the pauses between ops are random";
         }
@@ -134,9 +133,7 @@ public record FidelityReport(Run maelstrom, Run bench, List<CellComparison> cell
         if (delta.other().count() >= SEVERAL) {
             return "outside the range of the simulator's seeds";
         }
-        return Comparability.hasFaults(cell.base())
-                ? "different faults: " + runs.causeOfDifferentFaults()
-                : "may be chance: too few runs";
+        return cell.hasFaults() ? "different faults: " + runs.causeOfDifferentFaults() : "may be chance: too few runs";
     }
 
     private static boolean isClose(CellComparison cell, Metric metric) {
@@ -144,7 +141,7 @@ public record FidelityReport(Run maelstrom, Run bench, List<CellComparison> cell
     }
 
     private static boolean isClose(Delta delta) {
-        return Math.abs(delta.change()) <= CLOSE;
+        return Math.abs(delta.changeOfMedians()) <= CLOSE;
     }
 
     /** An SVG with the bench's metrics as multiples of Maelstrom's: a row for each cell without faults. */
@@ -157,12 +154,16 @@ public record FidelityReport(Run maelstrom, Run bench, List<CellComparison> cell
                 Metric.of(entry.name()).flatMap(metric -> delta(cell, metric)).ifPresent(delta -> {
                     double multiple = delta.other().median() / delta.base().median();
                     String words = "%s, %s: Maelstrom %s, simulator %s"
-                            .formatted(cell.cell(), Numbers.head(delta.metric()), delta.before(), delta.after());
+                            .formatted(
+                                    cell.cell(),
+                                    Numbers.head(delta.metric()),
+                                    Numbers.figure(delta.metric(), delta.base().median()),
+                                    Numbers.figure(delta.metric(), delta.other().median()));
                     marks.add(new RowPanel.Mark(LEGEND.indexOf(entry), multiple, "", words));
                     spans.add(new RowPanel.Span(Math.min(1, multiple), Math.max(1, multiple), false));
                 });
             }
-            if (!Comparability.hasFaults(cell.base())) {
+            if (!cell.hasFaults()) {
                 rows.add(new RowPanel.Row(cell.cell(), "", CellReference.NONE, spans, marks));
             }
         }

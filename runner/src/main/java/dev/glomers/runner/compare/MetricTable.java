@@ -2,8 +2,11 @@ package dev.glomers.runner.compare;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.glomers.bench.random.Seed;
 import dev.glomers.runner.archive.CsvText;
+import dev.glomers.runner.effects.Difference;
 import dev.glomers.runner.statistics.Interval;
+import dev.glomers.runner.statistics.MedianDifference;
 import dev.glomers.runner.statistics.PassRate;
 import dev.glomers.runner.statistics.Spread;
 import java.util.ArrayList;
@@ -17,9 +20,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The table for programs, with exact numbers. The change is a share of the base, and missing where that is 0. */
+/**
+ * The table for programs, with exact numbers: first the medians, and then the means, on which the judgement rests. The
+ * change is a share of the base, and missing where that is 0.
+ */
 final class MetricTable {
     private static final JsonMapper MAPPER = new JsonMapper();
+    private static final Seed BOOTSTRAP = new Seed(95);
     private static final Pattern WORD_START = Pattern.compile("[-:](.)");
 
     private MetricTable() {}
@@ -48,29 +55,82 @@ final class MetricTable {
         List<Map<String, @Nullable Object>> rows = new ArrayList<>();
         for (RunComparison run : runs) {
             for (CellComparison cell : run.cells()) {
-                PassRate before = cell.base().passRate();
-                PassRate after = cell.other().passRate();
-                Map<String, @Nullable Object> verdict = row(run, cell, "pass-rate", before.total(), after.total());
-                double change = (after.fraction() - before.fraction()) / before.fraction();
-                boolean isJudged = cell.change() != CellComparison.VerdictChange.UNKNOWN;
-                Optional<Interval> rise = isJudged ? Optional.of(before.riseTo(after)) : Optional.empty();
-                putMeasurements(verdict, before.fraction(), after.fraction(), change, rise);
-                verdict.put("judgement", cell.judgementInWords());
-                verdict.put("regression", run.isRegression(cell));
-                rows.add(verdict);
-                for (Delta delta : cell.deltas()) {
-                    String metric = delta.metric().label();
-                    Spread base = delta.base();
-                    Spread other = delta.other();
-                    Map<String, @Nullable Object> row = row(run, cell, metric, base.count(), other.count());
-                    putMeasurements(row, base.median(), other.median(), delta.change(), delta.interval());
-                    row.put("judgement", delta.judgementInWords());
-                    row.put("regression", run.isRegression(delta));
-                    rows.add(row);
-                }
+                rows.add(verdictRow(run, cell));
+                cell.deltas().forEach(delta -> rows.add(metricRow(run, cell, delta)));
             }
         }
+        for (Map<String, @Nullable Object> row : rows) {
+            row.replaceAll((name, value) -> value instanceof Double number && !Double.isFinite(number) ? null : value);
+        }
         return rows;
+    }
+
+    private static Map<String, @Nullable Object> verdictRow(RunComparison run, CellComparison cell) {
+        PassRate before = cell.base().passRate();
+        PassRate after = cell.other().passRate();
+        Judgement judgement = run.judgement(cell);
+        Map<String, @Nullable Object> row = row(run, cell, "pass-rate", before.total(), after.total());
+        double change = (after.fraction() - before.fraction()) / before.fraction();
+        Optional<Interval> rise =
+                judgement == Judgement.NOT_JUDGED ? Optional.empty() : Optional.of(before.riseTo(after));
+        putMeasurements(row, before.fraction(), after.fraction(), change, rise);
+        row.put("judgement", verdictKey(cell, judgement));
+        row.put("regression", run.failsGate(judgement));
+        putMeans(row, before.fraction(), after.fraction(), Optional.empty());
+        return row;
+    }
+
+    private static String verdictKey(CellComparison cell, Judgement judgement) {
+        boolean failed = cell.base().passRate().hasFailures();
+        boolean fails = cell.other().passRate().hasFailures();
+        return switch (judgement) {
+            case REGRESSION, NEW_FAILURE -> failed ? "fails more often" : "fails";
+            case IMPROVEMENT -> fails ? "fails less often" : "passes";
+            case SAME -> failed ? "fails, as before" : "passes, as before";
+            case NOT_JUDGED -> cell.isDisturbed() ? "not judged: the machine was busy" : "did not run in both";
+            default -> key(judgement);
+        };
+    }
+
+    private static Map<String, @Nullable Object> metricRow(RunComparison run, CellComparison cell, Delta delta) {
+        Spread base = delta.base();
+        Spread other = delta.other();
+        Judgement judgement = run.judgement(delta);
+        Map<String, @Nullable Object> row = row(run, cell, delta.metric().label(), base.count(), other.count());
+        putMeasurements(row, base.median(), other.median(), delta.changeOfMedians(), intervalOfMedians(cell, delta));
+        row.put("judgement", key(judgement));
+        row.put("regression", run.failsGate(judgement));
+        Difference means = delta.difference();
+        putMeans(row, means.before(), means.after(), means.interval());
+        return row;
+    }
+
+    /** Scripts depend on these words. */
+    private static String key(Judgement judgement) {
+        return switch (judgement) {
+            case REGRESSION -> "worse";
+            case IMPROVEMENT -> "better";
+            case UNDECIDED -> "not sure";
+            default -> judgement.words();
+        };
+    }
+
+    private static Optional<Interval> intervalOfMedians(CellComparison cell, Delta delta) {
+        if (Math.min(delta.base().count(), delta.other().count()) < MedianDifference.FEWEST) {
+            return Optional.empty();
+        }
+        List<Double> before = Delta.judged(cell.base()).figures(delta.metric());
+        List<Double> after = Delta.judged(cell.other()).figures(delta.metric());
+        Seed seed = BOOTSTRAP.fork(cell.base().id()).fork(delta.metric().label());
+        return Optional.of(MedianDifference.interval(before, after, seed));
+    }
+
+    private static void putMeans(
+            Map<String, @Nullable Object> row, double base, double mean, Optional<Interval> interval) {
+        row.put("base-mean", base);
+        row.put("mean", mean);
+        row.put("mean-difference:low", interval.map(Interval::low).orElse(null));
+        row.put("mean-difference:high", interval.map(Interval::high).orElse(null));
     }
 
     private static Map<String, @Nullable Object> row(
@@ -93,7 +153,5 @@ final class MetricTable {
         row.put("change", change);
         row.put("difference:low", interval.map(Interval::low).orElse(null));
         row.put("difference:high", interval.map(Interval::high).orElse(null));
-        row.replaceAll((name, measurement) ->
-                measurement instanceof Double number && !Double.isFinite(number) ? null : measurement);
     }
 }

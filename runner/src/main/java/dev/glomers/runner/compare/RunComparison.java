@@ -1,7 +1,6 @@
 package dev.glomers.runner.compare;
 
 import static java.util.Comparator.comparing;
-import static java.util.Comparator.comparingInt;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
@@ -9,13 +8,11 @@ import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
 import dev.glomers.checkers.advice.Plural;
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunClock;
 import dev.glomers.runner.archive.RunManifest;
-import dev.glomers.runner.compare.ChangedMetric.Direction;
 import dev.glomers.runner.report.format.ProvenanceLines;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -34,7 +31,7 @@ import java.util.stream.Stream;
 public record RunComparison(
         Run base,
         Run run,
-        OptionalDouble threshold,
+        Criteria criteria,
         List<CellComparison> cells,
         List<String> onlyInBase,
         List<String> onlyInRun) {
@@ -93,24 +90,62 @@ public record RunComparison(
             }
         }
         List<String> onlyInRun = after.stream().map(CellGroup::id).toList();
-        return new RunComparison(base, run, threshold, cells, onlyInBase, onlyInRun);
+        // With a threshold, the user asks whether the run is worse, wherever it ran.
+        Criteria criteria = new Criteria(threshold, 1, comparability.harnessesDiffer() && threshold.isEmpty());
+        RunComparison alone = new RunComparison(base, run, criteria, cells, onlyInBase, onlyInRun);
+        return alone.among(alone.differenceCount());
+    }
+
+    int differenceCount() {
+        return (int) cells.stream().mapToLong(CellComparison::differenceCount).sum();
+    }
+
+    /** The same runs, in a comparison that has this many differences in all. */
+    RunComparison among(int differences) {
+        Criteria shared = new Criteria(criteria.threshold(), Math.max(1, differences), criteria.comparesEngines());
+        return new RunComparison(base, run, shared, cells, onlyInBase, onlyInRun);
     }
 
     Stream<Delta> deltas() {
         return cells.stream().flatMap(cell -> cell.deltas().stream());
     }
 
-    boolean isRegression(Delta delta) {
-        return threshold.isPresent() && delta.isRegression(threshold.getAsDouble());
+    Judgement judgement(Delta delta) {
+        return delta.judgement(criteria);
     }
 
-    boolean isRegression(CellComparison cell) {
-        return threshold.isPresent() && cell.change() == CellComparison.VerdictChange.WORSE;
+    /** That of the cell's verdict. */
+    Judgement judgement(CellComparison cell) {
+        return cell.judgement(criteria);
     }
 
-    public long regressions() {
-        return cells.stream().filter(this::isRegression).count()
-                + deltas().filter(this::isRegression).count();
+    private Stream<Judgement> judgements(CellComparison cell) {
+        return Stream.concat(Stream.of(judgement(cell)), cell.deltas().stream().map(this::judgement));
+    }
+
+    /** How many verdicts and metrics have this judgement. */
+    long count(Judgement judgement) {
+        return cells.stream()
+                .flatMap(this::judgements)
+                .filter(judgement::equals)
+                .count();
+    }
+
+    /** The cells in which more seeds could decide something. */
+    List<CellComparison> undecidedCells() {
+        return cells.stream()
+                .filter(cell -> judgements(cell).anyMatch(Judgement::needsMoreSeeds))
+                .toList();
+    }
+
+    /** Whether this judgement makes the exit code 1. A failure is real even if the base only escaped it by chance. */
+    boolean failsGate(Judgement judgement) {
+        return criteria.threshold().isPresent()
+                && (judgement == Judgement.REGRESSION || judgement == Judgement.NEW_FAILURE);
+    }
+
+    long regressions() {
+        return cells.stream().flatMap(this::judgements).filter(this::failsGate).count();
     }
 
     public String describe() {
@@ -124,92 +159,73 @@ public record RunComparison(
                 // valid and 3/3 are the same verdict.
                 .filter(cell -> !cell.base().passRate().isPerfect()
                         || !cell.other().passRate().isPerfect())
-                .sorted(comparing(CellComparison::change))
-                .map(cell -> ChangedMetric.of(cell, isRegression(cell)))
+                .map(cell -> ChangedMetric.of(cell, judgement(cell)))
+                .sorted(comparing(ChangedMetric::judgement))
                 .toList();
     }
 
     /** A metric with the cell that it belongs to. */
-    private record OfCell(CellComparison cell, Delta delta) {}
-
-    private Stream<OfCell> measurements() {
-        return cells.stream().flatMap(cell -> cell.deltas().stream().map(delta -> new OfCell(cell, delta)));
+    private record OfCell(CellComparison cell, Delta delta, Judgement judgement) {
+        ChangedMetric row() {
+            return ChangedMetric.of(cell, delta, judgement);
+        }
     }
 
-    /**
-     * Metrics that changed: regressions, improvements, unmarked and incomparable ones, each from the largest change
-     * down.
-     */
+    private Stream<OfCell> measurements() {
+        return cells.stream()
+                .flatMap(cell -> cell.deltas().stream().map(delta -> new OfCell(cell, delta, judgement(delta))));
+    }
+
+    /** Metrics that changed, in the order of their judgements, and then from the largest change down. */
     public List<ChangedMetric> changedFigures() {
         return measurements()
-                .filter(it -> isRegression(it.delta()) || !it.delta().looksTheSame())
-                .sorted(comparing(OfCell::delta, comparingInt(this::rank).thenComparing(it -> -Math.abs(it.change()))))
-                .map(this::row)
+                .filter(it -> !it.delta().difference().isIdentical())
+                .sorted(comparing(OfCell::judgement)
+                        .thenComparing(it -> -Math.abs(it.delta().difference().change())))
+                .map(OfCell::row)
                 .toList();
     }
 
-    private int rank(Delta delta) {
-        return switch (direction(delta)) {
-            case WORSE -> 0;
-            case BETTER -> 1;
-            case NEITHER -> delta.judgement() == Delta.Judgement.INCOMPARABLE ? 3 : 2;
-        };
-    }
-
-    /**
-     * A cross means a regression. A threshold replaces our own idea of one, so that crosses and the exit code agree.
-     */
-    Direction direction(Delta delta) {
-        if (!delta.isTowardWorse()) {
-            return delta.isClear() ? Direction.BETTER : Direction.NEITHER;
-        }
-        boolean isWorse = threshold.isPresent() ? isRegression(delta) : delta.isClear();
-        return isWorse ? Direction.WORSE : Direction.NEITHER;
-    }
-
-    private ChangedMetric row(OfCell measurement) {
-        Delta delta = measurement.delta();
-        return ChangedMetric.of(measurement.cell(), delta, direction(delta), isRegression(delta));
-    }
-
     public List<ChangedMetric> allFigures() {
-        return measurements().map(this::row).toList();
+        return measurements().map(OfCell::row).toList();
     }
 
-    /** {@code 12 cells in both. Verdicts: 1 worse, 11 the same. Figures: 3 worse, 40 the same.} */
+    /** {@code 12 cells in both. Verdicts: 1 worse, 11 the same. Metrics: 3 undecided, 40 the same.} */
     public String summary() {
-        String verdicts = counts(cells.stream().map(CellComparison::change), change -> switch (change) {
-            case WORSE -> "worse";
-            case BETTER -> "better";
-            case SAME -> "the same";
-            case UNKNOWN -> "not judged in both";
-        });
-        String measurements = counts(deltas().map(Delta::judgement), Delta.Judgement::words);
-        return Plural.of(cells.size(), "cell") + " in both. Verdicts: " + verdicts + "."
+        String measurements = counts(deltas().map(this::judgement));
+        return counted(cells.size()) + " in both. Verdicts: "
+                + counts(cells.stream().map(this::judgement)) + "."
                 + (measurements.isEmpty() ? "" : " Metrics: " + measurements + ".");
     }
 
-    private static <T extends Comparable<T>> String counts(Stream<T> all, Function<T, String> words) {
-        return all.collect(groupingBy(each -> each, TreeMap::new, counting())).entrySet().stream()
-                .map(count -> count.getValue() + " " + words.apply(count.getKey()))
-                .collect(joining(", "));
+    /** {@code 3 cells}, or {@code 3 groups} if the runs have repeats. */
+    String counted(int count) {
+        boolean areRepeated = cells.stream()
+                .anyMatch(it -> it.base().isRepeated() || it.other().isRepeated());
+        return Plural.of(count, areRepeated ? "group" : "cell");
     }
 
-    /** Whether there are regressions; empty without a threshold. */
-    public String gate() {
-        if (threshold.isEmpty()) {
-            return "";
-        }
-        String regressions = regressions() == 0 ? "No regression" : Plural.of(regressions(), "regression");
-        return regressions + " beyond " + UnitFormat.threeDigits(100 * threshold.getAsDouble()) + " %.";
+    private static String counts(Stream<Judgement> all) {
+        return all.collect(groupingBy(each -> each, TreeMap::new, counting())).entrySet().stream()
+                .map(count -> count.getKey().counted(count.getValue()))
+                .collect(joining(", "));
     }
 
     /** Differences between the runs that limit what the metrics mean. */
     public List<String> notes() {
-        List<Comparability.Obstacle> obstacles = deltas().filter(it -> it.judgement() == Delta.Judgement.INCOMPARABLE)
+        List<Comparability.Obstacle> obstacles = deltas().filter(it -> judgement(it) == Judgement.NOT_COMPARABLE)
                 .map(Delta::obstacle)
                 .toList();
-        List<String> notes = new ArrayList<>(new Comparability(base.manifest(), run.manifest()).notes(obstacles));
+        boolean hasFaults = cells.stream().anyMatch(CellComparison::hasFaults);
+        List<String> notes =
+                new ArrayList<>(new Comparability(base.manifest(), run.manifest()).notes(obstacles, hasFaults));
+        List<String> disturbed = cells.stream()
+                .filter(CellComparison::isDisturbed)
+                .map(CellComparison::cell)
+                .toList();
+        if (!disturbed.isEmpty()) {
+            notes.add("Not judged, because the machine was busy: " + some(disturbed) + ".");
+        }
         cells.stream()
                 .filter(cell -> !cell.differences().isEmpty())
                 .collect(groupingBy(
@@ -225,7 +241,7 @@ public record RunComparison(
         return notes;
     }
 
-    private static String some(List<String> ids) {
+    static String some(List<String> ids) {
         String shown = String.join(", ", ids.subList(0, Math.min(MAX_IDS, ids.size())));
         return ids.size() > MAX_IDS ? shown + " and " + (ids.size() - MAX_IDS) + " more" : shown;
     }

@@ -33,8 +33,18 @@ public record Estimate(double value, double standardError, double degreesOfFreed
 
     /** Half the width of the 95 % confidence interval. */
     public double margin() {
+        return margin(0.05);
+    }
+
+    /** The confidence interval that misses the true value with this probability. */
+    public Interval interval(double errorRate) {
+        double margin = margin(errorRate);
+        return new Interval(value - margin, value + margin);
+    }
+
+    private double margin(double errorRate) {
         return standardError < ROUNDING
                 ? 0
-                : standardError * TDistribution.of(degreesOfFreedom).inverseSurvivalProbability(0.025);
+                : standardError * TDistribution.of(degreesOfFreedom).inverseSurvivalProbability(errorRate / 2);
     }
 }

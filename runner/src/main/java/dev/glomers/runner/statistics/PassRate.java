@@ -1,6 +1,7 @@
 package dev.glomers.runner.statistics;
 
 import java.util.Locale;
+import org.apache.commons.statistics.distribution.HypergeometricDistribution;
 import org.apache.commons.statistics.interval.BinomialConfidenceInterval;
 
 /** How many of several tries passed. */
@@ -60,6 +61,16 @@ public record PassRate(int passes, int total) {
         double down = Math.hypot(other.fraction() - there.low(), here.high() - fraction());
         double up = Math.hypot(there.high() - other.fraction(), fraction() - here.low());
         return new Interval(rise - down, rise + up);
+    }
+
+    /** The probability that chance alone makes two rates differ this much, in either direction (Fisher's exact test). */
+    public double pValue(PassRate other) {
+        if (isEmpty() || other.isEmpty()) {
+            return 1;
+        }
+        var passesHere = HypergeometricDistribution.of(total + other.total, passes + other.passes, total);
+        double tail = Math.min(passesHere.cumulativeProbability(passes), passesHere.survivalProbability(passes - 1));
+        return Math.min(1, 2 * tail);
     }
 
     /** {@code 83 % (44–97)}; a dash without a try. */

@@ -33,6 +33,7 @@ public final class SampleCells {
     private Duration duration = Duration.ofMillis(1234);
 
     private boolean isDisturbed;
+    private long seed = 4711;
 
     private SampleCells(String id) {
         this.id = id;
@@ -75,6 +76,11 @@ public final class SampleCells {
     /** Takes all figures away again. */
     public SampleCells withoutFigures() {
         metrics.clear();
+        return this;
+    }
+
+    public SampleCells seeded(long ofTest) {
+        seed = ofTest;
         return this;
     }
 
@@ -143,7 +149,7 @@ public final class SampleCells {
                 grade,
                 results,
                 metrics,
-                4711L,
+                seed,
                 "embedded",
                 "bench 1.0.0",
                 argv(),

@@ -42,7 +42,7 @@ final class CompareCommandIT {
     @BeforeEach
     void twoRuns() {
         first = run(1.0);
-        second = run(1.2);
+        second = run(2.0);
     }
 
     @Test
@@ -59,7 +59,7 @@ final class CompareCommandIT {
     @Test
     void aRegressionBeyondTheThresholdIsExitCodeOne() {
         assertEquals(1, glomers("compare", first, second, "--threshold", "5%").exitCode());
-        assertEquals(0, glomers("compare", first, second, "--threshold", "25%").exitCode());
+        assertEquals(0, glomers("compare", first, second, "--threshold", "125%").exitCode());
         assertEquals(0, glomers("compare", second, first, "--threshold", "5%").exitCode());
         assertEquals(0, glomers("compare", first, second).exitCode(), "nothing was to be judged");
     }
@@ -81,6 +81,23 @@ final class CompareCommandIT {
         assertEquals(2, printed.exitCode());
         assertTrue(printed.err().contains("no baseline \"release-2\""), printed.err());
         assertTrue(printed.err().contains("one of release-1"), printed.err());
+    }
+
+    @Test
+    void seedsAreNotAddedToARunThatDoesNotRecordItsInputs() {
+        Printed printed = glomers("compare", first, run(1.1), "--add-seeds");
+        assertEquals(2, printed.exitCode());
+        assertTrue(printed.err().contains("can't get more seeds"), printed.err());
+        assertTrue(printed.out().contains("1 undecided difference"), printed.out());
+    }
+
+    @Test
+    void aLimitOfRepeatsNeedsAddSeedsAndAUsefulValue() {
+        assertEquals(2, glomers("compare", first, second, "--max-repeats", "8").exitCode());
+        assertEquals(
+                2,
+                glomers("compare", first, second, "--add-seeds", "--max-repeats", "0")
+                        .exitCode());
     }
 
     @Test

@@ -80,31 +80,53 @@ final class ComparabilityTest {
     @Test
     void incomparableFiguresComeLastAndHideNoRegression() {
         Run maelstrom = run(MAELSTROM, VIRTUAL, "none", Map.of(Metric.OP_P50, 0.064, Metric.MSGS_PER_OP, 1.0));
-        Run bench = run(BENCH, VIRTUAL, "none", Map.of(Metric.OP_P50, 0.389, Metric.MSGS_PER_OP, 1.5));
+        Run bench = run(BENCH, VIRTUAL, "none", Map.of(Metric.OP_P50, 0.389, Metric.MSGS_PER_OP, 2.0));
         List<String> rows = compare(maelstrom, bench, OptionalDouble.of(0.05)).runs().get(0).changedFigures().stream()
-                .map(row -> row.direction().sign() + row.figure() + " " + row.judgement())
+                .map(row -> row.figure() + ": " + row.judgement())
                 .toList();
-        assertEquals(List.of("✗msgs-per-op n=1", " op-latency.p50 ms not comparable"), rows);
+        assertEquals(
+                List.of("messages per operation: REGRESSION", "median operation latency (ms): NOT_COMPARABLE"), rows);
+    }
+
+    @Test
+    void enginesAgreeOrDifferAndNeitherIsARegression() {
+        Run maelstrom = run(
+                MAELSTROM,
+                VIRTUAL,
+                "none",
+                Map.of(Metric.OK_FRACTION, 1.0, Metric.MSGS_PER_OP, 1.0, Metric.OP_P95, 60.0));
+        Run bench = run(
+                BENCH, VIRTUAL, "none", Map.of(Metric.OK_FRACTION, 1.0, Metric.MSGS_PER_OP, 2.0, Metric.OP_P95, 66.0));
+        ComparisonReport report = compare(maelstrom, bench, OptionalDouble.empty());
+        String headline =
+                "The simulator and Maelstrom give the same verdict in 1 of 1 cell. Of 3 comparable measurements,"
+                        + " they agree in 1 and differ in 1; 1 is undecided.";
+        assertTrue(report.as(Format.TEXT).startsWith(headline + "\n- Messages per operation"), report.as(Format.TEXT));
+        for (Format format : List.of(Format.TEXT, Format.MARKDOWN, Format.HTML)) {
+            String text = report.as(format);
+            assertTrue(text.contains(headline) && text.indexOf(headline) < text.indexOf("trial/2026"), text);
+            assertFalse(text.contains("✗"), text);
+        }
     }
 
     @ParameterizedTest
     @CsvSource({
-        "true, STABLE_MAX, 3038, 3039, NEITHER",
-        "true, STABLE_MAX, 3039, 3038, NEITHER",
-        "true, OP_P50, 0.39, 0.52, NEITHER",
-        "true, STABLE_MAX, 3038, 4000, WORSE",
-        "true, STABLE_MAX, 4000, 3038, BETTER",
-        "true, OK_FRACTION, 1, 0.98, WORSE",
-        "false, STABLE_MAX, 3038, 4000, NEITHER"
+        "true, STABLE_MAX, 3038, 3039, UNDECIDED",
+        "true, OP_P50, 0.39, 0.52, NEGLIGIBLE",
+        "true, STABLE_MAX, 3038, 4000, UNDECIDED",
+        "true, STABLE_MAX, 4000, 3038, UNDECIDED",
+        "true, OK_FRACTION, 1, 0.5, UNDECIDED",
+        "true, DOWNTIME, 0, 9000, UNDECIDED",
+        "false, STABLE_MAX, 3038, 4000, UNDECIDED"
     })
-    void aSingleFigureIsMarkedOnlyIfItsChangeMattersAndTheSeedRepeatsTheTest(
-            boolean isVirtual, Metric metric, double before, double after, ChangedMetric.Direction direction) {
+    void oneTestWithFaultsShowsNoRegressionEvenWithTheSameSeed(
+            boolean isVirtual, Metric metric, double before, double after, Judgement judgement) {
         String reason = isVirtual ? VIRTUAL : REAL;
         ComparisonReport report = compare(
                 run(BENCH, reason, "partition", Map.of(metric, before)),
                 run(BENCH, reason, "partition", Map.of(metric, after)),
                 OptionalDouble.empty());
-        assertEquals(direction, report.runs().get(0).changedFigures().get(0).direction());
+        assertEquals(judgement, report.runs().get(0).changedFigures().get(0).judgement());
         assertFalse(report.as(Format.TEXT).contains("interval"), "an empty column is left out");
     }
 }

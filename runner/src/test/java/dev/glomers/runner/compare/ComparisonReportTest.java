@@ -53,6 +53,7 @@ final class ComparisonReportTest {
             cells.add(SampleCells.cell("3d,seed=" + seed)
                     .named("3d")
                     .with(Map.of("seed", seed))
+                    .seeded(i)
                     .expectValid()
                     .with(Metric.MSGS_PER_OP, messages[i]));
         }
@@ -68,6 +69,7 @@ final class ComparisonReportTest {
             before.add(SampleCells.cell("3c,seed=" + seed)
                     .named("3c")
                     .with(parameters)
+                    .seeded(seed)
                     .expectValid()
                     .with(Metric.MSGS_PER_OP, 2 + seed * 0.01)
                     .with(Metric.STABLE_MAX, 9000 + seed * 100)
@@ -75,6 +77,7 @@ final class ComparisonReportTest {
             after.add(SampleCells.cell("3c,seed=" + seed)
                     .named("3c")
                     .with(parameters)
+                    .seeded(seed)
                     .expectValid()
                     .ended(seed == 3 ? CellStatus.INVALID : CellStatus.VALID, 1, seed == 3 ? "Lost 17" : "")
                     .with(Metric.MSGS_PER_OP, 2.5 + seed * 0.01)
@@ -84,7 +87,7 @@ final class ComparisonReportTest {
         before.add(once(1.92));
         after.add(once(1.08));
         before.add(SampleCells.cell("4").named("4").expectValid().with(Metric.LOST_COUNT, 0));
-        after.add(SampleCells.cell("4").named("4").expectValid().with(Metric.LOST_COUNT, 3));
+        after.add(SampleCells.cell("4").named("4").expectValid().with(Metric.LOST_COUNT, 30));
         before.add(SampleCells.cell("5")
                 .named("5")
                 .with(Map.of("rate", "100"))
@@ -136,14 +139,14 @@ final class ComparisonReportTest {
                 .named("3d")
                 .with(Metric.STABLE_P50, 420)
                 .expectBelow(Metric.STABLE_P50, 400, "< 400 ms");
-        assertEquals(2, compare(base, run(slow)).regressions(), "the verdict and the figure");
+        assertEquals(1, compare(base, run(slow)).regressions(), "the verdict");
         ComparisonReport report = compare(base, run(slow.disturbed()));
         assertEquals(0, report.regressions());
         String text = report.as(Format.TEXT);
-        assertTrue(text.contains("Verdicts: 1 not judged in both."), text);
-        assertTrue(text.contains("Metrics: 1 not judged, because the machine was busy."), text);
+        assertTrue(text.contains("Verdicts: 1 not judged. Metrics: 1 not judged."), text);
+        assertTrue(text.contains("Not judged, because the machine was busy: 3d."), text);
         assertTrue(text.contains("valid, disturbed"), text);
-        assertFalse(text.contains("regression,"), text);
+        assertTrue(text.startsWith("Nothing could be judged."), text);
     }
 
     @Test
@@ -155,12 +158,72 @@ final class ComparisonReportTest {
     }
 
     @Test
-    void oneSampleIsNoJudgementButTheGateTakesItAsItStands() {
+    void theGateSaysThatOneTestCannotDecideASmallChange() {
         ComparisonReport report = compare(run(once(1.0)), run(once(1.2)));
-        assertTrue(report.as(Format.TEXT).contains("+20 %"), report.as(Format.TEXT));
-        assertTrue(report.as(Format.TEXT).contains("n=1, regression"), report.as(Format.TEXT));
+        String text = report.as(Format.TEXT);
+        assertTrue(text.startsWith("No regression beyond 5 % is shown, but the repeats do not rule one out"), text);
+        assertTrue(text.contains("+20 %"), text);
         assertFalse(report.as(Format.CSV).contains("worse"), report.as(Format.CSV));
+        assertEquals(0, report.regressions());
+    }
+
+    @Test
+    void theGateCatchesTwiceTheMessagesWithoutFaultsInOneTest() {
+        assertEquals(1, compare(run(once(1.0)), run(once(2.0))).regressions());
+    }
+
+    @Test
+    void aFailureUnderFaultsFailsTheGateButGetsNoCrossWithoutEvidence() {
+        Map<String, String> faults = Map.of("nemesis", "partition");
+        Run passes = run(once(1).with(faults));
+        Run fails = run(once(1).with(faults).ended(CellStatus.INVALID, 1, "Lost 17"));
+        ComparisonReport report = compare(passes, fails);
         assertEquals(1, report.regressions());
+        assertEquals(
+                Judgement.NEW_FAILURE,
+                report.runs().get(0).changedVerdicts().get(0).judgement());
+        assertEquals(
+                Judgement.UNDECIDED,
+                compare(fails, passes).runs().get(0).changedVerdicts().get(0).judgement());
+    }
+
+    @Test
+    void aCellThatAlwaysFailsUnderFaultsWhereTheBaseNeverDidIsARegression() {
+        SampleCells[] before = seeds(1, 1, 1, 1, 1, 1);
+        SampleCells[] after = seeds(1, 1, 1, 1, 1, 1);
+        for (int i = 0; i < before.length; i++) {
+            before[i].with(Map.of("nemesis", "kill"));
+            after[i].with(Map.of("nemesis", "kill")).ended(CellStatus.INVALID, 1, "Lost 17");
+        }
+        assertEquals(
+                Judgement.REGRESSION,
+                compare(run(before), run(after))
+                        .runs()
+                        .get(0)
+                        .changedVerdicts()
+                        .get(0)
+                        .judgement());
+    }
+
+    @Test
+    void aChangeIsNegligibleOnlyIfItsWholeIntervalIs() {
+        Run base = run(seeds(1, 2, 3, 4));
+        assertEquals(
+                Judgement.NEGLIGIBLE,
+                compare(base, run(seeds(1.01, 2.02, 3.01, 4.01)))
+                        .runs()
+                        .get(0)
+                        .changedFigures()
+                        .get(0)
+                        .judgement());
+        assertEquals(
+                Judgement.UNDECIDED,
+                compare(base, run(seeds(2, 1, 4, 3.05)))
+                        .runs()
+                        .get(0)
+                        .changedFigures()
+                        .get(0)
+                        .judgement());
     }
 
     @Test
@@ -181,7 +244,7 @@ final class ComparisonReportTest {
     void aChangeThatMayBeChanceIsNoRegressionHoweverGreat() {
         ComparisonReport report = compare(run(seeds(1, 9, 2, 8, 3, 7)), run(seeds(2, 9, 3, 9, 8, 7)));
         assertEquals(0, report.regressions());
-        assertTrue(report.as(Format.TEXT).contains("not sure"), report.as(Format.TEXT));
+        assertTrue(report.as(Format.TEXT).contains("undecided"), report.as(Format.TEXT));
     }
 
     @Test
@@ -189,26 +252,26 @@ final class ComparisonReportTest {
         ComparisonReport report =
                 compare(run(seeds(1, 1.01, 1.02, 1.03, 1.04)), run(seeds(1.2, 1.21, 1.22, 1.23, 1.24)));
         assertEquals(1, report.regressions());
-        assertTrue(report.as(Format.TEXT).contains("worse, regression"), report.as(Format.TEXT));
+        assertTrue(report.as(Format.TEXT).startsWith("1 regression beyond 5 %."), report.as(Format.TEXT));
     }
 
     @Test
     void whatRoseFromNothingIsBeyondEveryThreshold() {
         SampleCells none = SampleCells.cell("a").expectValid().with(Metric.LOST_COUNT, 0);
-        SampleCells some = SampleCells.cell("a").expectValid().with(Metric.LOST_COUNT, 1);
+        SampleCells some = SampleCells.cell("a").expectValid().with(Metric.LOST_COUNT, 12);
         ComparisonReport report = compare(run(none), run(some));
         assertEquals(1, report.regressions());
         assertTrue(report.as(Format.TEXT).contains("from 0"), report.as(Format.TEXT));
     }
 
     @Test
-    void withoutAThresholdNothingIsJudged() {
+    void withoutAThresholdNothingFails() {
         Run base = run(once(1.0));
         Run other = run(once(5.0).ended(CellStatus.INVALID, 1, "Lost 17"));
         ComparisonReport report = ComparisonReport.of(
                 base, "base", List.of(other), ComparisonReport.USUAL_METRICS, OptionalDouble.empty());
         assertEquals(0, report.regressions());
-        assertFalse(report.as(Format.TEXT).contains("regression"), report.as(Format.TEXT));
+        assertTrue(report.as(Format.TEXT).startsWith("2 regressions."), report.as(Format.TEXT));
     }
 
     @Test
@@ -224,7 +287,7 @@ final class ComparisonReportTest {
     void aRepeatedCellIsComparedWithOneThatWasRunOnce() {
         ComparisonReport report = compare(run(once(1.0)), run(seeds(1.5, 1.5, 1.5, 1.5, 1.5)));
         assertEquals(1, report.cellsInCommon());
-        assertTrue(report.as(Format.TEXT).contains("n=1"), report.as(Format.TEXT));
+        assertTrue(report.as(Format.TEXT).contains("1, 5"), report.as(Format.TEXT));
     }
 
     @Test
@@ -265,7 +328,7 @@ final class ComparisonReportTest {
         assertFalse(compare(run(once(2)), run(once(2))).as(Format.HTML).contains(heading));
 
         String page = compare(run(once(0)), run(once(1))).as(Format.HTML);
-        assertTrue(page.contains("Changed from or to 0, which has no multiple: 3d, msgs-per-op: 0 → 1."), page);
+        assertTrue(page.contains("a value is 0, or usually is: 3d, messages per operation: 0 → 1."), page);
         assertFalse(page.contains("only zeros"), page);
     }
 
@@ -273,7 +336,7 @@ final class ComparisonReportTest {
     void thePageHasEveryFigureOfEveryCell() {
         List<Run> runs = everything();
         String page = compare(runs.get(0), runs.get(1)).as(Format.HTML);
-        assertTrue(page.contains("3 regressions beyond 5 %."), page);
+        assertTrue(page.contains("<h1>2 regressions beyond 5 %, 1 new failure"), page);
         assertTrue(page.contains("Every metric of every cell"), page);
         assertEquals(
                 6, page.split("<th scope=\"row\">3c</th>", -1).length - 1, "a verdict, 2 figures that changed, all 3");

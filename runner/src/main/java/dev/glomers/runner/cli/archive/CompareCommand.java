@@ -15,6 +15,8 @@ import dev.glomers.runner.cli.common.Terminal.Style;
 import dev.glomers.runner.compare.ComparisonReport;
 import dev.glomers.runner.compare.ComparisonReport.Format;
 import dev.glomers.runner.compare.FidelityReport;
+import dev.glomers.runner.compare.Judgement;
+import dev.glomers.runner.compare.MoreSeeds;
 import dev.glomers.runner.text.UserError;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,18 +38,22 @@ import picocli.CommandLine.Parameters;
 @Command(name = "compare", description = """
                 Compare runs with the first one, or with a baseline.
 
-                The command shows the verdicts that changed, then the metrics that changed, and whether a change may
-                be due to chance. The runs may have used different engines. See docs/guides/compare.md.
+                The command begins with its conclusion, and judges each difference as a regression, an improvement,
+                negligible, or undecided. It marks a change only if chance does not explain it. The runs may have
+                used different engines. See docs/guides/compare.md.
 
-                With --threshold, the exit code is 1 if a verdict got worse, or if a metric got worse by more than the
-                threshold. If a cell has four or more repetitions, the change of a metric must also be statistically
-                significant.
+                With --threshold, the exit code is 1 if a verdict got worse, or if a metric is shown to be worse by
+                more than the threshold. Undecided differences do not change the exit code, and --add-seeds runs
+                more tests to decide them.
                 """, footer = """
                 glomers compare broadcast --baseline --threshold 5%
+                glomers compare before after --add-seeds
                 glomers compare broadcast/RUN-1 broadcast/RUN-2 --output compare.html
                 """)
 public final class CompareCommand extends ArchiveCommand {
     private static final Pattern SHARE = Pattern.compile("(\\d{1,6}(?:\\.\\d{1,6})?)\\s*(%?)");
+    private static final Map<Judgement, Style> STYLES = Map.of(
+            Judgement.REGRESSION, Style.BAD, Judgement.NEW_FAILURE, Style.BAD, Judgement.IMPROVEMENT, Style.GOOD);
 
     @Parameters(
             arity = "1..*",
@@ -73,11 +79,24 @@ public final class CompareCommand extends ArchiveCommand {
     private @Nullable String threshold;
 
     @Option(
+            names = "--add-seeds",
+            description = "Add repeats with new seeds to the runs, until each difference is decided or shown to be"
+                    + " negligible. The nodes of the runs must still be where they were.")
+    private boolean addsSeeds;
+
+    @Option(
+            names = "--max-repeats",
+            paramLabel = "N",
+            description = "With --add-seeds, stop when the undecided groups have this many repeats. Default: "
+                    + MoreSeeds.USUAL_LIMIT + ".")
+    private @Nullable Integer maxRepeats;
+
+    @Option(
             names = "--metric",
             paramLabel = "NAME",
             split = ",",
             description = "Compare these metrics, as in `--metric msgs-per-op,stable-latency.p50`. Default:"
-                    + " success rates, messages per op, latencies, and lost or duplicated values.")
+                    + " throughput, outages, success rates, messages per op, latencies, and lost or duplicated values.")
     private List<String> metrics = new ArrayList<>();
 
     @Option(
@@ -101,7 +120,7 @@ public final class CompareCommand extends ArchiveCommand {
     private boolean fidelity;
 
     @Override
-    protected ExitCode run() {
+    protected ExitCode run() throws InterruptedException {
         if (output != null && !Files.isDirectory(output.toAbsolutePath().resolveSibling(""))) {
             throw new UserError(
                     "--output: found " + output + ", whose directory does not exist\n    create the directory first");
@@ -112,7 +131,12 @@ public final class CompareCommand extends ArchiveCommand {
         }
         Format wanted = format();
         OptionalDouble limit = threshold == null ? OptionalDouble.empty() : OptionalDouble.of(share(threshold));
+        int mostRepeats = mostRepeats();
         ComparisonReport report = compare(metrics(), limit);
+        SeedProcess seeds = new SeedProcess(spec().root().userObject().getClass(), err());
+        if (addsSeeds) {
+            report = MoreSeeds.untilDecided(report, mostRepeats, seeds);
+        }
         if (output != null || wanted == Format.TEXT) {
             print(report);
         } else {
@@ -121,7 +145,17 @@ public final class CompareCommand extends ArchiveCommand {
         if (output != null) {
             write(output, report.as(wanted, output.toAbsolutePath().resolveSibling("")));
         }
-        return report.regressions() == 0 ? ExitCode.MET : ExitCode.MISSED;
+        return report.regressions() == 0 ? seeds.exitCode() : ExitCode.MISSED;
+    }
+
+    private int mostRepeats() {
+        if (maxRepeats == null) {
+            return MoreSeeds.USUAL_LIMIT;
+        }
+        UserError.require(addsSeeds, "--max-repeats", "no --add-seeds beside it", "both, or only --add-seeds");
+        boolean isInRange = maxRepeats >= 2 && maxRepeats <= MoreSeeds.HIGHEST_LIMIT;
+        UserError.require(isInRange, "--max-repeats", maxRepeats, "2 to " + MoreSeeds.HIGHEST_LIMIT);
+        return maxRepeats;
     }
 
     private void write(Path file, String comparison) {
@@ -130,7 +164,13 @@ public final class CompareCommand extends ArchiveCommand {
     }
 
     private void compareHarnesses() {
-        if (names.size() != 2 || baseline != null || threshold != null || format != null || !metrics.isEmpty()) {
+        boolean hasSeedFlags = addsSeeds || maxRepeats != null;
+        if (names.size() != 2
+                || baseline != null
+                || threshold != null
+                || format != null
+                || !metrics.isEmpty()
+                || hasSeedFlags) {
             throw new UserError(
                     "--fidelity: found " + Plural.of(names.size(), "run")
                             + ", or another flag\n    expected a run on Maelstrom, a run on the simulator, and at most --output");
@@ -216,13 +256,18 @@ public final class CompareCommand extends ArchiveCommand {
 
     private void print(ComparisonReport report) {
         Terminal terminal = terminal();
-        Map<String, Style> gates = new HashMap<>(Map.of("  ✗", Style.BAD, "  ✓", Style.GOOD));
-        report.runs().forEach(run -> gates.put(run.gate(), run.regressions() == 0 ? Style.GOOD : Style.BAD));
-        gates.remove(""); // without a threshold
-        report.as(Format.TEXT).lines().map(Terminal::printable).forEach(line -> {
-            Style style = gates.get(line.matches("  [✗✓].*") ? line.substring(0, 3) : line);
+        Map<String, Style> headlines = new HashMap<>();
+        report.runs().stream()
+                .map(report::conclusion)
+                .forEach(it -> headlines.put(it.headline(), STYLES.getOrDefault(it.overall(), Style.BOLD)));
+        for (String line :
+                report.as(Format.TEXT).lines().map(Terminal::printable).toList()) {
+            Style style = headlines.get(line);
+            for (Map.Entry<Judgement, Style> marked : STYLES.entrySet()) {
+                style = line.startsWith("  " + marked.getKey().sign()) ? marked.getValue() : style;
+            }
             terminal.println(style == null ? line : terminal.styled(line, style));
-        });
+        }
     }
 
     /** Returns 0.05 for {@code 5%} and {@code 0.05}. Rejects {@code 5}, which could mean 5 % or 500 %. */

@@ -7,6 +7,7 @@ import dev.glomers.runner.experiment.ExperimentFiles;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.image.Checkout;
 import dev.glomers.runner.run.InputFiles;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -76,14 +77,21 @@ public record Home(Path folder) {
         for (Cell cell : cells) {
             if (cell.node() instanceof NodeSpec.Command command
                     && command.workplace().isEmpty()) {
-                Path path = command.executable();
-                // Two nodes may have the same label.
-                Path other = files.putIfAbsent("node " + command.label(), path);
-                if (other != null && !other.equals(path)) {
-                    files.put("node " + path, path);
-                }
+                addNode(files, command.executable());
+                // An interpreter stays the same when its script changes.
+                command.arguments().stream()
+                        .filter(word -> word.startsWith("/") && new File(word).isFile())
+                        .forEach(script -> addNode(files, Path.of(script)));
             }
         }
         return files;
+    }
+
+    private static void addNode(SortedMap<String, Path> files, Path path) {
+        // Two nodes may have the same name.
+        Path other = files.putIfAbsent("node " + path.getFileName(), path);
+        if (other != null && !other.equals(path)) {
+            files.put("node " + path, path);
+        }
     }
 }

@@ -23,9 +23,11 @@ import dev.glomers.runner.cli.selection.ExperimentArgument;
 import dev.glomers.runner.cli.selection.NodeDirectory;
 import dev.glomers.runner.cli.selection.NodeOption;
 import dev.glomers.runner.cli.summary.Summary;
+import dev.glomers.runner.compare.MoreSeeds;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
+import dev.glomers.runner.experiment.FurtherRepeats;
 import dev.glomers.runner.experiment.Mebibytes;
 import dev.glomers.runner.experiment.NodeInGit;
 import dev.glomers.runner.experiment.NodeSetup;
@@ -128,6 +130,16 @@ public final class RunCommand extends ArchiveCommand {
     private long seed = 0;
 
     @Option(
+            names = "--repeats",
+            paramLabel = "N",
+            description = "Run each combination of parameters with at least this many seeds, so that a comparison"
+                    + " can tell a change from chance. Default: as the experiment says.")
+    private @Nullable Integer repeats;
+
+    @Mixin
+    private RunExtension extension = new RunExtension();
+
+    @Option(
             names = "--failed",
             description = "Run only the cells that did not pass when they last ran with the same node.")
     private boolean onlyFailed;
@@ -160,7 +172,8 @@ public final class RunCommand extends ArchiveCommand {
         UserError.require(!isFresh || !resume.isGiven(), "--fresh", "--resume beside it", "one of them, or none");
         ci.check();
 
-        Experiment read = experimentArgument.read(this, node);
+        Experiment read =
+                extension.isGiven() ? extension.experiment(node.isGiven()) : experimentArgument.read(this, node);
         OwnNodes own = node.in(read, selection, NodeDirectory.printer(terminal()));
         Experiment experiment = picked(own.experiment());
         if (experiment.cells().isEmpty()) {
@@ -198,6 +211,12 @@ public final class RunCommand extends ArchiveCommand {
             missing.forEach(err()::println);
             NewRun planned =
                     new NewRun(experiment.only(cells), part.shard(), chosen, seed, label, ProcessArguments.get());
+            if (extension.isGiven()) {
+                RunOptions untilEnd = options.withFailFast(false);
+                RunWriter extended =
+                        extension.begin(planned.manifest(archive.open()), cells, chosen.engine(), untilEnd);
+                return run(cells, chosen.engine(), extended, untilEnd);
+            }
             RunWriter writer = begin(planned.manifest(archive.open()));
             return shards.exitCode(run(cells, chosen.engine(), writer, options));
         }
@@ -223,11 +242,7 @@ public final class RunCommand extends ArchiveCommand {
     }
 
     private Experiment picked(Experiment all) {
-        List<Cell> cells = selection.of(all);
-        if (onlyFailed) {
-            Set<String> failed = LastResults.failed(archive.open(), all.name(), cells);
-            cells = cells.stream().filter(cell -> failed.contains(cell.id())).toList();
-        }
+        List<Cell> cells = extension.isGiven() ? extension.cells(all) : selected(all);
         UserError.require(revision != null || build.isEmpty(), "--build", "no --revision beside it", "both, or none");
         return all.only(cells.stream()
                 .map(cell -> isQuick ? cell.quick() : cell)
@@ -235,11 +250,26 @@ public final class RunCommand extends ArchiveCommand {
                 .toList());
     }
 
+    private List<Cell> selected(Experiment all) {
+        List<Cell> cells = selection.of(all);
+        if (repeats != null) {
+            boolean isInRange = repeats > 0 && repeats <= MoreSeeds.HIGHEST_LIMIT;
+            UserError.require(isInRange, "--repeats", repeats, "1 to " + MoreSeeds.HIGHEST_LIMIT);
+            cells = new FurtherRepeats(all.cells()).fill(cells, cells, repeats);
+        }
+        if (onlyFailed) {
+            Set<String> failed = LastResults.failed(archive.open(), all.name(), cells);
+            cells = cells.stream().filter(cell -> failed.contains(cell.id())).toList();
+        }
+        return cells;
+    }
+
     private Cell at(String name, Cell cell) {
         NodeInGit its = NodeInGit.of(cell, build)
                 .orElseThrow(() -> new UserError("--revision: found no node of yours in a git repository for the cell "
                         + cell.id() + "\n    name one with --node ./my-node, or pick other cells with --only"));
-        return its.at(name, Revisions.commit("--revision", name, its));
+        return its.at(
+                name, Revisions.commit("--revision", extension.commitOf(its).orElse(name), its));
     }
 
     private void printPlan(ShardOption.Part part, EngineChoice.Chosen chosen, List<String> leftOut, OptionalInt jobs) {
@@ -316,6 +346,12 @@ public final class RunCommand extends ArchiveCommand {
 
     private ExitCode report(Run run, Consumer<RunEvent> events, boolean isStopped, RunOptions options) {
         Path report = Reports.write(run);
+        if (extension.isGiven()) {
+            // The files for CI, and the archive that the command line names, belong to the run as it first ended.
+            ArchiveReport.write(Archive.open(run.directory().resolve("../..").normalize()));
+            events.accept(new RunEvent.RunEnded(run, isStopped));
+            return ExitCode.of(run);
+        }
         ci.write(run);
         Path index = ArchiveReport.write(archive.open());
         events.accept(new RunEvent.RunEnded(run, isStopped));

@@ -4,6 +4,7 @@ import dev.glomers.bench.text.Nearest;
 import dev.glomers.runner.archive.RunManifest.PlannedCell;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
+import dev.glomers.runner.experiment.FurtherRepeats;
 import dev.glomers.runner.text.UserError;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +36,10 @@ public final class CellSelection {
 
     /** The picked cells; all cells if neither option is given. */
     public List<Cell> of(Experiment experiment) {
-        List<Cell> cells = experiment.cells();
+        List<Cell> cells = new ArrayList<>(experiment.cells());
+        // A report names the repeats that --repeats or --add-seeds have added, so they can be selected, too.
+        FurtherRepeats further = new FurtherRepeats(experiment.cells());
+        ids.forEach(id -> further.find(id).filter(cell -> !cells.contains(cell)).ifPresent(cells::add));
         List<String> known =
                 cells.stream().map(cell -> cell.planned().readableId()).toList();
         for (String id : ids) {

@@ -1,0 +1,114 @@
+package dev.glomers.runner.cli.archive;
+
+import dev.glomers.checkers.advice.Plural;
+import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.Run;
+import dev.glomers.runner.archive.RunManifest;
+import dev.glomers.runner.cli.common.ExitCode;
+import dev.glomers.runner.cli.common.Home;
+import dev.glomers.runner.cli.common.ShutdownGuard;
+import dev.glomers.runner.cli.common.Terminal;
+import dev.glomers.runner.cli.run.RunExtension;
+import dev.glomers.runner.compare.MoreSeeds;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Adds repeats to a run in another {@code glomers} process, because the paths in the run's command line are relative to
+ * the directory in which the run was started.
+ */
+final class SeedProcess implements MoreSeeds.Source {
+    private final Class<?> main;
+    private final PrintWriter err;
+    private ExitCode exitCode = ExitCode.MET;
+
+    /** @param main the main class of {@code glomers} */
+    SeedProcess(Class<?> main, PrintWriter err) {
+        this.main = main;
+        this.err = err;
+    }
+
+    /** {@link ExitCode#MET}, unless a run could not get its repeats. */
+    ExitCode exitCode() {
+        return exitCode;
+    }
+
+    @Override
+    public Optional<Run> extend(Run run, List<CellGroup> groups, int repeats) throws InterruptedException {
+        RunManifest manifest = run.manifest();
+        if (!MoreSeeds.canExtend(manifest)) {
+            return refuse(run, ExitCode.BAD_INPUT, "it is a shard, or is not from glomers run of this version");
+        }
+        Path folder = Path.of(manifest.provenance().getOrDefault(RunManifest.FOLDER, ""));
+        if (!Files.isDirectory(folder)) {
+            return refuse(run, ExitCode.BAD_INPUT, "it was started in " + folder + ", which is not on this machine");
+        }
+        int tests =
+                groups.stream().mapToInt(it -> repeats - MoreSeeds.started(it)).sum();
+        err.println(Terminal.printable("Adding %s to %s, for %s repeats in %s"
+                .formatted(Plural.of(tests, "test"), run.directory(), repeats, Plural.of(groups.size(), "group"))));
+        List<String> cells = groups.stream().map(SeedProcess::firstTried).toList();
+        ProcessBuilder glomers = new ProcessBuilder(
+                        command(RunExtension.arguments(run.directory(), manifest, cells, repeats)))
+                .directory(folder.toFile())
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        try {
+            Process process = glomers.start();
+            process.getOutputStream().close();
+            // Process.destroy would close the pipe while the process still cleans up.
+            String errors = ShutdownGuard.during(
+                    process.toHandle()::destroy,
+                    () -> new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8));
+            ExitCode ended = ExitCode.of(process.waitFor());
+            boolean hasRun = ended == ExitCode.MET || ended == ExitCode.MISSED || ended == ExitCode.NOT_JUDGED;
+            return hasRun ? Optional.of(Archive.read(run.directory())) : refuse(run, ended, errors.strip());
+        } catch (IOException e) {
+            throw new UncheckedIOException("glomers run can't be started: " + e.getMessage(), e);
+        }
+    }
+
+    private static String firstTried(CellGroup group) {
+        CellRecord cell =
+                group.cells().stream().filter(CellGroup::wasTried).findFirst().orElse(group.first());
+        return cell.id();
+    }
+
+    private Optional<Run> refuse(Run run, ExitCode code, String why) {
+        exitCode = code;
+        String fix = code == ExitCode.BAD_INPUT
+                ? "\n    restore what the run tested, or run both versions again with --repeats 32; with --revision,"
+                        + " glomers run takes a node from git"
+                : "";
+        String reason = why.isEmpty() ? "glomers run ended with the exit code " + code.code() : why;
+        err.println(Terminal.multiline("--add-seeds: found that " + run.directory() + " can't get more seeds\n    "
+                + reason.replace("\n", "\n    ") + fix));
+        return Optional.empty();
+    }
+
+    private List<String> command(List<String> arguments) {
+        String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .map(entry -> Path.of(entry).toAbsolutePath().toString())
+                .collect(Collectors.joining(File.pathSeparator));
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        // The launcher leaves this property out if the checkout is the working directory, which it may not be there.
+        command.add("-Dglomers.checkout=" + Home.find().folder());
+        command.addAll(List.of("-cp", classPath, main.getName()));
+        command.addAll(arguments);
+        return command;
+    }
+}

@@ -1,0 +1,102 @@
+package dev.glomers.runner.experiment;
+
+import dev.glomers.runner.archive.CellGroup;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Makes the repeats that an experiment does not list. They have the ids, and so the seeds, that a higher
+ * {@code repeats} in the experiment would give them.
+ */
+public final class FurtherRepeats {
+    private static final String REPEAT = "repeat";
+    private static final Pattern IN_ID = Pattern.compile("(?:^|,)" + REPEAT + "=([1-9]\\d{0,5})(?=,|$)");
+
+    private final Map<Object, List<Cell>> groups;
+
+    /** @param all the experiment's cells, before any are selected */
+    public FurtherRepeats(List<Cell> all) {
+        this.groups = CellGroup.by(all, FurtherRepeats::group);
+    }
+
+    private static Object group(Cell cell) {
+        return List.of(cell.name(), cell.withoutRepetition().parameters());
+    }
+
+    /** The cell with this id, whether the experiment lists it or not. */
+    public Optional<Cell> find(String id) {
+        Optional<Cell> listed = groups.values().stream()
+                .flatMap(List::stream)
+                .filter(cell -> cell.id().equals(id))
+                .findFirst();
+        Matcher number = IN_ID.matcher(id);
+        if (listed.isPresent() || !number.find()) {
+            return listed;
+        }
+        return groups.values().stream()
+                .map(group -> repeat(group.get(0), Integer.parseInt(number.group(1))))
+                .filter(cell -> cell.id().equals(id))
+                .findFirst();
+    }
+
+    /** These cells, and as many others as give each group of a {@code wanted} cell at least {@code count} repeats. */
+    public List<Cell> fill(List<Cell> cells, List<Cell> wanted, int count) {
+        List<Object> growing = wanted.stream().map(FurtherRepeats::group).toList();
+        List<Cell> filled = new ArrayList<>();
+        CellGroup.by(cells, FurtherRepeats::group)
+                .forEach((key, group) -> filled.addAll(growing.contains(key) ? fill(group, count) : group));
+        return filled;
+    }
+
+    private List<Cell> fill(List<Cell> group, int count) {
+        Cell first = Objects.requireNonNull(groups.get(group(group.get(0)))).get(0);
+        List<String> taken = group.stream()
+                .map(cell -> cell.parameters().getOrDefault(REPEAT, ""))
+                .toList();
+        List<Cell> filled = new ArrayList<>(group);
+        // A single cell, or those of a list of seeds, have no numbers, and count as the first repeats.
+        int unnumbered = (int) taken.stream().filter(String::isEmpty).count();
+        for (int number = unnumbered + 1; filled.size() < count; number++) {
+            if (!taken.contains(Integer.toString(number))) {
+                filled.add(repeat(first, number));
+            }
+        }
+        return filled;
+    }
+
+    private static Cell repeat(Cell first, int number) {
+        Cell plain = first.withoutRepetition();
+        SortedMap<String, String> parameters = new TreeMap<>(plain.parameters());
+        parameters.put(REPEAT, Integer.toString(number));
+        List<String> parts = new ArrayList<>(Arrays.asList(plain.id().split(",", -1)));
+        if (first.name().isEmpty() && !plain.id().contains("=")) {
+            // The workload is the id only where nothing varies.
+            parts.clear();
+        }
+        int place = 0;
+        while (place < parts.size() && isBeforeRepeat(parts.get(place))) {
+            place++;
+        }
+        parts.add(place, REPEAT + "=" + number);
+        return plain.with(
+                String.join(",", parts),
+                plain.node(),
+                plain.options(),
+                parameters,
+                Optional.empty(),
+                plain.expectations());
+    }
+
+    private static boolean isBeforeRepeat(String part) {
+        int end = part.indexOf('=');
+        return end < 0 || part.substring(0, end).compareTo(REPEAT) < 0;
+    }
+}
