@@ -44,6 +44,19 @@ expect 'a command shares its group with others, which get no signal' $'own\n'"$u
 expect 'the parent of a node exists' $'0\n'"$undisturbed" "$(in_node sh -c 'kill -0 $PPID && kill -WINCH $PPID; echo $?')"
 expect 'process 1 takes the output of its children' $'hello\n'"$undisturbed" "$(in_node sh -c '(echo hello >/proc/1/fd/1) >/dev/null')"
 
+expect 'the states of processes' $'R\nS\n'"$undisturbed" \
+  "$(traced -H n1 sh -c 'sleep 9 & sleep 1; state() { cut -d " " -f 3 /proc/$1/stat; }; state self; state $!')"
+
+# This root directory is as good as an image. The starter runs the service as a child, so that it can restart it.
+if [[ -x /bin/busybox ]] && ! is_emulated && ! ldd /bin/busybox &>/dev/null; then
+  mkdir -p image/bin && cp /bin/busybox image/bin/sh && chmod -R a+rX image
+  expect 'process 1 of a service that may restart' $'got it\nthen\n'"$undisturbed" \
+    "$(GLOMERS_RESTART=on-failure in_node -m /mnt/machine -I image /run/glomers/start /bin/sh -c \
+      'trap "echo got it" WINCH; (kill -WINCH 1); echo then; (kill -WINCH -1 2>/dev/null); true')"
+else
+  skip 'process 1 of a service' 'it needs a static busybox'
+fi
+
 check_host_calls() { # WHO
   for kind in host files ipc privileges; do
     expect "$1: $kind" "$(cat "$expected/host-calls-$kind.txt")" "$(in_node -a 198.18.0.1 -l ./host_calls $kind)"
@@ -62,7 +75,7 @@ expect 'IPC without a namespace' "$(cat "$expected/host-calls-ipc.txt")" "$(in_n
 # Prints a checksum of each file that a node can read in /proc and /sys, apart from the host's fixed settings.
 as=()
 survey='exec 3< <(:); cd /proc && ls . self/ self/net/ /sys /sys/devices; readlink self/fd/3
-  for file in [a-z]* self/* self/net/* self/fdinfo/* sys/fs/*-{nr,state} $PPID/cmdline; do
+  for file in [a-z]* self/* self/net/* self/fdinfo/* sys/fs/*-{nr,state} $PPID/{cmdline,stat}; do
     [[ -f $file && $file != */@(mem|clear_refs|exe) ]] && cksum $file
   done; head -c 8 //dev/./urandom | cksum'
 if ! is_emulated && setarch -R true 2>/dev/null; then

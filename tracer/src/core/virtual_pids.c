@@ -6,7 +6,9 @@
 #include "base/proc.h"
 #include "base/run.h"
 #include "core/threads.h"
+#include "shared/replaced_files.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -15,7 +17,7 @@
 static pid_t *real_pids;
 static int count;
 
-// The first virtual id is the tracer's, and the next one that of the first process.
+// The first virtual id is the tracer's.
 static int first_vpid(void) { return 5000000 + (int) (seed % 1000) * 1000; }
 
 int assign_vpid(pid_t pid) {
@@ -38,11 +40,21 @@ int to_virtual_pid(pid_t pid) {
     return first_vpid();
 }
 
+// To restart a service, the starter stays as the first process, and runs the service as its only child.
+static pid_t find_init(void) {
+    char link[32], program[sizeof SERVICE_STARTER + 1] = "";
+    snprintf(link, sizeof link, "/proc/%d/exe", processes[0].pid);
+    bool is_starter = readlink(link, program, sizeof program - 1) > 0 && !strcmp(program, SERVICE_STARTER);
+    for (struct process *p = processes; is_starter && p < processes + process_count; p++)
+        if (p->is_alive && p->ppid == processes[0].pid) return p->pid;
+    return processes[0].pid;
+}
+
 pid_t to_former_pid(int id) {
-    if (id <= 0 || (id != INIT_PID && id <= MAX_REAL_PID && is_own_pid(id))) return id;
-    int i = id == INIT_PID ? 1 : id - first_vpid();
-    bool is_known = i > 0 && i < count && to_virtual_pid(real_pids[i]) == first_vpid() + i;
-    return is_known ? real_pids[i] : UNUSED_PID;
+    if (id == INIT_PID) return find_init();
+    if (id <= 0 || (id <= MAX_REAL_PID && is_own_pid(id))) return id;
+    int i = id - first_vpid();
+    return i > 0 && i < count && to_virtual_pid(real_pids[i]) == id ? real_pids[i] : UNUSED_PID;
 }
 
 // The tracer hears nothing of a process after its exit, and the host's init reaps an orphan at any moment. So a zombie

@@ -7,7 +7,7 @@
 #include <sys/types.h>
 
 enum {
-    INIT_PID = 1,                  // As in a container, this id names the first process of the run.
+    INIT_PID = 1,                  // As in a container, this id names the command of the run.
     MAX_REAL_PID = 1 << 22,        // The kernel's ids end here, and all virtual ids are higher.
     UNUSED_PID = MAX_REAL_PID + 1  // No process has this id, so the kernel fails a syscall that names it.
 };

@@ -3,9 +3,6 @@
 
 #include "shared/replaced_files.h"
 
-// A node in an image finds the tracer's own executable here. cli/service.h says what that does.
-#define SERVICE_STARTER GIVEN_DIRECTORIES "start"
-
 // Adds a volume from the text MODE:TARGET:SOURCE. Exits if the text is wrong. Call it before enter_image.
 void add_volume(const char *text);
 

@@ -25,6 +25,15 @@ static long clock_ticks(nanos time) { return (long) (time / (SECOND / 100)); }
 
 static int virtual_parent(pid_t pid, pid_t parent) { return pid == getpid() ? 0 : to_virtual_pid(parent); }
 
+// The kernel's state of a thread that waits for its turn depends on whether it has fallen asleep yet.
+static const char *virtual_state(pid_t tid) {
+    struct thread *t = find_thread(tid);
+    if (tid == getpid()) return "S (sleeping)";
+    if (!t || (t->state == BLOCKED && t->reason == WAIT_ZOMBIE)) return "Z (zombie)";
+    if (t->is_paused) return "T (stopped)";
+    return t->state == BLOCKED || t->state == IN_KERNEL ? "S (sleeping)" : "R (running)";
+}
+
 // Writes a fixed value if this line of `status` has a measurement that depends on the host, and returns whether it has.
 static bool write_sealed_usage(FILE *to, const char *line) {
     int length = (int) strcspn(line, ":");
@@ -40,22 +49,37 @@ static bool write_sealed_usage(FILE *to, const char *line) {
 }
 
 // Returns the fixed value of a field of `stat` that has such a measurement, or -1 for any other field.
-static long sealed_stat_field(int field) {
-    enum { FIRST_FAULTS = 10, LAST_FAULTS = 13, SIZE = 23, RESIDENT_PAGES, PROCESSOR = 39, IO_DELAY = 42 };
+static long sealed_stat_field(int field, pid_t pid) {
+    enum {
+        FIRST_FAULTS = 10,
+        LAST_FAULTS = 13,
+        SIZE = 23,
+        RESIDENT_PAGES,
+        WAIT_CHANNEL = 35,
+        PROCESSOR = 39,
+        IO_DELAY = 42,
+        EXIT_CODE = 52
+    };
     if (field == SIZE) return SEALED_SIZE_KB * 1024L;
     if (field == RESIDENT_PAGES) return SEALED_RESIDENT_KB / 4;
-    return (field >= FIRST_FAULTS && field <= LAST_FAULTS) || field == PROCESSOR || field == IO_DELAY ? 0 : -1;
+    // The tracer's own addresses are random, and the exit code of a stopped thread says why it has stopped.
+    if (field > RESIDENT_PAGES && field < EXIT_CODE && pid == getpid()) return 0;
+    if (field == EXIT_CODE) return find_thread(pid) ? 0 : -1;
+    bool is_measured = field == WAIT_CHANNEL || field == PROCESSOR || field == IO_DELAY;
+    return is_measured || (field >= FIRST_FAULTS && field <= LAST_FAULTS) ? 0 : -1;
 }
 
 // Translates the lines that have ids, and hides the tracer.
 static void write_status(FILE *to, char *text, pid_t pid) {
     static const char *const names[] = {"Tgid:", "Ngid:", "Pid:", "PPid:", "NStgid:", "NSpid:", "NSpgid:", "NSsid:"};
+    const char *own_id = strstr(text, "\nPid:"), *state = virtual_state(own_id ? atoi(own_id + strlen("\nPid:")) : pid);
     for (char *line = strtok(text, "\n"); line; line = strtok(NULL, "\n")) {
         if (shared->sealed.is_enabled && write_sealed_usage(to, line)) continue;
         const char *name = NULL;
         for (size_t i = 0; i < sizeof names / sizeof *names && !name; i++)
             if (!strncmp(line, names[i], strlen(names[i]))) name = names[i];
-        if (name)
+        if (starts_with(line, "State:")) fprintf(to, "State:\t%s\n", state);
+        else if (name)
             fprintf(to, "%s\t%d\n", name,
                     !strcmp(name, "PPid:") ? virtual_parent(pid, atoi(line + 5))
                                            : to_virtual_pid(atoi(line + strlen(name))));
@@ -84,7 +108,8 @@ static void write_stat(FILE *to, char *text, pid_t pid) {
     int field = STATE;
     for (char *value = strtok(rest + 1, " "); value; value = strtok(NULL, " "), field++) {
         bool is_id = field == GROUP || field == SESSION || field == GROUP_OF_TERMINAL;
-        if (field == PARENT) fprintf(to, " %d", virtual_parent(pid, atoi(value)));
+        if (field == STATE) fprintf(to, " %c", *virtual_state(atoi(text)));
+        else if (field == PARENT) fprintf(to, " %d", virtual_parent(pid, atoi(value)));
         else if (is_id) fprintf(to, " %d", to_virtual_pid(atoi(value)));
         else if (field == PRIORITY || field == NICE) fprintf(to, " %d", atoi(value) - getpriority(PRIO_PROCESS, 0));
         else if (field == START)
@@ -92,8 +117,8 @@ static void write_stat(FILE *to, char *text, pid_t pid) {
                     clock_ticks(clock_origin(CLOCK_MONOTONIC) + (t && t->process ? t->process->start_time : 0)));
         else if (field >= USER_TIME && field < PRIORITY)
             fprintf(to, " %ld", field == USER_TIME ? clock_ticks(shared->now / CPU_TIME_DIVISOR) : 0);
-        else if (shared->sealed.is_enabled && sealed_stat_field(field) >= 0)
-            fprintf(to, " %ld", sealed_stat_field(field));
+        else if (shared->sealed.is_enabled && sealed_stat_field(field, pid) >= 0)
+            fprintf(to, " %ld", sealed_stat_field(field, pid));
         else fprintf(to, " %s", value);
     }
 }

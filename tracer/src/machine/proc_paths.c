@@ -130,20 +130,22 @@ struct linux_dirent64 {
     char d_name[];
 };
 
-// Copies directory entries with virtual ids as their names, and leaves out other processes. Returns the size of the
-// copy. `is_old` selects the layout of getdents.
-static size_t translate_entries(const char *read, size_t length, char *written, bool is_old) {
+// Copies the entries of a directory in /proc with virtual ids as their names, and leaves out other processes and hidden
+// files. Returns the size of the copy. `directory` ends with a slash, and `is_old` selects the layout of getdents.
+static size_t translate_entries(const char *directory, const char *read, size_t length, char *written, bool is_old) {
     size_t size = 0;
+    bool has_processes = is_process_directory(directory);
     for (const struct linux_dirent64 *from; length > 0; length -= from->d_reclen, read += from->d_reclen) {
         from = (const struct linux_dirent64 *) read;
         struct linux_dirent64 *to = (struct linux_dirent64 *) (written + size);
-        int pid = atoi(from->d_name);
-        char path[sizeof "/proc/" + NAME_MAX];
-        snprintf(path, sizeof path, "/proc/%s", from->d_name);
+        int pid = has_processes ? atoi(from->d_name) : 0;
+        char path[2 * MAX_PATH_LENGTH];
+        snprintf(path, sizeof path, "%s%s", directory, from->d_name);
         if (pid ? pid != getpid() && !is_own_pid(pid) : is_hidden_path(path)) continue;
         *to = *from;
+        // The kernel numbers the other files anew whenever it has dropped them from its cache.
         if (shared->sealed.is_enabled)
-            to->d_ino = inode_of_entry(-1, "", shared->sealed.proc_device, from->d_ino, false);
+            to->d_ino = has_processes ? inode_of_entry(-1, "", shared->sealed.proc_device, from->d_ino, false) : 1;
         char *name = is_old ? (char *) &to->d_type : to->d_name, number[16];
         snprintf(number, sizeof number, "%d", to_virtual_pid(pid));
         strcpy(name, pid ? number : from->d_name);
@@ -156,22 +158,23 @@ static size_t translate_entries(const char *read, size_t length, char *written, 
 
 void on_getdents(struct thread *t) {
     static char read[49152], written[65536];
-    char path[48], found[48] = "";
-    int thread, end = 0;
+    char path[48], found[MAX_PATH_LENGTH] = "";
     snprintf(path, sizeof path, "/proc/%d/fd/%d", t->process->pid, (int) syscall_arg(t, 0));
-    if (readlink(path, found, sizeof found - 1) < 0) return resume_thread(t);
-    if (shared->sealed.is_enabled && strcmp(found, "/proc") && !starts_with(found, "/proc/")) return list_directory(t);
-    sscanf(found, "/proc/%d/task%n", &thread, &end);
-    if (strcmp(found, "/proc") && (!end || found[end])) return resume_thread(t);
+    ssize_t end = readlink(path, found, sizeof found - 2);
+    if (end < 0) return resume_thread(t);
+    found[end] = '/';
+    if (shared->sealed.is_enabled && !starts_with(found, "/proc/")) return list_directory(t);
+    if (!shared->sealed.is_enabled && !is_process_directory(found)) return resume_thread(t);
     // An entry with a virtual id may be a third longer than one with a real id.
-    uint64_t size = syscall_arg(t, 2) / 4 * 3;
+    uint64_t size = is_process_directory(found) ? syscall_arg(t, 2) / 4 * 3 : syscall_arg(t, 2);
     if (size > sizeof read) size = sizeof read;
     long length;
     size_t kept = 0;
     do {
         length = inject_syscall(t, SYS_getdents64, (uint64_t[6]){syscall_arg(t, 0), syscall_arg(t, 1), size});
         bool is_found = length > 0 && read_memory(t, syscall_arg(t, 1), read, (size_t) length);
-        if (is_found) kept = translate_entries(read, (size_t) length, written, syscall_number(t) != SYS_getdents64);
+        if (is_found)
+            kept = translate_entries(found, read, (size_t) length, written, syscall_number(t) != SYS_getdents64);
     } while (length > 0 && !kept);
     return_from_syscall(t, length <= 0                                         ? length
                            : write_memory(t, syscall_arg(t, 1), written, kept) ? (long) kept

@@ -9,6 +9,9 @@ enum { REPLACED_FILE_COUNT = 6, MAX_PATH_LENGTH = 256 };
 // The directories that the controller gives a node, such as its storage, are mounted below this one.
 #define GIVEN_DIRECTORIES "/run/glomers/"
 
+// A node in an image finds the tracer's own executable here. cli/service.h says what that does.
+#define SERVICE_STARTER GIVEN_DIRECTORIES "start"
+
 // JVMs look for each other in a directory with this prefix. The user's name follows.
 #define JVM_DIRECTORY "/tmp/hsperfdata_"
 

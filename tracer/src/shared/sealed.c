@@ -121,6 +121,8 @@ void virtualize_status(void *result, bool is_statx, const struct known_file *fil
         x->stx_blocks = (uint64_t) blocks;
         x->stx_blksize = DISK_BLOCK_SIZE;
         if (is_directory && x->stx_nlink) x->stx_nlink = 1;
+        // The remaining fields, such as the id of the mount, have no names in older headers.
+        for (uint32_t *word = &x->stx_dev_minor + 1; word < (uint32_t *) (x + 1); word++) *word = 0;
     } else {
         s->st_atim = s->st_ctim = s->st_mtim = (struct timespec){seconds, rest};
         s->st_dev = device;

@@ -65,7 +65,7 @@ static long send_to_process(struct thread *t, pid_t pid, int signal) {
 static bool is_receiver(struct thread *t, struct process *p, pid_t group) {
     if (!p->is_alive) return false;
     if (group != ALL_PROCESSES) return getpgid(p->pid) == group;
-    return p != t->process && p->pid != to_real_pid(INIT_PID);
+    return p != t->process && p != processes && p->pid != to_real_pid(INIT_PID);
 }
 
 // `group` is the kernel's id of a process group, or ALL_PROCESSES. The sender comes last, because it may not survive.
