@@ -70,6 +70,9 @@ check_host_calls 'an ordinary user with other settings'
 as=(sh -c 'mount --bind /proc/sys /proc/sys && mount -o remount,bind,ro /proc/sys && exec "$@"' sh "${ordinary[@]}")
 expect 'port 80 with read-only sysctls' '1' "$(in_node -a 198.18.0.1 -l ./host_calls privileges | grep -c '^bind.*: ok')"
 as=("${ordinary[@]}")
+cp "$BASH" java
+expect "an ordinary user's JVM has fixed paths, and no capability" $'/run/.node/0/_/_/_/_/_/_/_/_\nCapPrm:\t0000000000000000\n'"$undisturbed" \
+  "$(in_node -m /mnt/machine ./java -c 'pwd -P; grep CapPrm /proc/self/status')"
 expect 'IPC without a namespace' "$(cat "$expected/host-calls-ipc.txt")" "$(in_node ./host_calls ipc)"
 
 # Prints a checksum of each file that a node can read in /proc and /sys, apart from the host's fixed settings.

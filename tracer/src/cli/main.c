@@ -212,7 +212,7 @@ int main(int argc, char **argv) {
     if (options.host_name || has_namespace) enter_ipc_namespace();
     find_kernel_file_systems();
     if (options.image) confine_image();
-    else drop_host_capabilities(has_namespace);
+    else drop_host_capabilities(has_namespace, options.machine_directory);
     start_disk();
     start_watchdog(options.report_path);
     if (options.startup_cpu != ANY_CPU) use_startup_cpu(options.startup_cpu);

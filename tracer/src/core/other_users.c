@@ -1,6 +1,7 @@
 // Gives the tracer's files to programs that run as another user. other_users.h describes the interface.
 #include "core/other_users.h"
 
+#include "base/capabilities.h"
 #include "base/proc.h"
 #include "core/memory.h"
 #include "core/resume.h"
@@ -23,6 +24,7 @@ static bool have_same_line(const char *one, const char *other, const char *key) 
 bool has_other_credentials(struct thread *t) {
     static char own[4096];
     char its[sizeof own];
+    if (hides_files_from_peers()) return true;
     if (!*own) read_proc(own, sizeof own, "self/status");
     read_proc(its, sizeof its, "%d/status", t->tid);
     return !have_same_line(own, its, "\nUid:") || !have_same_line(own, its, "\nGid:")

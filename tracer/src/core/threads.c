@@ -1,6 +1,7 @@
 // Keeps the tables of the traced threads and processes. threads.h describes the interface.
 #include "core/threads.h"
 
+#include "base/capabilities.h"
 #include "base/log.h"
 #include "base/proc.h"
 #include "base/run.h"
@@ -49,6 +50,12 @@ void open_memory(struct process *p) {
     if (p->mem_fd >= 0) close(p->mem_fd);
     snprintf(path, sizeof path, "/proc/%d/mem", p->pid);
     p->mem_fd = open(path, O_RDWR | O_CLOEXEC);
+    // Until its execve, a child of the tracer also has the reserved capability, and only an equal may open its memory.
+    if (p->mem_fd < 0 && errno == EACCES) {
+        use_reserved_capability(true);
+        p->mem_fd = open(path, O_RDWR | O_CLOEXEC);
+        use_reserved_capability(false);
+    }
     // The process may have been killed meanwhile.
     if (p->mem_fd < 0 && errno != ESRCH && errno != ENOENT) fail(path);
 }

@@ -1,6 +1,7 @@
 // Mounts the node's directories at fixed paths, and makes a program use those. fixed_paths.h describes the interface.
 #include "machine/fixed_paths.h"
 
+#include "base/capabilities.h"
 #include "base/host_files.h"
 #include "base/log.h"
 #include "core/memory.h"
@@ -133,10 +134,12 @@ static bool mount_all(void) {
     if (state != UNTRIED) return state == MOUNTED;
     char stored[PATH_MAX];
     snprintf(stored, sizeof stored, "%s/paths", machine_directory);
+    use_reserved_capability(true);
     bool is_mounted = make_directory(stored) && mount_directory(stored, ROOT);
     if (is_mounted) add_own_mount(ROOT);
     for (int i = 0; i < directory_count && is_mounted; i++) is_mounted = mount_at_fixed_path(&directories[i]);
     if (!is_mounted) log_line("the node's directories keep their real paths: %s", strerror(errno));
+    use_reserved_capability(false);
     state = is_mounted ? MOUNTED : FAILED;
     return is_mounted;
 }
