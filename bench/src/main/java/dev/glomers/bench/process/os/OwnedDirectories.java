@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 
 /**
@@ -39,7 +39,7 @@ public final class OwnedDirectories {
     private static final int MAX_OWNER_BYTES = 1024;
 
     /** The parents from which this JVM has removed the orphans. */
-    private static final Set<Path> SWEPT = ConcurrentHashMap.newKeySet();
+    private static final Set<Path> SWEPT = new ConcurrentSkipListSet<>();
 
     private OwnedDirectories() {}
 
