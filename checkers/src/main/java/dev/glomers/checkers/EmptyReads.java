@@ -7,9 +7,11 @@ import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Finding;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -30,9 +32,21 @@ public final class EmptyReads {
 
     /** The same checker, which also rejects such reads. */
     public static Checker rejected(Checker checker) {
+        return rejected(checker, EmptyReads::in);
+    }
+
+    /** The same for a checker of registers, whose history may also be that of one register, without keys. */
+    public static Checker rejectedInRegisters(Checker checker) {
+        return rejected(checker, history -> {
+            boolean hasNoKeys = history.clientOps().anyMatch(op -> op.isInvocation("read") && op.value() == null);
+            return hasNoKeys ? in(history, op -> Arrays.asList(null, op.value())) : in(history);
+        });
+    }
+
+    private static Checker rejected(Checker checker, Function<History, List<Op>> search) {
         return CheckerWrapper.around(checker, (inner, history) -> {
             Verdict verdict = inner.check(history);
-            List<Op> empty = verdict.validity() == Validity.INVALID ? List.of() : in(history);
+            List<Op> empty = verdict.validity() == Validity.INVALID ? List.of() : search.apply(history);
             if (empty.isEmpty()) {
                 return verdict;
             }
@@ -46,6 +60,10 @@ public final class EmptyReads {
      *     reads
      */
     public static List<Op> in(History history) {
+        return in(history, Op::value);
+    }
+
+    private static List<Op> in(History history, Function<Op, @Nullable Object> keyAndValue) {
         // For each key the end of its first write; never, if nil was written.
         Map<@Nullable Object, Integer> written = new LinkedHashMap<>();
         List<Op> reads = new ArrayList<>();
@@ -54,7 +72,7 @@ public final class EmptyReads {
                 continue;
             }
             if (!READS.contains(op.f()) && !WRITES.contains(op.f())
-                    || !(op.value() instanceof List<?> pair)
+                    || !(keyAndValue.apply(op) instanceof List<?> pair)
                     || pair.size() != 2) {
                 return List.of();
             }
@@ -72,14 +90,13 @@ public final class EmptyReads {
                 written.putIfAbsent(pair.get(0), op.index());
             }
         }
-        reads.removeIf(read ->
-                written.getOrDefault(IndependentChecker.pair(read).get(0), Integer.MAX_VALUE) > history.began(read));
+        reads.removeIf(read -> written.getOrDefault(keyOf(read), Integer.MAX_VALUE) > history.began(read));
         return reads;
     }
 
     /** What is wrong, in a sentence without an end. */
     public static String describe(Op read) {
-        Object key = IndependentChecker.pair(read).get(0);
+        Object key = keyOf(read);
         return "Process " + read.shownProcess() + " found nothing" + (key == null ? "" : " at key " + Edn.write(key))
                 + " at index " + read.shownIndex()
                 + ", though a write there had been acknowledged, and nothing deletes keys";
@@ -87,6 +104,11 @@ public final class EmptyReads {
 
     private static Anomaly anomaly(Op read) {
         return Anomaly.deferred(EMPTY_READ, () -> new Finding(describe(read) + ".", "", List.of(read)))
-                .withKey(IndependentChecker.pair(read).get(0));
+                .withKey(keyOf(read));
+    }
+
+    /** Null for the read of a register without keys, which found nothing and so has no value at all. */
+    private static @Nullable Object keyOf(Op read) {
+        return read.value() == null ? null : IndependentChecker.pair(read).get(0);
     }
 }

@@ -158,7 +158,14 @@ public record Linearizability<S, O>(Model<S, O> model, Function<Op, O> reading, 
     /** Also rejects {@link EmptyReads}. */
     @Override
     public Checker strict() {
-        return EmptyReads.rejected(this);
+        return rejectingEmptyReads(this);
+    }
+
+    /** @param checker has this checker's model */
+    Checker rejectingEmptyReads(Checker checker) {
+        return model.initial() instanceof CasRegister
+                ? EmptyReads.rejectedInRegisters(checker)
+                : EmptyReads.rejected(checker);
     }
 
     @Override

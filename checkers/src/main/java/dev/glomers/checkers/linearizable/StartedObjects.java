@@ -23,6 +23,6 @@ public record StartedObjects<S, O>(Linearizability<S, O> checker, Function<Objec
     /** Also rejects {@link EmptyReads}. */
     @Override
     public Checker strict() {
-        return EmptyReads.rejected(this);
+        return checker.rejectingEmptyReads(this);
     }
 }
