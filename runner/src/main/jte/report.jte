@@ -170,7 +170,7 @@ $unsafe{Chart.shapes()}
 @for(StatusMark mark : page.answer().marks().keySet())
 <span><b class="sign ${mark.label()}">${mark.sign()}</b> ${mark.meaning()}</span>
 @endfor
-<span id="figures">numbers: msgs-per-op, the messages between servers for each client operation</span>
+<span id="figures">numbers: messages between servers per operation</span>
 </p>
 @else
 <ol class="cases">

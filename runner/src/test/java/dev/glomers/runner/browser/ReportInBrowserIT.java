@@ -201,9 +201,9 @@ final class ReportInBrowserIT {
         report(broadcast, 1280);
         assertEquals(Boolean.TRUE, browser.script(FRAMED_ARE_LEAST));
         browser.script("const select = [...document.querySelectorAll('#axes select')].at(-1);"
-                + "select.value = [...select.options].find(option => option.text === 'stable-latency.max').value;"
+                + "select.value = [...select.options].find(option => option.text === 'maximum stable latency').value;"
                 + "select.dispatchEvent(new Event('change')); return true;");
-        assertTrue(browser.the("#figures").getText().startsWith("numbers: stable-latency.max in ms"));
+        assertTrue(browser.the("#figures").getText().startsWith("numbers: maximum stable latency in ms"));
         assertEquals(Boolean.TRUE, browser.script(FRAMED_ARE_LEAST));
     }
 

@@ -38,6 +38,16 @@ final class StoreReaderTest {
     }
 
     @Test
+    void serviceIsMeasuredInAStoreOfMaelstrom() throws Exception {
+        Findings healthy = read("broadcast-lost", 1);
+        assertEquals(0.0, healthy.metrics().get("downtime"), "the wait for the final reads is no outage");
+        assertEquals(50, healthy.metrics().getOrDefault("throughput", 0.0), 3);
+
+        Findings stuck = read("broadcast-never-answers-read", 1);
+        assertEquals(5000, stuck.metrics().getOrDefault("longest-outage", 0.0), 100);
+    }
+
+    @Test
     void lostElementsAreCountedAndNamed() throws Exception {
         Findings findings = read("broadcast-lost", 1);
 

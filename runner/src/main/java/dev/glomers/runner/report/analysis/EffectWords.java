@@ -125,6 +125,12 @@ public final class EffectWords {
         return shape.name().toLowerCase(Locale.ROOT);
     }
 
+    /** For a throughput that rises with the requested rate, but stays below it. */
+    static String ofSaturation(Effect effect) {
+        return "Throughput does not keep up with the rate: it reaches %s of the %s operations per second that were asked for."
+                .formatted(measurement(effect.metric(), effect.change().after()), effect.to());
+    }
+
     /** A change by a fault that is plausible, but within the noise. */
     static String ofUnproven(Effect effect) {
         return capitalized(clause(effect, effect.change()))
@@ -249,6 +255,9 @@ public final class EffectWords {
         }
         if (condition.option() == TestOption.NODE_COUNT && value.equals("1")) {
             return "with 1 node";
+        }
+        if (condition.option() == TestOption.RATE && value.equals("1")) {
+            return "with 1 operation per second";
         }
         String unit = unit(condition);
         return unit.isEmpty() ? "with " + condition.name() + " " + value : "with " + value + " " + unit;

@@ -111,7 +111,7 @@ function startGrid() {
       choice("rows", varying, rows, value => { rows = value; draw(); }),
       choice("columns", [["all", "as planned"], ...varying.filter(([place]) => place !== rows)], columns, value => { columns = value; draw(); })]),
     ...(COSTS.length < 2 ? [] : [
-      choice("metric", COSTS.map(metric => [`${metric}`, run.metrics[metric].name]), `${cost}`, value => { cost = Number(value); shadeGrid(); })]));
+      choice("metric", COSTS.map(metric => [`${metric}`, run.metrics[metric].words]), `${cost}`, value => { cost = Number(value); shadeGrid(); })]));
   shadeGrid();
   fill();
   controls.hidden = controls.childElementCount === 0;

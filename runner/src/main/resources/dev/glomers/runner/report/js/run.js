@@ -25,4 +25,4 @@ function shownMetric(cell, metric) {
   const held = figure === null ? undefined : expectationsOf(cell).find(each => each.metric === run.metrics[metric].name);
   return held ? held.found.split(" ")[0] : shown(figure, run.metrics[metric].unit);
 }
-const withUnit = metric => run.metrics[metric].name + (run.metrics[metric].suffix ? ` in ${run.metrics[metric].suffix}` : "");
+const withUnit = metric => run.metrics[metric].words + (run.metrics[metric].suffix ? ` in ${run.metrics[metric].suffix}` : "");
