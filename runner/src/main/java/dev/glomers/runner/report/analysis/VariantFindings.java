@@ -143,7 +143,9 @@ final class VariantFindings {
     }
 
     private String sentence(Effect effect) {
-        if (effect.metric() == Metric.THROUGHPUT && effect.condition().option() == TestOption.RATE && effect.largest().isRise()) {
+        if (effect.metric() == Metric.THROUGHPUT
+                && effect.condition().option() == TestOption.RATE
+                && effect.largest().isRise()) {
             // Had it kept up, this would be an effect of the harness.
             return EffectWords.ofSaturation(effect);
         }
