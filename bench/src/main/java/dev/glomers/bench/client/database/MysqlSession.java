@@ -38,7 +38,6 @@ final class MysqlSession implements SqlSession {
     private static final List<String> ROW_VERBS = List.of("SELECT", "INSERT", "UPDATE", "DELETE", "REPLACE", "WITH");
 
     private static final String QUERY = "\3";
-    private static final int BINARY_CHARACTER_SET = 63;
 
     // The flags of the server's status.
     private static final int IN_TRANSACTION = 1;
@@ -237,9 +236,9 @@ final class MysqlSession implements SqlSession {
         String name = definition.text();
         definition.text(); // The column without its alias.
         definition.bytes(1); // The size of the rest.
-        boolean isBinary = definition.integer(2) == BINARY_CHARACTER_SET;
-        definition.bytes(4); // The column's width.
+        int characterSet = (int) definition.integer(2);
+        long width = definition.integer(4);
         int type = (int) definition.integer(1);
-        return new SqlRows.Column(name, MysqlValues.typeOfValues(type, definition.integer(2)), isBinary);
+        return new SqlRows.Column(name, type, characterSet, width, (int) definition.integer(2));
     }
 }

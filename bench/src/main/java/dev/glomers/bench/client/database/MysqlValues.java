@@ -12,29 +12,25 @@ import tools.jackson.databind.JsonNode;
 final class MysqlValues {
     private static final int FLOAT = 4;
     private static final int DOUBLE = 5;
-    private static final int BIGINT = 8;
     private static final int BIT = 16;
     private static final int JSON = 245;
 
     /** The integers, YEAR, and the two types of decimals. */
-    private static final List<Integer> EXACT_NUMBERS = List.of(1, 2, 3, BIGINT, 9, 13, 0, 246);
+    private static final List<Integer> EXACT_NUMBERS = List.of(1, 2, 3, 8, 9, 13, 0, 246);
 
     /** VARCHAR, VECTOR, the BLOBs, VARBINARY, BINARY and GEOMETRY. Dates also have no character set, but are text. */
     private static final List<Integer> STRINGS = List.of(15, 242, 249, 250, 251, 252, 253, 254, 255);
 
+    private static final int BINARY_CHARACTER_SET = 63;
     private static final int BINARY_FLAG = 1 << 7;
 
     private static final Pattern NUMBER = Pattern.compile("-?\\d++(\\.\\d++)?([eE][-+]?\\d++)?");
+    private static final Pattern DIGITS = Pattern.compile("\\d++");
     private static final Pattern ZEROFILL = Pattern.compile("^0+(?=\\d)");
     /** An empty string is left out, since MariaDB has a mode in which {@code ''} means NULL. */
     private static final Pattern NEEDS_NO_ESCAPES = Pattern.compile("[\\w .,:@/-]++");
 
     private MysqlValues() {}
-
-    /** An expression such as {@code MAX(bits)} has the type BIT too, but its values come as digits. */
-    static int typeOfValues(int type, long flags) {
-        return type == BIT && (flags & BINARY_FLAG) != 0 ? BIGINT : type;
-    }
 
     static JsonNode json(SqlRows.Column column, byte[] bytes) {
         Optional<String> digits = digits(column, bytes);
@@ -48,15 +44,30 @@ final class MysqlValues {
     /** Empty if the value is no number. */
     private static Optional<String> digits(SqlRows.Column column, byte[] bytes) {
         int type = column.type();
-        if (type == BIT && bytes.length <= Long.BYTES) {
+        if (type == BIT && isBitField(column, bytes)) {
             return Optional.of(new BigInteger(1, bytes).toString());
         }
-        if (type != FLOAT && type != DOUBLE && !EXACT_NUMBERS.contains(type)) {
+        if (type != BIT && type != FLOAT && type != DOUBLE && !EXACT_NUMBERS.contains(type)) {
             return Optional.empty();
         }
         return Optional.of(new String(bytes, StandardCharsets.US_ASCII))
                 .filter(NUMBER.asMatchPredicate())
                 .map(text -> ZEROFILL.matcher(text).replaceFirst(""));
+    }
+
+    /**
+     * Some expressions, such as {@code COALESCE(bits)}, have the type BIT, but their values come as decimal digits. If
+     * the bytes could be either, a flag decides, which only MariaDB sets.
+     */
+    private static boolean isBitField(SqlRows.Column column, byte[] bytes) {
+        if (bytes.length > Long.BYTES) {
+            return false;
+        }
+        boolean fitsTheField = bytes.length == (column.width() + Byte.SIZE - 1) / Byte.SIZE
+                && new BigInteger(1, bytes).bitLength() <= column.width();
+        boolean couldBeDigits =
+                DIGITS.matcher(new String(bytes, StandardCharsets.US_ASCII)).matches();
+        return !couldBeDigits || fitsTheField && (column.flags() & BINARY_FLAG) == 0;
     }
 
     static String literal(SqlValue value) {
@@ -80,7 +91,8 @@ final class MysqlValues {
             // A string would be compared as a JSON string, and not as the document that it spells.
             return "CAST(" + stringLiteral(bytes) + " AS JSON)";
         }
-        return column.isBinary() && STRINGS.contains(column.type()) ? hex("_binary", bytes) : stringLiteral(bytes);
+        boolean isBinary = column.characterSet() == BINARY_CHARACTER_SET && STRINGS.contains(column.type());
+        return isBinary ? hex("_binary", bytes) : stringLiteral(bytes);
     }
 
     /** A string with special characters becomes hexadecimal, which needs no escapes and means the same in every SQL mode. */

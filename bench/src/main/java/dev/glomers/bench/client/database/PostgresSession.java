@@ -212,7 +212,7 @@ final class PostgresSession implements SqlSession {
                 description.bytes(6); // The table, and the column's number in it.
                 int type = description.int32();
                 description.bytes(8); // The type's size and modifier, and the format.
-                columns.add(new SqlRows.Column(name, type, false));
+                columns.add(new SqlRows.Column(name, type));
             }
             rows = new SqlRows(connection, columns, PostgresValues::json);
         }

@@ -22,11 +22,12 @@ final class SqlRows {
     /** By unique names, in the order of the columns. All values are NULL until there is a row. */
     private final Map<String, SqlValue.OfColumn> firstRow = new LinkedHashMap<>();
 
-    /**
-     * @param type the protocol's number for the type
-     * @param isBinary whether MySQL says that the values have no character set
-     */
-    record Column(String name, int type, boolean isBinary) {}
+    /** The numbers are those of the protocol. Only MySQL has the last three. */
+    record Column(String name, int type, int characterSet, long width, int flags) {
+        Column(String name, int type) {
+            this(name, type, 0, 0, 0);
+        }
+    }
 
     SqlRows(DatabaseConnection connection, List<Column> columns, BiFunction<Column, byte[], JsonNode> conversion) {
         this.connection = connection;

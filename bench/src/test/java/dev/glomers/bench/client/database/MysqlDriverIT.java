@@ -35,6 +35,8 @@ class MysqlDriverIT {
         DOUBLE | 0.3 | 0.30000000000000004 | 5 | 1e15 | 1e-300 | 1.7976931348623157e308
         BIT(1) | 0 | 1
         BIT(12) | 49 | 255 | 254 | 4095
+        BIT(8) | 49 | 1
+        BIT(16) | 12594 | 12
         BIT(64) | 18446744073709551615 | 18446744073709551614
         YEAR | 0 | 2000 | 2155
         DATE | '2020-01-02' | '9999-12-31'
@@ -214,6 +216,7 @@ class MysqlDriverIT {
             strings = {
                 "v FROM bits",
                 "MAX(v) FROM bits",
+                "MAX(v) OVER () FROM bits",
                 "COALESCE(v) FROM bits",
                 "IF(true, v, v) FROM bits",
                 "(SELECT v FROM bits)",
@@ -223,10 +226,10 @@ class MysqlDriverIT {
                 "v FROM bits GROUP BY v"
             })
     void anExpressionOfBitsIsTheSameNumberAsItsColumn(String selection) {
-        database.administer(sql("CREATE TABLE IF NOT EXISTS bits (v BIT(16)) SELECT 49 AS v"));
+        database.administer(sql("CREATE TABLE IF NOT EXISTS bits (v BIT(16)) SELECT 305 AS v"));
         try (TestClient client = database.client()) {
             JsonNode rows = TestClient.value(client.call(sql("SELECT " + selection)));
-            assertEquals("49", Json.text(rows.path(0).iterator().next()));
+            assertEquals("305", Json.text(rows.path(0).iterator().next()));
         }
     }
 }
