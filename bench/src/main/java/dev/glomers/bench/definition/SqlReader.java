@@ -18,8 +18,6 @@ final class SqlReader {
     /** PostgreSQL counts the parameters of a statement in 16 bits. */
     private static final int MAX_VARIABLES = 65_535;
 
-    private static final int MAX_VARIABLE_LENGTH = 1000;
-
     private final TemplateReader reader;
     private final SqlDialect dialect;
     private final List<Template> values = new ArrayList<>();
@@ -110,9 +108,7 @@ final class SqlReader {
             }
             return new SqlTransaction.OfRow(name.substring(ROW.length() + 1));
         }
-        if (name.length() > MAX_VARIABLE_LENGTH) {
-            source.refuse("$" + name, "a variable of at most " + MAX_VARIABLE_LENGTH + " characters", "");
-        } else if (name.matches("[A-Za-z].*")) {
+        if (name.matches("[A-Za-z].*")) {
             values.add(reader.read(new Yaml.Scalar(source.place(), "${" + name + "}", Yaml.Kind.TEXT)));
         } else {
             source.refuse("$" + name, "a variable such as $value or $key", "draw random numbers below value");

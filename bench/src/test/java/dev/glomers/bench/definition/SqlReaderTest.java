@@ -83,6 +83,6 @@ class SqlReaderTest {
 
     @Test
     void aVariableWithAnEndlessPathIsRefused() {
-        assertRefused(SqlDialect.POSTGRES, "SELECT $value" + ".a".repeat(200_000), "at most 1000 characters");
+        assertRefused(SqlDialect.POSTGRES, "SELECT $value" + ".a".repeat(200_000), "at most 10000 characters");
     }
 }
