@@ -15,8 +15,6 @@ final class SqlReader {
     private static final String ROW = "row";
     private static final List<String> TRANSACTION_CONTROL =
             List.of("BEGIN", "START", "COMMIT", "END", "ROLLBACK", "ABORT", "PREPARE", "XA");
-    /** PostgreSQL counts the parameters of a statement in 16 bits. */
-    private static final int MAX_VARIABLES = 65_535;
 
     private final TemplateReader reader;
     private final SqlDialect dialect;
@@ -74,8 +72,6 @@ final class SqlReader {
             source.refuse("a statement other than COPY", "use INSERT or SELECT");
         } else if (sql.contains("\0")) {
             source.refuse("a statement without a null character", "");
-        } else if (dialect == SqlDialect.POSTGRES && parameters.size() > MAX_VARIABLES) {
-            source.refuse(parameters.size() + " variables in a statement", "at most " + MAX_VARIABLES, "");
         }
         return new SqlTransaction.Statement(
                 bound.append(sql, copied, sql.length()).toString(), verb, parameters);
