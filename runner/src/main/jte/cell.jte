@@ -135,7 +135,7 @@ $unsafe{Chart.shapes()}
 <dl class="facts">
 @for(Metric metric : Metric.values())
 @if(cell.metric(metric) != null)
-<div><dt>${metric.words()} <code>${metric.label()}</code></dt><dd>${Numbers.withUnitOf(cell, metric)}</dd></div>
+<div><dt title="${metric.label()}">${metric.words()}</dt><dd>${Numbers.withUnitOf(cell, metric)}</dd></div>
 @endif
 @endfor
 </dl>
