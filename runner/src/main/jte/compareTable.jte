@@ -20,7 +20,7 @@
 @for(ChangeColumn column : columns)
 !{String link = page.link(run, row, column);}
 @if(column == ChangeColumn.CELL)
-<th scope="row">${row.cell()}</th>
+<th scope="row">@for(String part : row.cell().split("(?<=,)"))${part}@if(part.endsWith(","))<wbr>@endif@endfor</th>
 @else
 <td class="${column.label()}${column.isNumber() ? " number" : ""}">@if(link.isEmpty())${column.text(row)}@else<a href="${link}" title="the cell in the ${column.title()}">${column.text(row)}</a>@endif</td>
 @endif

@@ -24,7 +24,8 @@ public record ComparisonReport(
             "Metrics are means over a group's repeats. A difference counts as shown only if it is large enough to matter,"
                     + " and if chance does not explain it, given how many differences were compared. Equal seeds do"
                     + " not exclude chance once the node differs. A difference is negligible if its whole confidence"
-                    + " interval is too small to matter, and undecided if the repeats show neither.";
+                    + " interval is too small to matter (under 5 % or the threshold, 1 ms of latency, or 100 ms of an"
+                    + " outage), and undecided if the repeats show neither.";
 
     private static final int MAX_TEXT_ROWS = 40;
 

@@ -142,11 +142,7 @@ public record Conclusion(
     private static List<String> undecided(RunComparison run) {
         return largestFirst(run, Judgement.UNDECIDED)
                 .filter(Delta::isTowardWorse)
-                .filter(delta -> run.criteria()
-                        .matters(
-                                delta.metric(),
-                                delta.difference().before(),
-                                delta.difference().value()))
+                .filter(delta -> delta.matters(run.criteria()))
                 .limit(1)
                 .map(delta -> "The largest undecided change for the worse may be chance: " + change(delta) + ".")
                 .toList();
@@ -161,7 +157,7 @@ public record Conclusion(
                 .toList();
         return cells.isEmpty()
                 ? List.of()
-                : List.of("This says nothing about " + run.counted(cells.size())
-                        + " of the base, which only one run has judged, or none.");
+                : List.of("Not compared: " + run.counted(cells.size())
+                        + " of the base, for lack of a verdict in one of the runs.");
     }
 }

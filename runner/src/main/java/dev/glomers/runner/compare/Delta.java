@@ -49,13 +49,13 @@ record Delta(
         return group.undisturbed().orElse(group);
     }
 
-    /** Whether there is a difference that could matter. */
+    /** Whether there is a difference that could matter. None does between latencies that are all below 1 ms. */
     boolean needsEvidence() {
         Interval range = difference.range();
         return isJudged
                 && !difference.isIdentical()
                 && obstacle == Obstacle.NONE
-                && Criteria.isMeasurable(metric, range.high() - range.low());
+                && Criteria.isMeasurable(metric, Math.max(Math.abs(range.low()), Math.abs(range.high())));
     }
 
     Judgement judgement(Criteria criteria) {
@@ -68,7 +68,7 @@ record Delta(
         if (obstacle != Obstacle.NONE) {
             return Judgement.NOT_COMPARABLE;
         }
-        if (criteria.matters(metric, difference.before(), difference.value())) {
+        if (matters(criteria)) {
             return difference.isBeyondChance(criteria.differences())
                     ? criteria.ofShownChange(isTowardWorse())
                     : Judgement.UNDECIDED;
@@ -79,6 +79,11 @@ record Delta(
                 .filter(largest -> !criteria.matters(metric, difference.before(), largest))
                 .isPresent();
         return isSurelySmall || !needsEvidence() ? Judgement.NEGLIGIBLE : Judgement.UNDECIDED;
+    }
+
+    /** Whether the difference of the means is large enough to matter, be it chance or not. */
+    boolean matters(Criteria criteria) {
+        return criteria.matters(metric, difference.before(), difference.value());
     }
 
     boolean isTowardWorse() {

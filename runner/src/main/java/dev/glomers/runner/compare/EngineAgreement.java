@@ -6,12 +6,14 @@ import dev.glomers.checkers.advice.Plural;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.RunClock;
+import dev.glomers.runner.effects.Difference;
 import dev.glomers.runner.statistics.Spread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.commons.statistics.distribution.BinomialDistribution;
 
 /** The conclusion of a comparison between the simulator and Maelstrom: where they agree, and where they differ. */
 final class EngineAgreement {
@@ -26,88 +28,97 @@ final class EngineAgreement {
         if (!otherVerdicts.isEmpty()) {
             findings.add("Other verdicts: " + RunComparison.some(otherVerdicts) + ".");
         }
-        Map<Metric, List<Delta>> byMetric =
-                new TreeMap<>(CellGroup.by(run.deltas().toList(), Delta::metric));
+        Map<Metric, List<Delta>> byMetric = new TreeMap<>(CellGroup.by(comparable(run), Delta::metric));
         byMetric.values().stream()
                 .sorted(comparing(deltas -> -count(run, deltas, Judgement.DIFFERENT)))
-                .forEach(deltas -> findings.add(sentence(run, deltas)));
+                .forEach(deltas -> findings.add(sentence(run, deltas, byMetric.size())));
+        long ofHarness = run.count(Judgement.NOT_COMPARABLE);
+        if (ofHarness > 0) {
+            findings.add("Left out: " + Plural.of(ofHarness, "measurement")
+                    + " that the harness or the clock determines, such as very short latencies.");
+        }
         findings.addAll(Conclusion.unjudged(run));
         boolean differ = run.count(Judgement.DIFFERENT) > 0 || !otherVerdicts.isEmpty();
         boolean isUndecided = run.count(Judgement.UNDECIDED) > 0;
         Judgement overall = differ ? Judgement.DIFFERENT : isUndecided ? Judgement.UNDECIDED : Judgement.SAME;
-        String advice = "A difference between engines is not a regression of the node."
-                + (isUndecided ? " Undecided ones may be chance: run both with more --repeats to tell." : "");
+        String advice = "Close is less than about 5 % apart. A difference between engines is not a regression of"
+                + " the node."
+                + (isUndecided ? " To decide the undecided measurements, run both engines with more --repeats." : "");
         return new Conclusion(overall, headline(run), findings, advice, List.of());
     }
 
     private static String headline(RunComparison run) {
         long same = run.cells().stream().filter(CellComparison::hasSameVerdict).count();
-        List<Delta> all = run.deltas().toList();
-        String verdicts = "The simulator and Maelstrom give the same verdict in %s of %s."
+        String verdicts = "The simulator and Maelstrom give the same verdict in %s of %s"
                 .formatted(same, run.counted(run.cells().size()));
-        long comparable = all.stream().filter(delta -> isComparable(run, delta)).count();
-        return comparable == 0
-                ? verdicts
-                : verdicts
-                        + " Of %s, they agree in %s and differ in %s%s."
-                                .formatted(
-                                        Plural.of(comparable, "comparable measurement"),
-                                        agreeing(run, all),
-                                        count(run, all, Judgement.DIFFERENT),
-                                        undecided(run, all));
-    }
-
-    /** {@code Throughput: of 24 groups, they agree in 5; 19 are undecided.}, and how large the differences are. */
-    private static String sentence(RunComparison run, List<Delta> ofMetric) {
-        String words = ofMetric.get(0).metric().words();
-        String name = words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1);
-        List<Delta> deltas =
-                ofMetric.stream().filter(delta -> isComparable(run, delta)).toList();
-        if (deltas.isEmpty()) {
-            return name + ": not comparable.";
+        List<Delta> all = comparable(run);
+        if (all.isEmpty()) {
+            return verdicts + ".";
         }
-        long different = count(run, deltas, Judgement.DIFFERENT);
-        String counts = "%s: of %s, they agree in %s%s%s."
-                .formatted(
-                        name,
-                        run.counted(deltas.size()),
-                        agreeing(run, deltas),
-                        different == 0 ? "" : " and differ in " + different,
-                        undecided(run, deltas));
-        return counts + typical(run, deltas) + largest(run, ofMetric.get(0).metric());
+        long close = close(run, all);
+        long different = count(run, all, Judgement.DIFFERENT);
+        String rest = different == 0
+                ? " Each of the others may differ by chance."
+                : " Of the others, %s by more than chance."
+                        .formatted(different + (different == 1 ? " differs" : " differ"));
+        return "%s, and are close in %s of %s.%s"
+                .formatted(verdicts, close, Plural.of(all.size(), "measurement"), close == all.size() ? "" : rest);
     }
 
-    private static String typical(RunComparison run, List<Delta> deltas) {
+    /** {@code Throughput: close in 20 of 24 groups (5 negligible, 19 undecided).}, and how the engines differ. */
+    private static String sentence(RunComparison run, List<Delta> deltas, int metrics) {
+        String words = deltas.get(0).metric().words();
+        String name = words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1);
+        if (count(run, deltas, Judgement.SAME) == deltas.size()) {
+            return "%s: the same in %s.".formatted(name, run.counted(deltas.size()));
+        }
+        String judgements = RunComparison.counts(deltas.stream().map(run::judgement));
+        return "%s: close in %s of %s (%s).".formatted(name, close(run, deltas), run.counted(deltas.size()), judgements)
+                + bias(run, deltas, metrics)
+                + largest(run, deltas.get(0).metric());
+    }
+
+    /** Groups that each have too few repeats can still show a bias together, by their signs (the sign test). */
+    private static String bias(RunComparison run, List<Delta> deltas, int metrics) {
+        int higher =
+                (int) deltas.stream().filter(it -> it.difference().value() > 0).count();
+        int lower =
+                (int) deltas.stream().filter(it -> it.difference().value() < 0).count();
+        double pValue = 2 * BinomialDistribution.of(higher + lower, 0.5).cumulativeProbability(Math.min(higher, lower));
+        if (pValue > Difference.RISK / metrics) {
+            return "";
+        }
         List<Double> changes = deltas.stream()
                 .map(delta -> delta.difference().change())
                 .filter(Double::isFinite)
                 .toList();
-        String engine = RunClock.isOfBench(run.run().manifest()) ? "the simulator" : "Maelstrom";
-        return Spread.of(changes)
-                .filter(spread -> spread.median() != 0)
-                .map(spread -> " The median difference is %s on %s.".formatted(Delta.inWords(spread.median()), engine))
-                .orElse("");
+        return " It is %s on %s in %s of them, which is more than chance%s."
+                .formatted(
+                        higher > lower ? "higher" : "lower",
+                        RunClock.isOfBench(run.run().manifest()) ? "the simulator" : "Maelstrom",
+                        Math.max(higher, lower),
+                        Spread.of(changes)
+                                .map(it -> " (median " + Delta.inWords(it.median()) + ")")
+                                .orElse(""));
     }
 
     private static String largest(RunComparison run, Metric metric) {
         return Conclusion.largestFirst(run, Judgement.DIFFERENT)
                 .filter(delta -> delta.metric() == metric)
                 .findFirst()
-                .map(delta -> " They differ most in %s (%s).".formatted(delta.cell(), delta.changeInWords()))
+                .map(delta -> " It differs most in %s (%s).".formatted(delta.cell(), delta.changeInWords()))
                 .orElse("");
     }
 
-    private static String undecided(RunComparison run, List<Delta> deltas) {
-        long count = count(run, deltas, Judgement.UNDECIDED);
-        return count == 0 ? "" : "; " + count + (count == 1 ? " is" : " are") + " undecided";
+    private static List<Delta> comparable(RunComparison run) {
+        return run.deltas()
+                .filter(it ->
+                        run.judgement(it) != Judgement.NOT_COMPARABLE && run.judgement(it) != Judgement.NOT_JUDGED)
+                .toList();
     }
 
-    private static boolean isComparable(RunComparison run, Delta delta) {
-        return run.judgement(delta) != Judgement.NOT_COMPARABLE && run.judgement(delta) != Judgement.NOT_JUDGED;
-    }
-
-    private static long agreeing(RunComparison run, List<Delta> deltas) {
-        return count(run, deltas, Judgement.SAME) + count(run, deltas, Judgement.NEGLIGIBLE);
+    private static long close(RunComparison run, List<Delta> deltas) {
+        return deltas.stream().filter(delta -> !delta.matters(run.criteria())).count();
     }
 
     private static long count(RunComparison run, List<Delta> deltas, Judgement judgement) {

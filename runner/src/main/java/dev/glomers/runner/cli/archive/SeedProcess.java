@@ -7,10 +7,10 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.cli.common.ExitCode;
+import dev.glomers.runner.cli.common.ExtensionFlags;
 import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.cli.common.ShutdownGuard;
 import dev.glomers.runner.cli.common.Terminal;
-import dev.glomers.runner.cli.run.RunExtension;
 import dev.glomers.runner.compare.MoreSeeds;
 import java.io.File;
 import java.io.IOException;
@@ -61,8 +61,7 @@ final class SeedProcess implements MoreSeeds.Source {
         err.println(Terminal.printable("Adding %s to %s, for %s repeats in %s"
                 .formatted(Plural.of(tests, "test"), run.directory(), repeats, Plural.of(groups.size(), "group"))));
         List<String> cells = groups.stream().map(SeedProcess::firstTried).toList();
-        ProcessBuilder glomers = new ProcessBuilder(
-                        command(RunExtension.arguments(run.directory(), manifest, cells, repeats)))
+        ProcessBuilder glomers = new ProcessBuilder(command(ExtensionFlags.commandLine(run, cells, repeats)))
                 .directory(folder.toFile())
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD);
         try {
@@ -74,7 +73,12 @@ final class SeedProcess implements MoreSeeds.Source {
                     () -> new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8));
             ExitCode ended = ExitCode.of(process.waitFor());
             boolean hasRun = ended == ExitCode.MET || ended == ExitCode.MISSED || ended == ExitCode.NOT_JUDGED;
-            return hasRun ? Optional.of(Archive.read(run.directory())) : refuse(run, ended, errors.strip());
+            if (!hasRun) {
+                return refuse(run, ended, errors.strip());
+            }
+            // A JVM that can't start ends with 1, too.
+            Run grown = Archive.read(run.directory());
+            return grown.equals(run) ? refuse(run, ExitCode.ENGINE_FAILED, errors.strip()) : Optional.of(grown);
         } catch (IOException e) {
             throw new UncheckedIOException("glomers run can't be started: " + e.getMessage(), e);
         }
@@ -92,7 +96,7 @@ final class SeedProcess implements MoreSeeds.Source {
                 ? "\n    restore what the run tested, or run both versions again with --repeats 32; with --revision,"
                         + " glomers run takes a node from git"
                 : "";
-        String reason = why.isEmpty() ? "glomers run ended with the exit code " + code.code() : why;
+        String reason = why.isEmpty() ? "glomers run ended without running them" : why;
         err.println(Terminal.multiline("--add-seeds: found that " + run.directory() + " can't get more seeds\n    "
                 + reason.replace("\n", "\n    ") + fix));
         return Optional.empty();

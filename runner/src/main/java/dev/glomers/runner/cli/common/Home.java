@@ -2,6 +2,7 @@ package dev.glomers.runner.cli.common;
 
 import dev.glomers.bench.commandline.Version;
 import dev.glomers.bench.process.program.Launchers;
+import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.ExperimentFiles;
 import dev.glomers.runner.experiment.NodeSpec;
@@ -77,21 +78,24 @@ public record Home(Path folder) {
         for (Cell cell : cells) {
             if (cell.node() instanceof NodeSpec.Command command
                     && command.workplace().isEmpty()) {
-                addNode(files, command.executable());
-                // An interpreter stays the same when its script changes.
-                command.arguments().stream()
-                        .filter(word -> word.startsWith("/") && new File(word).isFile())
-                        .forEach(script -> addNode(files, Path.of(script)));
+                Path path = ownFile(command);
+                // Two nodes may have the same label.
+                Path other = files.putIfAbsent("node " + command.label(), path);
+                if (other != null && !other.equals(path)) {
+                    files.put("node " + path, path);
+                }
             }
         }
         return files;
     }
 
-    private static void addNode(SortedMap<String, Path> files, Path path) {
-        // Two nodes may have the same name.
-        Path other = files.putIfAbsent("node " + path.getFileName(), path);
-        if (other != null && !other.equals(path)) {
-            files.put("node " + path, path);
-        }
+    /** The script of an interpreter, which itself stays the same when the node changes; else the executable. */
+    private static Path ownFile(NodeSpec.Command command) {
+        boolean isInterpreter = SearchPath.ours().find(command.label()).equals(Optional.of(command.executable()));
+        return command.arguments().stream()
+                .filter(word -> isInterpreter && word.startsWith("/") && new File(word).isFile())
+                .findFirst()
+                .map(Path::of)
+                .orElse(command.executable());
     }
 }

@@ -7,6 +7,7 @@ import dev.glomers.runner.archive.Removal;
 import dev.glomers.runner.archive.RunInputs;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunWriter;
+import dev.glomers.runner.cli.common.ExtensionFlags;
 import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.cli.common.ShutdownGuard;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
@@ -40,30 +41,18 @@ import picocli.CommandLine.Option;
  * Makes {@code glomers run} add repeats to an archived run, instead of starting a new one. {@code compare --add-seeds}
  * repeats the run's command line with these options, in the run's working directory.
  */
-public final class RunExtension {
-    private static final String RUN = "--extend-run";
-    private static final String REPEATS = "--extend-to";
-    private static final String CELL = "--extend-cell";
+final class RunExtension {
     private static final String AS_BUILT = "-sha256-as-built";
 
-    @Option(names = RUN, hidden = true)
+    @Option(names = ExtensionFlags.RUN, hidden = true)
     private @Nullable Path directory;
 
-    @Option(names = REPEATS, hidden = true)
+    @Option(names = ExtensionFlags.REPEATS, hidden = true)
     private int repeats;
 
     /** One cell of each group that is to grow. */
-    @Option(names = CELL, hidden = true)
+    @Option(names = ExtensionFlags.CELL, hidden = true)
     private List<String> ids = new ArrayList<>();
-
-    /** The arguments of {@code glomers} that give the groups of these cells this many repeats. */
-    public static List<String> arguments(Path run, RunManifest manifest, List<String> cells, int repeats) {
-        List<String> options = new ArrayList<>(List.of(RUN + "=" + run.toAbsolutePath(), REPEATS + "=" + repeats));
-        cells.forEach(cell -> options.add(CELL + "=" + cell));
-        List<String> arguments = new ArrayList<>(manifest.argv());
-        arguments.addAll(1, options);
-        return arguments;
-    }
 
     boolean isGiven() {
         return directory != null;
