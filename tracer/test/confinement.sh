@@ -83,6 +83,8 @@ survey='exec 3< <(:); cd /proc && ls . self/ self/net/ /sys /sys/devices; readli
   done; head -c 8 //dev/./urandom | cksum'
 if ! is_emulated && setarch -R true 2>/dev/null; then
   first=$(in_node -a 198.18.0.1 -l bash -O extglob -c "$survey")
+  expect 'a hidden file is also missing under a relative path' $'missing\n'"$undisturbed" \
+    "$(in_node sh -c 'cd /sys/devices/system/cpu; [ -e online ] && [ ! -e cpu0/topology ] && [ ! -r cpu0/topology ] && echo missing')"
   expect 'the survey reads files' 1 "$(grep -c ' self/net/tcp$' <<<"$first")"
   expect '/proc and /sys are the same in two runs' "$first" "$(in_node -a 198.18.0.1 -l bash -O extglob -c "$survey")"
 fi

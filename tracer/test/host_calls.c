@@ -3,6 +3,7 @@
 #define _GNU_SOURCE
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/capability.h>
 #include <linux/fs.h>
 #include <mqueue.h>
 #include <netinet/in.h>
@@ -115,7 +116,10 @@ static void use_privileges(void) {
     struct timex clock = {0};
     unsigned char resident = 0;
     SHOW(bind(socket(AF_INET, SOCK_STREAM, 0), (struct sockaddr *) &port_80, sizeof port_80));
-    SHOW(setsockopt(socket(AF_INET, SOCK_DGRAM, 0), SOL_SOCKET, SO_RCVBUFFORCE, &(int){4096}, sizeof(int)));
+    struct __user_cap_data_struct sets[_LINUX_CAPABILITY_U32S_3];
+    syscall(SYS_capget, &(struct __user_cap_header_struct){_LINUX_CAPABILITY_VERSION_3, 0}, sets);
+    printf("may administer the network %u, the system %u\n", sets->permitted >> CAP_NET_ADMIN & 1,
+           sets->permitted >> CAP_SYS_ADMIN & 1);
     SHOW(mlock(&resident, 1));
     SHOW(setrlimit(RLIMIT_RTPRIO, &(struct rlimit){0, 1}));
     getrlimit(RLIMIT_NPROC, &processes);

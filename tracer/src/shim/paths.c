@@ -61,6 +61,21 @@ static bool sealed_path_call(struct thread *t, struct syscall *call, const char 
     return true;
 }
 
+static bool is_on_kernel_file_system(const struct stat *s) {
+    return s->st_dev == shared->sealed.proc_device || s->st_dev == shared->sealed.sys_device;
+}
+
+// The tracer has to see such a path, or a file that it hides from open would appear to exist.
+static bool is_relative_to_kernel_directory(const struct syscall *call, int index) {
+    const char *path = (const char *) call->args[index];
+    char first = 0, empty = 0;
+    struct stat s;
+    if (!path || !copy_from_program(&first, path, 1) || !first || first == '/') return false;
+    uint64_t directory = index ? call->args[0] : (uint64_t) AT_FDCWD;
+    return !raw_syscall(&(struct syscall){SYS_newfstatat, {directory, (uint64_t) &empty, (uint64_t) &s, AT_EMPTY_PATH}})
+           && is_on_kernel_file_system(&s);
+}
+
 bool shim_path_call(struct thread *t, struct syscall *call, int index) {
     static const char PROC[] = {'/', 'p', 'r', 'o', 'c'};
     char name[sizeof PROC] = "";
@@ -70,9 +85,9 @@ bool shim_path_call(struct thread *t, struct syscall *call, int index) {
         if (from && !copy_from_program(&name[i], from + i, 1)) return false;
         is_in_proc = name[i] == PROC[i];
     }
-    // A number or "self" may name a process, relative to /proc.
+    // A number may be a process id, relative to an open /proc.
     bool starts_with_number = name[0] >= '0' && name[0] <= '9';
-    if (is_in_proc || starts_with_number || has_prefix(from, "self")) return false;
+    if (is_in_proc || starts_with_number || is_relative_to_kernel_directory(call, index)) return false;
     return shared->sealed.is_enabled ? sealed_path_call(t, call, from) : execute_polling_call(t, call, -ENOENT);
 }
 
@@ -101,8 +116,7 @@ bool shim_open(struct syscall *call, int index) {
     if (!is_there && shared->sealed.is_enabled && may_be_imported(name)) return false;
     if (is_there && !S_ISREG(found.st_mode) && !S_ISDIR(found.st_mode)) return false;
     // A link or a relative path may also lead into /proc or /sys, where a missing number may be a virtual id.
-    if (is_there && (found.st_dev == shared->sealed.proc_device || found.st_dev == shared->sealed.sys_device))
-        return false;
+    if (is_there && is_on_kernel_file_system(&found)) return false;
     if (!is_there && *name >= '0' && *name <= '9') return false;
     call->number = raw_syscall(call);
     return true;
