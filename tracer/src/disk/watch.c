@@ -20,7 +20,7 @@
 // A hold must outlast the step, even if other threads carry the clock past the goal of that step.
 static const nanos HOLD_TIME = 100 * MILLISECOND;
 
-// Runtimes write files such as caches while they start. Later changes show that a node keeps its data in files.
+// Runtimes such as the JVM write to /tmp while they start. Any other change suggests that a node keeps data in files.
 static const nanos STARTUP_TIME = 100 * MILLISECOND;
 
 enum { NONE = -1 };
@@ -153,7 +153,8 @@ bool hold_before_change(struct thread *t) {
     struct file_call next;
     if (!call || !describe_call(t, call, &next) || is_kernel_path(next.path) || repeats_last_call(&next)) return false;
     next.time = shared->now;
-    if (!has_reported_changes && shared->now >= started_at + STARTUP_TIME) {
+    bool is_of_runtime = shared->now < started_at + STARTUP_TIME && starts_with(next.path, "/tmp/");
+    if (!has_reported_changes && !is_of_runtime) {
         has_reported_changes = true;
         emit_changes_files();
     }

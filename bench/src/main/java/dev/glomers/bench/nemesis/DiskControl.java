@@ -11,7 +11,7 @@ public interface DiskControl {
     /** The nodes that a random corruption may affect. */
     List<String> corruptibleNodes();
 
-    /** Whether one of these nodes has changed a file after its startup, so that a kill is worth aiming. */
+    /** Whether one of these nodes seems to keep data in files, so that a kill is worth aiming. */
     boolean changeFiles(List<String> nodes);
 
     /**

@@ -32,7 +32,7 @@ public record DiskParameters(Map<?, ?> values) {
     private static final List<Long> SYNC_NUMBERS = List.of(1L, 1L, 1L, 2L, 2L, 3L, 4L, 5L);
 
     /** Most updates take two to five calls. The first call after a random instant is usually the first of an update. */
-    private static final List<Long> CHANGE_NUMBERS = List.of(1L, 2L, 2L, 2L, 3L, 3L, 4L, 5L);
+    private static final List<Long> CHANGE_NUMBERS = List.of(1L, 1L, 2L, 2L, 2L, 3L, 3L, 4L, 4L, 5L);
 
     /** Some kills reach further, into long updates such as a checkpoint or a recovery. */
     private static final int MAX_DRAWN_CHANGE = 24;
@@ -142,16 +142,15 @@ public record DiskParameters(Map<?, ?> values) {
         };
     }
 
-    /** Half of the kills are not aimed, because the moments that the schedule chooses find bugs of protocols. */
+    /** A third of the kills are not aimed, because the moments that the schedule chooses find bugs of protocols. */
     private static DiskParameters drawKill(Seed kind, Seed number) {
         long change =
-                number.below(4) == 0 ? 1 + number.next().below(MAX_DRAWN_CHANGE) : oneOf(CHANGE_NUMBERS, number.next());
-        DiskParameters aimed = NONE.with(Key.BEFORE_CHANGE, change);
-        return switch (kind.below(8)) {
-            case 0, 1 -> aimed;
+                number.below(6) == 0 ? 1 + number.next().below(MAX_DRAWN_CHANGE) : oneOf(CHANGE_NUMBERS, number.next());
+        return switch (kind.below(12)) {
+            case 0, 1, 2 -> NONE.with(Key.BEFORE_CHANGE, change);
             // Among the many appends to a log, no other kill would hit the rare compaction.
-            case 2 -> aimed.changed(Key.SKIP_WRITES, true);
-            case 3 -> aimed.changed(Key.RESTART, true);
+            case 3, 4, 5, 6 -> NONE.with(Key.BEFORE_CHANGE, Math.max(2, change)).changed(Key.SKIP_WRITES, true);
+            case 7 -> NONE.with(Key.BEFORE_CHANGE, change).changed(Key.RESTART, true);
             default -> NONE;
         };
     }

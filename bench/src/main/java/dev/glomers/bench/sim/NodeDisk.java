@@ -29,7 +29,7 @@ public interface NodeDisk {
 
     void stopWatching();
 
-    /** Whether the node has changed a file after its startup, in any life. */
+    /** Whether the node has changed a file in any life, apart from those that its runtime writes at startup. */
     boolean changesFiles();
 
     /**

@@ -144,7 +144,7 @@ kill:
       without `fsync`**, as it would in the page cache of a real kernel. Only data in the process's own buffers is lost.
       To find a missing `fsync`, use [`power-failure`](#power-failure).
     - >-
-      Once a node has changed a file after its first 100 ms, the nemesis [aims](#parameters) half of the kills **between
+      Once a node has changed a file, the nemesis [aims](#parameters) two thirds of the kills **between
       two calls that change files**, in any directory. Such a kill exposes a store that truncates its file and writes it
       again, or that updates two files one after the other. This needs virtual time.
     - >-
