@@ -6,6 +6,7 @@ import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -19,6 +20,21 @@ import java.util.function.Predicate;
  */
 record DiskEvidence(
         History history, String node, long requestNanos, long acknowledgedNanos, long seenNanos, long gapNanos) {
+    /** More kills than these, as in a test that has not been shrunk, say nothing about its failure. */
+    private static final int MAX_KILLS = 3;
+
+    /** A sentence with the calls between which the kills of a test have struck. Empty if none was aimed. */
+    static Optional<String> aimedKills(History history) {
+        List<String> kills = history.nemesisOps().stream()
+                .flatMap(op -> DiskEvent.of(op).stream()
+                        .filter(event -> event.kind() == DiskEvent.Kind.NEXT_CALL)
+                        .map(event -> DiskWords.clause(DiskEvent.of(op, event.node()), op.timeNanos())))
+                .toList();
+        return kills.isEmpty() || kills.size() > MAX_KILLS
+                ? Optional.empty()
+                : Optional.of("In this test, " + String.join("; ", kills) + ".");
+    }
+
     /** Some events of the node, and the completed op of the nemesis that lists them. */
     record Fact(List<DiskEvent> events, Op fault) {
         String clause() {

@@ -286,11 +286,18 @@ public final class Spacetime {
 
     /** A sentence for each value that findings name, with what happened to it. */
     public static List<String> stories(Scene scene, MessageJournal journal, List<Finding> findings) {
-        return words(followed(scene, journal, List.of(), findings));
+        return orKills(words(followed(scene, journal, List.of(), findings)), scene, findings);
     }
 
     public List<String> stories() {
-        return words(stories);
+        return orKills(words(stories), scene, findings);
+    }
+
+    /** A failure that is about no single value still says where its kills have struck. */
+    private static List<String> orKills(List<String> stories, Scene scene, List<Finding> findings) {
+        return stories.isEmpty() && !findings.isEmpty()
+                ? DiskEvidence.aimedKills(scene.history()).stream().toList()
+                : stories;
     }
 
     /** The finding about a register already names the write and the read, so a story of only these two is left out. */

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,21 @@ class DiskEvidenceTest {
     @Test
     void aPowerFailureThatTheValueHasSurvivedIsNotNamed() throws IOException {
         assertEquals(List.of(), clauses(35, loss("write", "data", 15)));
+    }
+
+    @Test
+    void aFewAimedKillsAreToldWithoutAValue() throws IOException {
+        String kill = "{:time 30, :type :info, :process :nemesis, :f :kill, :disk ["
+                + "{:node \"n1\", :event :last-call, :call :rename, :file \"a\"}"
+                + " {:node \"n1\", :event :next-call, :call :delete, :file \"b\"}]}\n";
+        Path few = Files.writeString(directory.resolve("few.edn"), kill);
+        Path many = Files.writeString(directory.resolve("many.edn"), kill.repeat(4));
+
+        assertEquals(
+                Optional.of(
+                        "In this test, n1 was killed at 0.00 s, after the rename to a and before the deletion of b."),
+                DiskEvidence.aimedKills(HistoryFile.read(few)));
+        assertEquals(Optional.empty(), DiskEvidence.aimedKills(HistoryFile.read(many)));
     }
 
     private static String loss(String kind, String file, long nanos) {
