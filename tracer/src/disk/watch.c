@@ -148,6 +148,12 @@ static bool repeats_last_call(const struct file_call *call) {
     return may_be_open && call->kind == last_call.kind && !strcmp(call->path, last_call.path);
 }
 
+// PostgreSQL and other servers refuse to start if their lock file is empty. Users know that, and cannot change it.
+static bool fills_lock_file(const struct file_call *call) {
+    const char *extension = strrchr(call->path, '.');
+    return call->kind == CALL_WRITE && extension && (!strcmp(extension, ".pid") || !strcmp(extension, ".lock"));
+}
+
 bool hold_before_change(struct thread *t) {
     const struct changing_call *call = find_call(syscall_number(t));
     struct file_call next;
@@ -159,7 +165,7 @@ bool hold_before_change(struct thread *t) {
         emit_changes_files();
     }
     is_skipping_writes &= next.kind == CALL_WRITE;
-    if (changes_until_hold && !is_skipping_writes && !--changes_until_hold) {
+    if (changes_until_hold && !is_skipping_writes && !fills_lock_file(&next) && !--changes_until_hold) {
         hold_end = shared->now + HOLD_TIME;
         emit_held_change(*last_call.path ? &last_call : NULL, &next);
     }

@@ -313,6 +313,11 @@ class Faults(unittest.TestCase):
         machine.live(["create a", "!hold-change 2 1", *["write a 0 1 120 write"] * 3, "rename a b", "unlink b", "wait 200"])
         self.assertEqual(({}, ["delete b", "rename b"]), (machine.tree(), machine.held_calls()))
 
+    def test_a_hold_leaves_no_empty_lock_file(self):
+        machine = Machine(DIRECTORY, None, ["-F", "watch-changes", "-F", "hold-change 2 0"])
+        machine.live(["create a.pid", "write a.pid 0 1 120 write", "create b"])
+        self.assertEqual(({"a.pid": b"x"}, ["create b", "write a.pid"]), (machine.tree(), machine.held_calls()))
+
     def test_bad_options_are_rejected(self):
         machine = Machine(DIRECTORY)
         with open(machine.state, "w") as file:
