@@ -13,6 +13,7 @@ chmod 755 "$copies"
 cp "${TRACER:-build/virtual-time}" build/bystanders build/confined build/host_calls "$copies"
 expected=$PWD/test
 cd "$copies" || exit
+mkdir -m 755 scratch
 
 unprivileged=()
 ((EUID)) || unprivileged=(setpriv --reuid 65534 --regid 65534 --clear-groups)
@@ -26,7 +27,7 @@ fi
 as=()
 on_machine() {
   timeout $((60 * ${SLOWER:-1})) "${unprivileged[@]}" "${namespaces[@]}" ./bystanders \
-    sh -c 'mount -t tmpfs none /mnt && mknod /mnt/device c 0 0 && exec "$@"' sh "$@" </dev/null 2>&1
+    sh -c 'mount -t tmpfs none scratch && mknod scratch/device c 0 0 && exec "$@"' sh "$@" </dev/null 2>&1
 }
 in_container() { on_machine unshare --pid --fork --mount-proc --ipc setsid setpriv --bounding-set -all "$@"; }
 traced() { on_machine "${as[@]}" ./virtual-time "$@"; }
@@ -51,7 +52,7 @@ expect 'the states of processes' $'R\nS\n'"$undisturbed" \
 if [[ -x /bin/busybox ]] && ! is_emulated && ! ldd /bin/busybox &>/dev/null; then
   mkdir -p image/bin && cp /bin/busybox image/bin/sh && chmod -R a+rX image
   expect 'process 1 of a service that may restart' $'got it\nthen\n'"$undisturbed" \
-    "$(GLOMERS_RESTART=on-failure in_node -m /mnt/machine -I image /run/glomers/start /bin/sh -c \
+    "$(GLOMERS_RESTART=on-failure in_node -m scratch/machine -I image /run/glomers/start /bin/sh -c \
       'trap "echo got it" WINCH; (kill -WINCH 1); echo then; (kill -WINCH -1 2>/dev/null); true')"
 else
   skip 'process 1 of a service' 'it needs a static busybox'
@@ -72,7 +73,7 @@ expect 'port 80 with read-only sysctls' '1' "$(in_node -a 198.18.0.1 -l ./host_c
 as=("${ordinary[@]}")
 cp "$BASH" java
 expect "an ordinary user's JVM has fixed paths, and no capability" $'/run/.node/0/_/_/_/_/_/_/_/_\nCapPrm:\t0000000000000000\n'"$undisturbed" \
-  "$(in_node -m /mnt/machine ./java -c 'pwd -P; grep CapPrm /proc/self/status')"
+  "$(in_node -m scratch/machine ./java -c 'pwd -P; grep CapPrm /proc/self/status')"
 expect 'IPC without a namespace' "$(cat "$expected/host-calls-ipc.txt")" "$(in_node ./host_calls ipc)"
 
 # Prints a checksum of each file that a node can read in /proc and /sys, apart from the host's fixed settings.

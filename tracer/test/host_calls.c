@@ -83,7 +83,7 @@ static void open_files(void) {
     SHOW(creat("/proc/self/../sys/net/ipv4/ip_default_ttl", 0));
     SHOW(open("/proc/self/comm", O_WRONLY));
     SHOW(open("/dev/null", O_WRONLY));
-    SHOW(open("/mnt/device", O_RDONLY));
+    SHOW(open("scratch/device", O_RDONLY));
     int proc = open("/proc", O_RDONLY);
     SHOW(openat(proc, bystander, O_RDONLY));
     SHOW(fchdir(proc));
