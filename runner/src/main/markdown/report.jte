@@ -50,16 +50,16 @@ And ${UnitFormat.count(misses.size() - 50)} more, in [cells.csv](cells.csv).
 - ${sentence}
 @endfor
 
-@if(!paragraph.further().isEmpty())
 
+@if(!paragraph.further().isEmpty())
 Further findings:
 
 @for(String sentence : paragraph.further())
 - ${sentence}
 @endfor
 
-@endif
 
+@endif
 @endfor
 @if(page.effects().hasTable())
 @for(String note : page.effects().notes())${note} @endfor[effects.csv](effects.csv) has all values.

@@ -151,7 +151,7 @@ final class KeyboardIT {
         browser.open(report, 1280);
         tabTo("#tradeoff .panels");
         String first = browser.the(".tip").getText();
-        assertTrue(first.contains("msgs-per-op"), first);
+        assertTrue(first.contains("messages per operation"), first);
         browser.focused().sendKeys(Keys.ARROW_RIGHT);
         assertNotEquals(first, browser.the(".tip").getText());
         browser.focused().sendKeys(Keys.ESCAPE);

@@ -18,9 +18,9 @@ record OutageWords(Outages outages, String noun) {
                 .map(quiet -> "; without faults, "
                         + (quiet.affected() == 0
                                 ? "there was none"
-                                : "%s had one, %s".formatted(share(quiet), longest(quiet))))
+                                : "%s had one%s".formatted(share(quiet), longest(quiet))))
                 .orElse("");
-        return begin("%s had an outage, %s%s.".formatted(share(outages), longest(outages), others));
+        return begin("%s had an outage%s%s.".formatted(share(outages), longest(outages), others));
     }
 
     /** {@code With partitions, none of 5 cells had an outage, and throughput stayed at about 49 operations per second.} */
@@ -33,18 +33,21 @@ record OutageWords(Outages outages, String noun) {
         return begin(cells + throughput + ".");
     }
 
-    /** The time without service, and the time to recover if there was any. */
-    String durations() {
+    /** The time without service, and the time to recover if there was any. Empty if that says nothing new. */
+    Optional<String> durations() {
+        double recoveryMs = outages.worst(Metric.TIME_TO_RECOVER);
+        if (isSingle(outages) && recoveryMs == 0) {
+            return Optional.empty();
+        }
         String worst = seconds(outages.worst(Metric.DOWNTIME));
         String downtime = outages.cellCount() == 1
                 ? "the time without service was " + worst
                 : "a %s was without service for %s on average and %s at worst"
                         .formatted(noun, seconds(outages.meanDowntimeMs()), worst);
-        double recoveryMs = outages.worst(Metric.TIME_TO_RECOVER);
         String recovery = recoveryMs == 0
                 ? ""
                 : ", and an outage went on for up to %s after a fault had ended".formatted(seconds(recoveryMs));
-        return begin(downtime + recovery + ".");
+        return Optional.of(begin(downtime + recovery + "."));
     }
 
     /** A scenario can have faults without a nemesis, so such a sentence does not begin with "Without faults". */
@@ -62,7 +65,11 @@ record OutageWords(Outages outages, String noun) {
     }
 
     private static String longest(Outages some) {
-        return "the longest of " + seconds(some.worst(Metric.LONGEST_OUTAGE));
+        return (isSingle(some) ? " of " : ", the longest of ") + seconds(some.worst(Metric.LONGEST_OUTAGE));
+    }
+
+    private static boolean isSingle(Outages some) {
+        return some.affected() == 1 && some.worst(Metric.DOWNTIME) <= some.worst(Metric.LONGEST_OUTAGE);
     }
 
     private static String seconds(double millis) {

@@ -68,7 +68,8 @@ final class VariantFindings {
             if (outages.affected() > 0 && (outages.hasFaults() || all.size() == 1)) {
                 String text = words.outages(withoutFaults.filter(quiet -> outages.hasFaults()));
                 addOfFault(text, Weight.MAJOR, Aspect.OUTAGES, outages.meanDowntimeMs());
-                addOfFault(words.durations(), Weight.MINOR, Aspect.OUTAGES, outages.meanDowntimeMs());
+                words.durations()
+                        .ifPresent(more -> addOfFault(more, Weight.MINOR, Aspect.OUTAGES, outages.meanDowntimeMs()));
             } else if (outages.hasFaults()) {
                 String text = words.noOutage(throughput.filter(Effect::isSteady).map(Effect::change));
                 addOfFault(text, Weight.MAJOR, Aspect.OUTAGES, 0);

@@ -65,7 +65,7 @@ public final class FaultTimelines {
         String caption = Figure.sentences(
                 "Shaded times had a fault. Correct refusals, the final reads and the wait for them are not drawn.",
                 CellGroup.areRepeated(variation.groups())
-                        ? "Of each group of repeats, the cell with the most time without service is drawn."
+                        ? "Of each group of repeats, the cell with the worst gaps in service is drawn."
                         : "",
                 cells.size() > PANELS_PER_PICTURE
                         ? "The worst cells come first, and each cell's page has its own chart."
