@@ -166,7 +166,7 @@ final class VariantEffectsTest {
                 "From 3 to 5 nodes, the median stable latency rises 4 times (100 ms → 400 ms) with partitions, but not"
                         + " clearly without faults.",
                 sentences(2, (at, cell) -> cell.with(STABLE_P50, at.nodes() == 5 && at.isPartitioned() ? 400 : 100))
-                        .get(1));
+                        .get(0));
     }
 
     @Test
@@ -218,8 +218,8 @@ final class VariantEffectsTest {
         });
         assertEquals(
                 List.of(
-                        "With partitions, 6 of 12 cells are valid, compared with 12 of 12 otherwise.",
                         "With 5 nodes, 6 of 12 cells are valid, compared with 12 of 12 otherwise.",
+                        "With partitions, 6 of 12 cells are valid, compared with 12 of 12 otherwise.",
                         "From 3 to 5 nodes, messages per operation rise 2.5 times (2 → 5).",
                         "From 10 to 100 ms of network latency, messages per operation stay nearly constant."),
                 sentences);
@@ -235,8 +235,8 @@ final class VariantEffectsTest {
         assertEquals(
                 List.of(
                         "From 3 to 5 nodes, messages per operation rise 2.5 times (2.1 → 5.24).",
-                        "One seed cannot tell whether the nemesis changes messages per operation.",
-                        "One seed cannot tell whether latency changes messages per operation."),
+                        "One seed cannot tell whether latency changes messages per operation.",
+                        "One seed cannot tell whether the nemesis changes messages per operation."),
                 summary.paragraphs().get(0).sentences());
         assertTrue(String.join(" ", summary.notes()).contains("the noise is unknown"), summary.notes()::toString);
     }

@@ -11,11 +11,16 @@ import java.util.Comparator;
  * @param size orders the findings of the same weight and aspect, the largest first
  */
 record Finding(String text, TestOption condition, Weight weight, Aspect aspect, double size) {
-    /** Within an aspect, what faults do comes before what other conditions do. */
+    /** The service that faults cost comes before the service that other conditions cost, even if it is less. */
     static final Comparator<Finding> MOST_IMPORTANT_FIRST = comparing(Finding::weight)
             .thenComparing(Finding::aspect)
-            .thenComparing(finding -> finding.condition != TestOption.NEMESIS)
+            .thenComparing(finding -> !finding.isServiceUnderFaults())
             .thenComparing(finding -> -finding.size);
+
+    private boolean isServiceUnderFaults() {
+        return condition == TestOption.NEMESIS
+                && (aspect == Aspect.OUTAGES || aspect == Aspect.THROUGHPUT || aspect == Aspect.INDETERMINATE);
+    }
 
     enum Weight {
         /** Cells are not valid. */
