@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChangePicture {
     private static final int MAX_ROWS = 10;
-    private static final int MAX_IN_WORDS = 8;
     /** Smaller multiples are drawn as this one. */
     private static final double LEAST = 1e-3;
 
@@ -124,11 +123,9 @@ final class ChangePicture {
     private static String caption(List<Delta> all, Map<Metric, List<Delta>> byMetric) {
         List<String> rest = all.stream()
                 .filter(delta -> !hasMultiple(delta) && delta.difference().value() != 0)
-                .map(delta ->
-                        "%s, %s: %s".formatted(delta.cell(), delta.metric().words(), measurements(delta)))
+                .map(delta -> delta.metric().words())
+                .distinct()
                 .toList();
-        int shown = Math.min(MAX_IN_WORDS, rest.size());
-        String more = rest.size() > shown ? " and %s more".formatted(rest.size() - shown) : "";
         return Figure.sentences(
                 byMetric.values().stream().anyMatch(deltas -> deltas.size() > MAX_ROWS)
                         ? "Only the %s largest changes of each metric; the table has all.".formatted(MAX_ROWS)
@@ -138,7 +135,7 @@ final class ChangePicture {
                         : "",
                 rest.isEmpty()
                         ? ""
-                        : "Not drawn, because a value is 0, or usually is: " + String.join("; ", rest.subList(0, shown))
-                                + more + ".");
+                        : "Only the table has the changes from or to 0, and those of metrics that are usually 0: "
+                                + Conclusion.listed(rest) + ".");
     }
 }

@@ -328,7 +328,7 @@ final class ComparisonReportTest {
         assertFalse(compare(run(once(2)), run(once(2))).as(Format.HTML).contains(heading));
 
         String page = compare(run(once(0)), run(once(1))).as(Format.HTML);
-        assertTrue(page.contains("a value is 0, or usually is: 3d, messages per operation: 0 → 1."), page);
+        assertTrue(page.contains("that are usually 0: messages per operation."), page);
         assertFalse(page.contains("only zeros"), page);
     }
 
