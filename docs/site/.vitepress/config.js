@@ -100,5 +100,6 @@ export default {
     for (const run of published) {
       cpSync(join(project, run), join(outDir, run), { recursive: true })
     }
+    cpSync(join(project, 'results/published.html'), join(outDir, 'results/published.html'))
   },
 }
