@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /** Writes Markdown for GitHub and GitLab, and escapes texts from outside, such as the output of nodes. */
 public final class Markdown {
-    private static final int MAX_TEXT_LENGTH = 300;
+    private static final int MAX_TEXT_LENGTH = 500;
     private static final Pattern SPECIAL = Pattern.compile("[\\\\`*_{}\\[\\]<>|#~&!$]");
     private static final Pattern CONTROLS = Pattern.compile("[\\p{Cntrl}\\u2028\\u2029\\s]+");
     /** Web views turn plain addresses into links, unless they contain a word joiner. */
