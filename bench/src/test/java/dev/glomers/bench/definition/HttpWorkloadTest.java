@@ -25,6 +25,7 @@ import dev.glomers.bench.workload.Workload;
 import dev.glomers.bench.workload.WorkloadOptions;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Completion;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
@@ -83,7 +84,8 @@ class HttpWorkloadTest {
     }
 
     /** How an op ends: {@code ok 7}. */
-    private String end(WorkloadClient client, HttpTransport transport, String f, boolean isReadOnly) throws Exception {
+    private Completion completion(WorkloadClient client, HttpTransport transport, String f, boolean isReadOnly)
+            throws Exception {
         List<Completion> ends = new ArrayList<>();
         Op op = new Op(0, 0, OpType.INVOKE, 0, f, 7L, Map.of());
         client.invoke(
@@ -91,7 +93,11 @@ class HttpWorkloadTest {
                 new Exchange(
                         transport, "n0", 7L, isReadOnly ? OnError.FAIL : OnError.TRUST_CODE, 1_000_000_000, ends::add));
         loop.runUntil(() -> !ends.isEmpty());
-        Completion end = ends.get(0);
+        return ends.get(0);
+    }
+
+    private String end(WorkloadClient client, HttpTransport transport, String f, boolean isReadOnly) throws Exception {
+        Completion end = completion(client, transport, f, isReadOnly);
         return end.type().name().toLowerCase(Locale.ROOT)
                 + (end.type() == OpType.OK ? " " + Edn.write(end.value()) : "");
     }
@@ -119,6 +125,15 @@ class HttpWorkloadTest {
         assertEquals(
                 write + " / " + read,
                 end(client, transport, "write", false) + " / " + end(client, transport, "read", true));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"409 Conflict, :precondition-failed", "503 Service Unavailable, :temporarily-unavailable"})
+    void theStatusTellsWhyARequestWasRefused(String status, String error) throws Exception {
+        answer(status, "text/plain", "no");
+        WorkloadClient client = client("requests:\n  write: {http: PUT /items, refused: [409, 503]}\n");
+        Completion end = completion(client, openTransport(), "write", false);
+        assertEquals(error, Edn.write(Edn.at(end.extra().get(Keyword.of("error")), 0)));
     }
 
     @Test

@@ -46,7 +46,14 @@ record Request(long startNanos, long endNanos, boolean isServed, boolean isIndet
     private static boolean isRefusal(Op failure) {
         Object error = failure.extra().get(Keyword.of("error"));
         Object name = error instanceof List<?> nameAndText && !nameAndText.isEmpty() ? nameAndText.get(0) : error;
-        // Jepsen's clients record a compare-and-set that found another value without any error.
-        return name == null || name instanceof Keyword keyword && REFUSALS.contains(keyword.name());
+        if (name == null) {
+            // Jepsen's clients record a compare-and-set that found another value without any error.
+            return true;
+        }
+        // Client programs report their errors in JSON, which has no keywords.
+        String code = name instanceof Keyword keyword ? keyword.name() : name.toString();
+        // A working system may abort a transaction. For other requests, abort is the code of any definite failure.
+        return REFUSALS.contains(code)
+                || code.equals(ErrorCode.ABORT.label()) && failure.f().equals("txn");
     }
 }

@@ -25,18 +25,20 @@ final class ServiceLevelTest {
     private static final String OK = ":ok";
     private static final String TIMEOUT = ":info, :error :net-timeout";
     private static final String UNAVAILABLE = ":fail, :error [:temporarily-unavailable \"no leader\"]";
+    private static final String ABORT = ":fail, :error [:abort nil]";
     private static final double MISSING = -1;
 
     private final List<Map.Entry<Integer, String>> lines = new ArrayList<>();
     private int processes;
     private int clients = 5;
+    private String function = "cas";
 
     private void op(int time, String fields) {
         lines.add(Map.entry(time, "{:time %d, :type %s}".formatted(time * 1_000_000L, fields)));
     }
 
     private void request(int start, int latency, String outcome) {
-        String rest = ", :process %d, :f :cas, :value nil".formatted(processes++);
+        String rest = ", :process %d, :f :%s, :value nil".formatted(processes++, function);
         op(start, ":invoke" + rest);
         op(start + latency, outcome + rest);
     }
@@ -72,7 +74,13 @@ final class ServiceLevelTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {OK, ":fail", ":fail, :error [:precondition-failed nil]", ":fail, :error [:txn-conflict nil]"})
+            strings = {
+                OK,
+                ":fail",
+                ":fail, :error [:precondition-failed nil]",
+                ":fail, :error [:txn-conflict nil]",
+                ":fail, :error \"txn-conflict\""
+            })
     void aCorrectRefusalIsService(String outcome) {
         requests(0, 5001, 100, 10, outcome);
         assertEquals(10, measured(THROUGHPUT));
@@ -80,11 +88,27 @@ final class ServiceLevelTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {UNAVAILABLE, TIMEOUT, ":fail, :error :net-timeout", ":fail, :error [:crash \"503\"]"})
+    @ValueSource(
+            strings = {
+                UNAVAILABLE,
+                TIMEOUT,
+                ":fail, :error :net-timeout",
+                ":fail, :error [:crash \"503\"]",
+                ABORT,
+                ":fail, :error \"connection refused\""
+            })
     void anyOtherErrorIsNoService(String outcome) {
         requests(0, 5001, 100, 10, outcome);
         assertEquals(0, measured(THROUGHPUT));
         assertEquals(5000, measured(DOWNTIME));
+    }
+
+    @Test
+    void anAbortedTransactionIsService() {
+        function = "txn";
+        requests(0, 5001, 100, 10, ABORT);
+        assertEquals(10, measured(THROUGHPUT));
+        assertEquals(0, measured(DOWNTIME));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.glomers.bench.client.database;
 
 import dev.glomers.bench.random.Seed;
+import dev.glomers.wire.ErrorCode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,12 @@ final class MysqlSession implements SqlSession {
     /** Conflicts without an SQLSTATE: a record has changed since it was read, a lock wait timeout, and NOWAIT. */
     private static final List<Integer> CONFLICTS = List.of(1020, 1205, 3572);
 
+    /** A violated constraint, the CHECK OPTION of a view, and a SIGNAL of a procedure or a trigger. */
+    private static final List<String> REFUSALS = List.of("23", "44", "45");
+
+    /** MySQL reports a violated CHECK constraint without a class. */
+    private static final int CHECK_VIOLATED = 3819;
+
     /** The classes of errors that the server raises before it commits. */
     private static final List<String> BEFORE_COMMIT = List.of("21", "22", "23", "25", "42", "44", "45");
 
@@ -29,7 +36,8 @@ final class MysqlSession implements SqlSession {
      * The same, without a class: safe updates, a truncated value, a read-only server (two codes), a missing default, an
      * incorrect value, and MySQL's CHECK constraint.
      */
-    private static final List<Integer> CODES_BEFORE_COMMIT = List.of(1175, 1265, 1290, 1836, 1364, 1366, 3819);
+    private static final List<Integer> CODES_BEFORE_COMMIT =
+            List.of(1175, 1265, 1290, 1836, 1364, 1366, CHECK_VIOLATED);
 
     /** Errors in the statement or in its values. */
     private static final List<String> MISTAKES = List.of("22", "3D", "42");
@@ -124,7 +132,10 @@ final class MysqlSession implements SqlSession {
             boolean isConflict = error.sqlState().equals(SERIALIZATION_FAILURE) || CONFLICTS.contains(error.code());
             boolean precedesCommit =
                     isConflict || error.isIn(BEFORE_COMMIT) || CODES_BEFORE_COMMIT.contains(error.code());
-            next.accept(new Rejected(error.text(), error.isIn(MISTAKES), isConflict, precedesCommit));
+            boolean isRefusal = error.isIn(REFUSALS) || error.code() == CHECK_VIOLATED;
+            ErrorCode code =
+                    isConflict ? ErrorCode.TXN_CONFLICT : isRefusal ? ErrorCode.PRECONDITION_FAILED : ErrorCode.ABORT;
+            next.accept(new Rejected(error.text(), error.isIn(MISTAKES), code, precedesCommit));
         };
     }
 

@@ -1,6 +1,7 @@
 package dev.glomers.bench.client.database;
 
 import dev.glomers.bench.random.Seed;
+import dev.glomers.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,10 @@ final class PostgresSession implements SqlSession {
     /** The errors, and classes of errors, that the server raises before it commits. */
     private static final List<String> BEFORE_COMMIT =
             List.of("0A", "21", "22", "23", "25", "3F", "40001", "40002", "40P01", "42", "44", "55P03", "P0");
+    /** A transaction that was rolled back, and a lock that was not available. */
+    private static final List<String> CONFLICTS = List.of("40", "55P03");
+    /** A violated constraint, the CHECK OPTION of a view, and an exception that a function or a trigger raises. */
+    private static final List<String> REFUSALS = List.of("23", "44", "P0");
     /** Errors in the statement or in its values. */
     private static final List<String> MISTAKES = List.of("0A", "22", "3F", "42");
     /** Outside a transaction block, these can commit a part of their work and then raise an error. */
@@ -101,7 +106,7 @@ final class PostgresSession implements SqlSession {
             if (response.error != null || COMMIT.equals(response.tag)) {
                 next.accept(response.result());
             } else if (ROLLBACK.equals(response.tag)) {
-                next.accept(new Rejected("the server answered COMMIT with ROLLBACK", false, false, true));
+                next.accept(new Rejected("the server answered COMMIT with ROLLBACK", false, ErrorCode.ABORT, true));
             } else {
                 throw PostgresMessage.malformed();
             }
@@ -181,8 +186,10 @@ final class PostgresSession implements SqlSession {
 
         Result result() {
             if (error != null) {
-                boolean isConflict = error.sqlState().startsWith("40");
-                return new Rejected(error.text(), error.isIn(MISTAKES), isConflict, error.isIn(BEFORE_COMMIT));
+                ErrorCode code = error.isIn(CONFLICTS)
+                        ? ErrorCode.TXN_CONFLICT
+                        : error.isIn(REFUSALS) ? ErrorCode.PRECONDITION_FAILED : ErrorCode.ABORT;
+                return new Rejected(error.text(), error.isIn(MISTAKES), code, error.isIn(BEFORE_COMMIT));
             }
             if (tag == null) {
                 throw PostgresMessage.malformed();

@@ -97,14 +97,13 @@ final class SqlCall {
         if (error.isMistake()) {
             request.mistakes().record(request.name(), error.text());
         }
-        ErrorCode code = error.isConflict() ? ErrorCode.TXN_CONFLICT : ErrorCode.ABORT;
         if (mayHaveCommittedAPart || isCommitting && !error.precedesCommit()) {
             // The state of the session is as uncertain as the outcome.
             connection.abandon(DatabaseConnection.indeterminate(error.text()));
         } else if (!isCommitting || session.isInTransaction()) {
-            rollBack(code, error.text());
+            rollBack(error.code(), error.text());
         } else {
-            end(DatabaseConnection.failed(code, error.text()));
+            end(DatabaseConnection.failed(error.code(), error.text()));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.glomers.bench.client.database;
 
 import dev.glomers.bench.random.Seed;
+import dev.glomers.wire.ErrorCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -21,10 +22,11 @@ interface SqlSession {
 
     /**
      * @param isMistake whether the error points to the statement or its values
+     * @param code the name of the error in the history, which tells a refusal from a failure of the server
      * @param precedesCommit whether the server raises this error only before it commits. A full disk or a shutdown may
      *     be reported later.
      */
-    record Rejected(String text, boolean isMistake, boolean isConflict, boolean precedesCommit) implements Result {}
+    record Rejected(String text, boolean isMistake, ErrorCode code, boolean precedesCommit) implements Result {}
 
     void logIn(Database database, Seed seed, Runnable next);
 

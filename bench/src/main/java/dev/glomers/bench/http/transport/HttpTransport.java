@@ -9,11 +9,15 @@ import dev.glomers.bench.http.HttpClient;
 import dev.glomers.bench.http.HttpMessage;
 import dev.glomers.bench.http.KeepAlive;
 import dev.glomers.wire.ErrorCode;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Sends the requests of one client over HTTP, and keeps the client's cookies. */
 public final class HttpTransport implements Transport<HttpRequest, HttpResponse> {
+    /** With these statuses, a service refuses a request because of its own state, and not because of the data. */
+    private static final List<Integer> UNAVAILABLE = List.of(502, 503, 504);
+
     private final HttpClient client;
     private final int port;
     private final KeepAlive keepAlive;
@@ -60,7 +64,10 @@ public final class HttpTransport implements Transport<HttpRequest, HttpResponse>
             return new Reply.Succeeded<>(new HttpResponse(response.status(), response.headers(), Optional.empty()));
         }
         if (outcome instanceof Outcome.Refused) {
-            return new Reply.Failed<>(new Cause.Described(ErrorCode.PRECONDITION_FAILED, response.quoted()));
+            ErrorCode code = UNAVAILABLE.contains(response.status())
+                    ? ErrorCode.TEMPORARILY_UNAVAILABLE
+                    : ErrorCode.PRECONDITION_FAILED;
+            return new Reply.Failed<>(new Cause.Described(code, response.quoted()));
         }
         String problem = outcome instanceof Outcome.WrongBody wrong ? wrong.problem() + " in " : "";
         return new Reply.Indeterminate<>(new Cause.Described(ErrorCode.CRASH, problem + response.quoted()));

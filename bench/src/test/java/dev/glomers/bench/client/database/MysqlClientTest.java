@@ -134,6 +134,18 @@ class MysqlClientTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "1062, 23000, precondition-failed",
+        "3819, HY000, precondition-failed",
+        "1213, 40001, txn-conflict",
+        "1290, HY000, abort"
+    })
+    void theCodeTellsARefusalFromAFailureOfTheServer(int code, String sqlState, String name) {
+        ScriptedServer server = server(OPEN, OPEN, error(code, sqlState), IDLE);
+        assertEquals(name, TestClient.errorName(server.answer(sql("INSERT 1", "INSERT 2"))));
+    }
+
+    @ParameterizedTest
     @CsvSource({"0, failed", "1, indeterminate"})
     void aRollbackWithAWarningMayHaveLeftChanges(int warnings, String outcome) {
         ScriptedServer server = server(OPEN, OPEN, error(1062, "23000"), ok(AUTOCOMMIT, warnings));

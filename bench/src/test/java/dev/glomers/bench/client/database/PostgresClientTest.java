@@ -131,6 +131,20 @@ class PostgresClientTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "23505, precondition-failed",
+        "P0001, precondition-failed",
+        "40P01, txn-conflict",
+        "55P03, txn-conflict",
+        "25006, abort"
+    })
+    void theSqlStateTellsARefusalFromAFailureOfTheServer(String sqlState, String name) {
+        assertEquals(
+                name,
+                TestClient.errorName(server(error("ERROR", sqlState) + IDLE).answer(INSERT)));
+    }
+
+    @ParameterizedTest
     @CsvSource({"COMMIT, succeeded", "ROLLBACK, failed", "INSERT 0 1, indeterminate"})
     void theAnswerToCommitDecides(String tag, String outcome) {
         String inserted = done("INSERT 0 1") + OPEN;

@@ -1,5 +1,6 @@
 package dev.glomers.bench.client.database;
 
+import dev.glomers.bench.client.Cause;
 import dev.glomers.bench.client.Reply;
 import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.ClientSockets;
@@ -60,6 +61,14 @@ final class TestClient implements AutoCloseable {
             return "succeeded";
         }
         return reply instanceof Reply.Failed ? "failed" : "indeterminate";
+    }
+
+    /** The name under which the history records the error of a request that failed. */
+    static String errorName(Reply<JsonNode> reply) {
+        if (reply instanceof Reply.Failed<JsonNode> failed && failed.cause() instanceof Cause.Described cause) {
+            return cause.name().label();
+        }
+        throw new AssertionError("expected a failure, found " + reply);
     }
 
     static JsonNode value(Reply<JsonNode> reply) {
