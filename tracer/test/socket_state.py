@@ -4,6 +4,7 @@ import os
 import select
 import socket as s
 import struct
+import subprocess
 import sys
 
 # For each level, these are the last option that has been examined, and those that cause a warning.
@@ -14,7 +15,7 @@ LEVELS = {
     s.IPPROTO_TCP: (37, {19, 24, 28, 33, 35, 37}),
     s.IPPROTO_UDP: (104, set()),
 }
-SO_TIMESTAMP, SO_COOKIE, SIOCGSTAMP = 29, 57, 0x8906
+SO_TIMESTAMP, SO_COOKIE, SIOCGSTAMP, IPPROTO_MPTCP = 29, 57, 0x8906, 262
 RTM_GETLINK, RTM_GETADDR, RTM_GETROUTE, NLM_F_DUMP_REQUEST, NLMSG_DONE = 18, 22, 26, 0x301, 3
 
 
@@ -62,8 +63,12 @@ def unbound_listener():
         print(listener.getsockname())
 
 
-def shared_port():
-    listeners = [s.create_server(("", 7000), reuse_port=True) for _ in range(3)]
+def shared_port(protocol=s.IPPROTO_TCP):
+    listeners = [s.socket(proto=protocol) for _ in range(3)]
+    for listener in listeners:
+        listener.setsockopt(s.SOL_SOCKET, s.SO_REUSEPORT, 1)
+        listener.bind(("", 7000))
+        listener.listen()
     receivers = [s.socket(type=s.SOCK_DGRAM) for _ in range(3)]
     for receiver in receivers:
         receiver.setsockopt(s.SOL_SOCKET, s.SO_REUSEPORT, 1)
@@ -75,6 +80,10 @@ def shared_port():
             listener.accept()[0].close()
             receiver.recv(1)
             print(listeners.index(listener), receivers.index(receiver))
+
+
+def shared_multipath_port():
+    shared_port(IPPROTO_MPTCP)
 
 
 def proc_files():
@@ -112,6 +121,16 @@ def cookie():
 
 def socket_diagnostics():
     s.socket(s.AF_NETLINK, s.SOCK_RAW, 4)
+
+
+def owners():
+    """Prints for each socket whether ss shows it with its inode number and its process."""
+    sockets = *connection(), s.create_server(("", 7000)), s.socket(type=s.SOCK_DGRAM), *s.socketpair()
+    sockets[4].bind(("", 7000))
+    rows = subprocess.check_output(["ss", "-Hanpetux"], text=True).splitlines()
+    for each in sockets:
+        inode, owner = os.fstat(each.fileno()).st_ino, f"pid={os.getpid()},fd={each.fileno()})"
+        print(any(owner in row and str(inode) in row.replace(":", " ").split() for row in rows))
 
 
 def join():

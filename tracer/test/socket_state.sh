@@ -15,7 +15,7 @@ if [[ ! -x /usr/bin/python3 ]] || ! unshare -rn true 2>/dev/null; then
   exit
 fi
 
-for name in options netlink unbound_listener shared_port proc_files harmless_attempts; do
+for name in options netlink unbound_listener shared_port shared_multipath_port proc_files harmless_attempts; do
   first=$(node -w $name)
   expect "$name: no warning" 'ended 0' "$(grep -E '^(doubt|ended|log)' <<<"$first")"
   expect "$name: the same twice" "$first" "$(node -w $name)"
@@ -23,6 +23,11 @@ done
 for name in timestamps timestamp_ioctl cookie socket_diagnostics; do
   expect "$name: a warning" $'doubt state\nended 0' "$(node -w $name | grep -E '^(doubt|ended|log)')"
 done
+if command -v ss >/dev/null; then
+  expect 'ss names the process of each socket' 7 "$(node -w owners | grep -c '^output True$')"
+else
+  skip 'the processes of sockets' 'it needs ss'
+fi
 for name in join multicast; do
   expect "$name: only in the test's network" network "$(node -l $name)"
 done

@@ -72,8 +72,7 @@ static int kernel_option(int copy, int name) {
 }
 
 bool is_tcp_socket(int copy) {
-    int protocol = kernel_option(copy, SO_PROTOCOL);
-    return (protocol == IPPROTO_TCP || protocol == IPPROTO_MPTCP) && kernel_option(copy, SO_TYPE) == SOCK_STREAM;
+    return kernel_option(copy, SO_PROTOCOL) == IPPROTO_TCP && kernel_option(copy, SO_TYPE) == SOCK_STREAM;
 }
 
 struct socket_options *options_of(int copy) {

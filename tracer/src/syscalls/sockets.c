@@ -13,6 +13,7 @@
 #include "net/sockets.h"
 #include "syscalls/transfers.h"
 
+#include <netinet/in.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 
@@ -24,11 +25,15 @@ static void execute_with_warning(struct thread *t) {
 }
 
 void on_socket(struct thread *t) {
-    int family = (int) syscall_arg(t, 0);
-    if (is_real_socket(family, (int) syscall_arg(t, 1), (int) syscall_arg(t, 2))) return execute_with_warning(t);
-    if (family != AF_NETLINK) return resume_thread(t);
+    int family = (int) syscall_arg(t, 0), protocol = (int) syscall_arg(t, 2);
+    bool is_real = is_real_socket(family, (int) syscall_arg(t, 1), protocol);
+    // Multipath TCP may always fall back to TCP. Its listeners would share a port at random, and some hosts lack it.
+    if ((family == AF_INET || family == AF_INET6) && protocol == IPPROTO_MPTCP && !is_real)
+        set_syscall_arg(t, 2, IPPROTO_TCP);
+    if (!is_real && family != AF_NETLINK) return resume_thread(t);
     long fd = execute_syscall(t);
-    watch_netlink_socket((int) fd);
+    if (is_real && fd >= 0) note_real_state(t);
+    if (family == AF_NETLINK) watch_netlink_socket((int) fd);
     return_from_syscall(t, fd);
 }
 
