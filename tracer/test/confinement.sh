@@ -44,6 +44,8 @@ expect 'a command shares its group with others, which get no signal' $'own\n'"$u
   "$(traced sh -c 'trap "echo own" WINCH; kill -WINCH 0')"
 expect 'the parent of a node exists' $'0\n'"$undisturbed" "$(in_node sh -c 'kill -0 $PPID && kill -WINCH $PPID; echo $?')"
 expect 'process 1 takes the output of its children' $'hello\n'"$undisturbed" "$(in_node sh -c '(echo hello >/proc/1/fd/1) >/dev/null')"
+expect 'also through a link' $'hello\n'"$undisturbed" \
+  "$(in_node sh -c 'ln -s /proc/1/fd/1 scratch/log && (echo hello >>scratch/log) >/dev/null')"
 
 expect 'the states of processes' $'R\nS\n'"$undisturbed" \
   "$(traced -H n1 sh -c 'sleep 9 & sleep 1; state() { cut -d " " -f 3 /proc/$1/stat; }; state self; state $!')"

@@ -9,6 +9,7 @@
 #include <netinet/in.h>
 #include <sched.h>
 #include <signal.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -58,6 +59,7 @@ static void change_host(void) {
     SHOW(mount("", "", "", 0, NULL));
     SHOW(umount(""));
     SHOW(unshare(CLONE_NEWUTS));
+    SHOW(syscall(SYS_clone3, (uint64_t[8]){CLONE_NEWUSER | CLONE_THREAD}, 64));
     SHOW(setns(-1, 0));
     SHOW(syscall(SYS_keyctl, -1));
     SHOW(syscall(SYS_add_key, NULL, NULL, NULL, 0, 0));
@@ -84,6 +86,11 @@ static void open_files(void) {
     SHOW(open("/proc/self/comm", O_WRONLY));
     SHOW(open("/dev/null", O_WRONLY));
     SHOW(open("scratch/device", O_RDONLY));
+    int directory = open("scratch", O_RDONLY), attributes = 0;
+    SHOW(ioctl(directory, FS_IOC_GETFLAGS, &attributes));
+    printf("attributes %#x\n", attributes);
+    SHOW(ioctl(directory, FS_IOC_SETFLAGS, &(int){FS_NOATIME_FL}));
+    SHOW(ioctl(directory, FS_IOC_SETFLAGS, &(int){FS_IMMUTABLE_FL}));
     int proc = open("/proc", O_RDONLY);
     SHOW(openat(proc, bystander, O_RDONLY));
     SHOW(fchdir(proc));

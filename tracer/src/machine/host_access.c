@@ -89,6 +89,8 @@ void find_open_target(struct thread *t, int index, uint64_t flags, struct open_t
     target->error = 0;
     target->has_virtual_id = read_real_path(t, index, target->path, sizeof target->path);
     path_for_tracer(t, dirfd, target->path, path, sizeof path);
+    if (!(flags & (O_NOFOLLOW | O_EXCL)) && follow_link_to_process(t, path, target->path, sizeof target->path))
+        target->has_virtual_id = true;
     if (!is_in_kernel_directory(target->path) && (stat(path, &s) || !is_special(&s))) return;
     int fd = open_without_magic_links(t, dirfd, target->path, flags);
     if (fd < 0) return;

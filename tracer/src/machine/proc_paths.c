@@ -79,6 +79,16 @@ bool read_real_path(struct thread *t, int index, char *path, size_t size) {
     return false;
 }
 
+bool follow_link_to_process(struct thread *t, const char *link, char *path, size_t size) {
+    char target[MAX_PATH_LENGTH] = "";
+    struct stat s;
+    // A link of /proc itself, such as /dev/fd/3, may be the tracer's.
+    if (lstat(link, &s) || !S_ISLNK(s.st_mode) || s.st_dev == shared->sealed.proc_device) return false;
+    if (readlink(link, target, sizeof target - 1) < 0 || fnmatch("/proc/[1-9]*", target, 0)) return false;
+    translate_path(t, target, path, size);
+    return true;
+}
+
 bool replace_path_arg(struct thread *t, int index, const char *path) {
     // A longer path would overwrite the thread's stack.
     enum { MAX_SIZE = 512 };

@@ -12,6 +12,10 @@
 // changed.
 bool read_real_path(struct thread *t, int index, char *path, size_t size);
 
+// If `link` is a symbolic link into the directory of a process in /proc, stores its target with the kernel's ids, and
+// returns true. Images link their log files to /proc/1/fd/1, which the kernel would take for the host's process 1.
+bool follow_link_to_process(struct thread *t, const char *link, char *path, size_t size);
+
 // Makes a copy of `path` the thread's argument at `index`. Returns false if it is too long for that.
 bool replace_path_arg(struct thread *t, int index, const char *path);
 

@@ -48,6 +48,8 @@ static void read_registers(struct thread *t) { get_registers(t->tid, &t->registe
 static bool has_made_too_many_calls(struct thread *t) {
     // A run must be the same whether or not the changes of files are watched.
     if (stops_only_to_be_watched(syscall_number(t))) return false;
+    // Neither may it matter whether the C library uses clone3 or clone, which does not stop.
+    if (syscall_number(t) == SYS_clone3) return false;
     bool is_write = syscall_number(t) == SYS_write || syscall_number(t) == SYS_writev;
     bool is_under_way = t->deferred_signals || t->restart_deadline || t->dispatched_pc == REG_PC(&t->registers);
     return !is_write && !is_under_way && (shared->calls += POLLS_PER_STOP) > MAX_TURN_CALLS;

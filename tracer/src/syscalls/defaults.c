@@ -1,6 +1,7 @@
 // Says what happens to a syscall for which table.c has no rule. defaults.h describes the interface.
 #include "syscalls/defaults.h"
 
+#include "core/memory.h"
 #include "core/resume.h"
 
 #include <errno.h>
@@ -135,7 +136,6 @@ static const int harmless[] = {
 
     // These start and end threads and programs.
     SYS_clone,
-    SYS_clone3,
     SYS_unshare,
     SYS_execve,
     SYS_execveat,
@@ -251,6 +251,15 @@ int default_error(int number) {
     for (size_t i = 0; i < sizeof forbidden / sizeof *forbidden; i++)
         if (forbidden[i] == number) return EPERM;
     return ENOSYS;
+}
+
+void on_clone3(struct thread *t) {
+    // The flags are the first member of struct clone_args. Older headers lack CLONE_INTO_CGROUP.
+    const uint64_t into_cgroup = 1ULL << 33;
+    uint64_t flags = 0;
+    read_memory(t, syscall_arg(t, 0), &flags, sizeof flags);
+    if (flags & (NEW_NAMESPACES | CLONE_UNTRACED | into_cgroup)) return_from_syscall(t, -ENOSYS);
+    else resume_thread(t);
 }
 
 void fail_with_eperm(struct thread *t) { return_from_syscall(t, -EPERM); }

@@ -4,6 +4,11 @@
 
 #include "shared/state.h"
 
+#include <sched.h>
+
+#define NEW_NAMESPACES \
+    (CLONE_NEWNS | CLONE_NEWCGROUP | CLONE_NEWUTS | CLONE_NEWIPC | CLONE_NEWUSER | CLONE_NEWPID | CLONE_NEWNET)
+
 // All syscalls that the tracer knows have lower numbers.
 enum { SYSCALL_LIMIT = 512 };
 
@@ -15,3 +20,7 @@ void fail_with_eperm(struct thread *t);
 void fail_with_einval(struct thread *t);
 void fail_with_enomem(struct thread *t);
 void fail_with_eopnotsupp(struct thread *t);
+
+// Handles clone3, whose flags the filter cannot read. With flags that need a rule, it fails with ENOSYS as it does in
+// Docker, so that the program falls back to clone.
+void on_clone3(struct thread *t);

@@ -10,6 +10,7 @@
 #include "isolation/policy.h"
 #include "machine/accounts.h"
 #include "machine/clocks.h"
+#include "machine/file_attributes.h"
 #include "machine/file_status.h"
 #include "machine/files.h"
 #include "machine/identity.h"
@@ -115,6 +116,7 @@ static const struct rule rules[] = {
     // These concern children and signals.
     {SYS_wait4, on_wait_for_child},
     {SYS_waitid, on_wait_for_child},
+    {SYS_clone3, on_clone3},
     {SYS_exit_group, on_exit_group},
     {SYS_rt_sigtimedwait, on_wait_for_signal},
     {SYS_rt_sigsuspend, on_wait_for_signal},
@@ -282,9 +284,6 @@ static const struct rule account_rules[] = {
 // Older headers lack the name of the prctl by which processes share a core.
 enum { SCHED_CORE_OPTION = 62 };
 
-#define NEW_NAMESPACES \
-    (CLONE_NEWNS | CLONE_NEWCGROUP | CLONE_NEWUTS | CLONE_NEWIPC | CLONE_NEWUSER | CLONE_NEWPID | CLONE_NEWNET)
-
 // Programs make these syscalls often, so they stop only if the low 32 bits of one argument match.
 static const struct conditional_rule {
     int number, arg_index;
@@ -306,6 +305,8 @@ static const struct conditional_rule {
     {SYS_preadv2, 5, HAS_ANY_BIT, RWF_NOWAIT, fail_with_eopnotsupp},
 
     {SYS_mmap, 3, HAS_ANY_BIT, MAP_SHARED, on_shared_mmap},
+    {SYS_ioctl, 1, EQUALS, FS_IOC_GETFLAGS, on_file_attributes},
+    {SYS_ioctl, 1, EQUALS, FS_IOC_SETFLAGS, on_file_attributes},
     {SYS_ioctl, 1, EQUALS, FICLONE, on_clone_ioctl},
     {SYS_ioctl, 1, EQUALS, FICLONERANGE, on_clone_ioctl},
     {SYS_clone, 0, HAS_ANY_BIT, CLONE_UNTRACED, on_untraced_clone},
