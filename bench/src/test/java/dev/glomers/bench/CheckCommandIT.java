@@ -73,12 +73,17 @@ class CheckCommandIT {
     }
 
     @Test
-    void aLostValueIsFollowedThroughTheMessagesOfItsStore() {
+    void aStaleReadInAStoreOfMaelstromIsToldOnce() {
         String store =
                 Path.of("src/test/resources/maelstrom-store").toAbsolutePath().toString();
         BenchRun run = BenchRun.of(directory, List.of("check", store));
         assertEquals(1, run.exitCode(), run::toString);
-        assertTrue(run.console().contains("\n; What happened to 2 of key 0: n0 acknowledged it at "), run::toString);
+        List<String> told = run.console()
+                .lines()
+                .filter(line -> line.contains("acknowledged") && line.contains(" at 1.8021 s"))
+                .toList();
+        assertEquals(1, told.size(), run::toString);
+        assertTrue(told.get(0).contains("Process 1 read 0 at 2.1513 s"), run::toString);
     }
 
     @Test
