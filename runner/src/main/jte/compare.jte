@@ -7,7 +7,7 @@
 @param ComparisonPage page
 !{ComparisonReport report = page.report();}
 @template.page(assets = Assets.COMPARISON, title = report.title(), content = @`
-<header><p><b>Glomers</b> ${report.title()}</p></header>
+<header><p><b>Glomers</b> @if(!page.index().isEmpty())<a href="${page.index()}">all runs</a> <span class="quiet">/</span> @endif${report.title()}</p></header>
 <main>
 $unsafe{Chart.shapes()}
 @for(int place = 0; place < report.runs().size(); place++)
@@ -52,7 +52,7 @@ $unsafe{Chart.shapes()}
 @endif
 @if(!run.allFigures().isEmpty())
 <details>
-<summary>Every metric of every cell</summary>
+<summary>All metrics</summary>
 @template.compareTable(page = page, run = run, rows = run.allFigures())
 </details>
 @endif

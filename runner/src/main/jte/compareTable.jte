@@ -7,7 +7,7 @@
 @param RunComparison run
 @param List<ChangedMetric> rows
 !{List<ChangeColumn> columns = ChangeColumn.of(rows);}
-<div class="scroll" tabindex="0" role="region" aria-label="what changed, by cell">
+<div class="scroll" tabindex="0" role="region" aria-label="what changed">
 <table>
 <thead><tr>
 @for(ChangeColumn column : columns)

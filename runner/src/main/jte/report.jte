@@ -50,6 +50,16 @@ $unsafe{Chart.shapes()}
 </ul>
 </details>
 @endif
+@if(!page.experimentWarnings().isEmpty())
+<div class="warnings">
+<h2>Warnings about the experiment</h2>
+<ul>
+@for(String warning : page.experimentWarnings())
+<li>${warning}</li>
+@endfor
+</ul>
+</div>
+@endif
 !{RunWarnings warnings = page.warnings();}
 @if(!warnings.all().isEmpty())
 <div class="warnings" id="warnings">

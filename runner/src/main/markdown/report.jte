@@ -38,6 +38,15 @@ And ${UnitFormat.count(misses.size() - 50)} more, in [cells.csv](cells.csv).
 
 @endif
 @endif
+@if(!page.experimentWarnings().isEmpty())
+Warnings about the experiment:
+
+@for(String warning : page.experimentWarnings())
+- ${warning}
+@endfor
+
+
+@endif
 @if(!page.effects().isEmpty())
 ## ${EffectSummary.HEADING}
 

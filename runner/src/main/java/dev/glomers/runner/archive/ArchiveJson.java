@@ -150,6 +150,7 @@ final class ArchiveJson {
         }
         if (content.has("plan")) {
             content.putIfAbsent("clock", MAPPER.nullNode());
+            content.putIfAbsent("experimentWarnings", MAPPER.createArrayNode());
             content.putIfAbsent("shard", MAPPER.nullNode());
             content.putIfAbsent("resumptions", MAPPER.createArrayNode());
             for (JsonNode cell : content.path("plan")) {

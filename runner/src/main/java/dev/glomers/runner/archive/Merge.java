@@ -222,7 +222,8 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
                 start,
                 null,
                 List.of(),
-                haveOneClock ? first.clock() : null);
+                haveOneClock ? first.clock() : null,
+                first.experimentWarnings());
     }
 
     private static Shard shardOf(RunManifest run) {

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param engine {@link #IMPORTED} if another program ran the cells
  * @param engineReason why this engine was chosen, and the clock: {@code asked for, in virtual time}
  * @param clock the clock of the tests; null if the run does not record it. {@link RunClock#of} also knows older runs
+ * @param experimentWarnings the warnings about the experiment file, as the terminal showed them
  * @param provenance other facts by name: {@code git-commit}, {@code git-dirty}, {@code image-digest},
  *     {@code node-jar-sha256}, {@code glomers-jar-sha256}, {@code node my-node-sha256}, {@code jdk} (of the nodes),
  *     {@code maelstrom-patch}, {@code os}, {@code cpu}, {@code cores}, and the {@link RunInputs}
@@ -52,7 +53,8 @@ public record RunManifest(
         Instant start,
         @Nullable Instant end,
         List<Resumption> resumptions,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RunClock clock) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RunClock clock,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> experimentWarnings) {
     /** The engine of imported stores. */
     public static final String IMPORTED = "imported";
 
@@ -67,6 +69,7 @@ public record RunManifest(
         argv = List.copyOf(argv);
         plan = List.copyOf(plan);
         resumptions = List.copyOf(resumptions);
+        experimentWarnings = List.copyOf(experimentWarnings);
         Set<String> ids = new TreeSet<>();
         for (PlannedCell cell : plan) {
             if (!ids.add(cell.id())) {
@@ -108,28 +111,17 @@ public record RunManifest(
                 start,
                 end,
                 resumptions,
-                null);
+                null,
+                List.of());
     }
 
     /** The same run with its clock. An unknown clock is not recorded. */
     public RunManifest withClock(RunClock known) {
-        return new RunManifest(
-                experiment,
-                runId,
-                question,
-                source,
-                engine,
-                engineReason,
-                harness,
-                provenance,
-                seed,
-                argv,
-                plan,
-                shard,
-                start,
-                end,
-                resumptions,
-                known == RunClock.UNKNOWN ? null : known);
+        return with(known == RunClock.UNKNOWN ? null : known, experimentWarnings);
+    }
+
+    public RunManifest withExperimentWarnings(List<String> warnings) {
+        return with(clock, warnings);
     }
 
     RunManifest withRunId(String freeRunId) {
@@ -164,13 +156,35 @@ public record RunManifest(
                 start,
                 end,
                 resumptions,
-                clock);
+                clock,
+                experimentWarnings);
     }
 
     RunManifest withProvenance(SortedMap<String, String> facts) {
         SortedMap<String, String> all = new TreeMap<>(provenance);
         all.putAll(facts);
         return with(all, runId, end, resumptions);
+    }
+
+    private RunManifest with(@Nullable RunClock newClock, List<String> warnings) {
+        return new RunManifest(
+                experiment,
+                runId,
+                question,
+                source,
+                engine,
+                engineReason,
+                harness,
+                provenance,
+                seed,
+                argv,
+                plan,
+                shard,
+                start,
+                end,
+                resumptions,
+                newClock,
+                warnings);
     }
 
     private RunManifest with(
@@ -194,7 +208,8 @@ public record RunManifest(
                 start,
                 newEnd,
                 newResumptions,
-                clock);
+                clock,
+                experimentWarnings);
     }
 
     /** What keeps cells of two runs out of one table: {@code engine: there embedded, here docker}. */

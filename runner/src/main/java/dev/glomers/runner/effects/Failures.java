@@ -1,5 +1,8 @@
 package dev.glomers.runner.effects;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -7,9 +10,16 @@ import dev.glomers.runner.statistics.PassRate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
-/** A value of a condition at which clearly fewer cells are valid than at its other values. */
-public record Failures(Condition condition, String value, PassRate here, PassRate elsewhere) {
+/**
+ * A value of a condition at which clearly fewer cells are valid than at its other values.
+ *
+ * @param notValid how many cells with this value have each other status
+ */
+public record Failures(
+        Condition condition, String value, PassRate here, PassRate elsewhere, SortedMap<CellStatus, Long> notValid) {
     /**
      * At most one value of each condition, the one that makes the largest difference. None if chance explains where
      * cells fail.
@@ -27,7 +37,7 @@ public record Failures(Condition condition, String value, PassRate here, PassRat
                 PassRate elsewhere = new PassRate(all.passes() - here.passes(), all.total() - here.total());
                 boolean areSeveral = here.total() - here.passes() > 1;
                 if (areSeveral && here.riseTo(elsewhere).isAboveZero()) {
-                    found.add(new Failures(condition, value, here, elsewhere));
+                    found.add(new Failures(condition, value, here, elsewhere, notValid(cells)));
                 }
             });
             found.stream()
@@ -35,6 +45,12 @@ public record Failures(Condition condition, String value, PassRate here, PassRat
                     .ifPresent(worst::add);
         }
         return worst;
+    }
+
+    private static SortedMap<CellStatus, Long> notValid(List<CellRecord> cells) {
+        return cells.stream()
+                .filter(it -> it.status() != CellStatus.VALID)
+                .collect(groupingBy(CellRecord::status, TreeMap::new, counting()));
     }
 
     private static PassRate valid(List<CellRecord> cells) {

@@ -16,6 +16,7 @@ import dev.glomers.runner.report.analysis.VerdictGrid;
 import dev.glomers.runner.report.chart.ChartFocus;
 import dev.glomers.runner.report.chart.Figure;
 import dev.glomers.runner.report.format.Markdown;
+import dev.glomers.runner.report.format.SafeText;
 import dev.glomers.runner.report.format.StatusMark;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,6 +57,13 @@ public record Page(
 
     public RunWarnings warnings() {
         return RunWarnings.of(run());
+    }
+
+    public List<String> experimentWarnings() {
+        return run().manifest().experimentWarnings().stream()
+                .map(warning ->
+                        SafeText.visible(warning.lines().map(String::strip).collect(joining(" "))))
+                .toList();
     }
 
     /** The address of the cell's page, or of its place on this page. */

@@ -337,7 +337,7 @@ final class ComparisonReportTest {
         List<Run> runs = everything();
         String page = compare(runs.get(0), runs.get(1)).as(Format.HTML);
         assertTrue(page.contains("<h1>2 regressions beyond 5 %, 1 new failure"), page);
-        assertTrue(page.contains("Every metric of every cell"), page);
+        assertTrue(page.contains("All metrics"), page);
         assertEquals(
                 6, page.split("<th scope=\"row\">3c</th>", -1).length - 1, "a verdict, 2 figures that changed, all 3");
     }

@@ -52,6 +52,7 @@ final class CurveTest {
     @EnumSource(Shape.class)
     void aShapeIsNamedInLittleNoise(Shape shape) {
         assertEquals(Optional.of(shape), shape(THREE, 4, 0.02, truth(shape)));
+        assertEquals(Optional.of(shape), shape(List.of(3, 5, 7), 4, 0.01, truth(shape)));
     }
 
     @ParameterizedTest

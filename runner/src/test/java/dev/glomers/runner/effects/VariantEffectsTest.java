@@ -12,12 +12,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.plan.TestOption;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.effects.SyntheticMatrix.Setting;
 import dev.glomers.runner.report.analysis.EffectSummary;
+import dev.glomers.runner.report.analysis.EffectWords;
 import dev.glomers.runner.statistics.Interval;
 import java.util.List;
 import java.util.Map;
@@ -209,6 +211,26 @@ final class VariantEffectsTest {
     }
 
     @Test
+    void aFactorOfTwoIsADoubling() {
+        List<String> sentences = sentences(
+                3, (at, cell) -> cell.with(MSGS_PER_OP, (at.nodes() == 5 ? 8 : 4) * (at.isPartitioned() ? 2 : 1)));
+        assertTrue(
+                sentences.stream().anyMatch(it -> it.startsWith("From 3 to 5 nodes, messages per operation double (")),
+                sentences::toString);
+        assertTrue(
+                sentences.stream().anyMatch(it -> it.startsWith("Partitions double messages per operation (")),
+                sentences::toString);
+    }
+
+    @Test
+    void faultsAreNamedInThePlural() {
+        assertEquals("with kills and pauses", EffectWords.underNemesis("kill,pause"));
+        assertEquals("with the faults of the nemesis flood", EffectWords.underNemesis("flood"));
+        Condition nemesis = new Condition(TestOption.NEMESIS, List.of("kill", "pause"));
+        assertEquals("with pauses instead of kills", EffectWords.range(nemesis, "kill", "pause"));
+    }
+
+    @Test
     void failedCellsAreNamedAndDistortNoEffect() {
         List<String> sentences = sentences(3, (at, cell) -> {
             cell.with(MSGS_PER_OP, at.nodes() == 5 ? 5 : 2);
@@ -218,8 +240,8 @@ final class VariantEffectsTest {
         });
         assertEquals(
                 List.of(
-                        "With 5 nodes, 6 of 12 cells are valid, compared with 12 of 12 otherwise.",
-                        "With partitions, 6 of 12 cells are valid, compared with 12 of 12 otherwise.",
+                        "With 5 nodes, 6 of 12 cells are valid (6 invalid), compared with 12 of 12 otherwise.",
+                        "With partitions, 6 of 12 cells are valid (6 invalid), compared with 12 of 12 otherwise.",
                         "From 3 to 5 nodes, messages per operation rise 2.5 times (2 → 5).",
                         "From 10 to 100 ms of network latency, messages per operation stay nearly constant."),
                 sentences);
@@ -235,7 +257,7 @@ final class VariantEffectsTest {
         assertEquals(
                 List.of(
                         "From 3 to 5 nodes, messages per operation rise 2.5 times (2.1 → 5.24).",
-                        "One seed cannot tell whether latency changes messages per operation.",
+                        "One seed cannot tell whether network latency changes messages per operation.",
                         "One seed cannot tell whether the nemesis changes messages per operation."),
                 summary.paragraphs().get(0).sentences());
         assertTrue(String.join(" ", summary.notes()).contains("the noise is unknown"), summary.notes()::toString);

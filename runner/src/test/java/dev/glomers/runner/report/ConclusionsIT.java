@@ -70,4 +70,19 @@ final class ConclusionsIT {
         String withoutData = read("report.html").replaceAll("(?s)<script.*?</script>", "");
         assertTrue(withoutData.contains(warning.group(1)), warning.group(1));
     }
+
+    @Test
+    void theOverviewShowsTheWarningsAboutTheExperimentFile(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("idle.yaml"), """
+                question: Does an idle cluster converge?
+                workload: g-counter
+                node: {program: g-counter}
+                options: {node-count: 1, time-limit: 1, rate: 0}
+                """);
+        Printed printed = Printed.by("run", file.toString(), "--engine", "embedded", "--results", results.toString());
+        String warning = "found a rate of 0";
+        assertTrue(printed.err().contains(warning), printed::toString);
+        assertTrue(read("report.html").contains(warning));
+        assertTrue(read("report.md").contains(warning));
+    }
 }

@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.run;
 
+import dev.glomers.bench.yaml.Problem;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunManifest.Shard;
@@ -55,6 +56,8 @@ record NewRun(
                         start,
                         null,
                         List.of())
-                .withClock(chosen.clock().clock());
+                .withClock(chosen.clock().clock())
+                .withExperimentWarnings(
+                        experiment.warnings().stream().map(Problem::toString).toList());
     }
 }

@@ -1,5 +1,7 @@
 package dev.glomers.runner.report.analysis;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.checkers.advice.UnitFormat;
@@ -21,10 +23,11 @@ import java.util.stream.IntStream;
 
 /** Describes one effect in a sentence. */
 public final class EffectWords {
-    private static final String PARTITION = "partition";
     private static final MathContext TWO_DIGITS = new MathContext(2);
     /** From this factor on, a change is a multiple, and no longer a percentage. */
-    private static final double MIN_MULTIPLE = 1.95;
+    private static final double MIN_MULTIPLE = 2.05;
+    /** From this factor up to {@link #MIN_MULTIPLE}, a metric doubles. */
+    private static final double MIN_DOUBLING = 1.95;
     /** A larger fall would be rounded to 100 %. */
     private static final double MIN_RATIO_IN_PERCENT = 0.01;
 
@@ -157,7 +160,7 @@ public final class EffectWords {
                                 && effect.to().equals(values.get(values.size() - 1))));
         if (!condition.isNumeric() || !isWholeRange) {
             return "Changing %s makes little or no difference to %s."
-                    .formatted(condition.name(), list(words(aspects), "or"));
+                    .formatted(subject(condition), list(words(aspects), "or"));
         }
         boolean isPlural =
                 aspects.size() > 1 || isPlural(aspects.get(0).metrics().get(0));
@@ -172,54 +175,64 @@ public final class EffectWords {
         String sentence = isNoiseKnown
                 ? "It takes more repeats to tell whether %s changes %s."
                 : "One seed cannot tell whether %s changes %s.";
-        String subject = condition.option() == TestOption.NEMESIS ? "the nemesis" : condition.name();
-        return sentence.formatted(subject, list(words(aspects), "or"));
+        return sentence.formatted(subject(condition), list(words(aspects), "or"));
     }
 
     private static List<String> words(List<Aspect> aspects) {
         return aspects.stream().map(Aspect::words).toList();
     }
 
-    private static String list(List<String> items, String conjunction) {
+    static String list(List<String> items, String conjunction) {
         int last = items.size() - 1;
         return last == 0
                 ? items.get(0)
                 : String.join(", ", items.subList(0, last)) + " " + conjunction + " " + items.get(last);
     }
 
-    /** {@code With partitions, 0 of 4 cells are valid, compared with 4 of 4 otherwise.} */
+    /** {@code With partitions, 1 of 4 cells is valid (2 invalid, 1 unknown), compared with 4 of 4 otherwise.} */
     public static String of(Failures failures) {
         PassRate here = failures.here();
         PassRate elsewhere = failures.elsewhere();
-        return "%s, %s of %s %s valid, compared with %s of %s otherwise."
+        String others = failures.notValid().entrySet().stream()
+                .map(status -> UnitFormat.count(status.getValue()) + " "
+                        + status.getKey().label().replace('-', ' '))
+                .collect(joining(", "));
+        return "%s, %s of %s %s valid (%s), compared with %s of %s otherwise."
                 .formatted(
                         capitalized(at(failures.condition(), failures.value())),
                         UnitFormat.count(here.passes()),
                         Plural.of(here.total(), "cell"),
                         here.passes() == 1 || here.total() == 1 ? "is" : "are",
+                        others,
                         UnitFormat.count(elsewhere.passes()),
                         UnitFormat.count(elsewhere.total()));
     }
 
     private static String clause(Effect effect, Change change) {
         Metric metric = effect.metric();
+        // The second half of a sentence about an interaction shares the verb, and needs one that takes an amount.
+        boolean doubles = effect.interaction().isEmpty()
+                && hasMeaningfulRatio(metric, change)
+                && change.ratio() >= MIN_DOUBLING
+                && change.ratio() < MIN_MULTIPLE;
+        String verb = doubles ? inflected("double", effect) : verb(effect, change);
+        String amount = doubles ? beforeAndAfter(metric, change) : amount(metric, change);
         if (effect.isOfFault()) {
-            String cause = effect.to().equals(PARTITION) ? "partitions" : "the nemesis " + effect.to();
-            return "%s %s %s %s".formatted(cause, verb(effect, change), name(metric), amount(metric, change));
+            return "%s %s %s %s".formatted(FaultWords.of(effect.to()), verb, name(metric), amount);
         }
         return "%s, %s %s %s"
-                .formatted(
-                        range(effect.condition(), effect.from(), effect.to()),
-                        name(metric),
-                        verb(effect, change),
-                        amount(metric, change));
+                .formatted(range(effect.condition(), effect.from(), effect.to()), name(metric), verb, amount);
     }
 
     private static String verb(Effect effect, Change change) {
         if (effect.isOfFault()) {
-            return (change.isRise() ? "raise" : "lower") + (effect.to().equals(PARTITION) ? "" : "s");
+            return change.isRise() ? "raise" : "lower";
         }
-        return (change.isRise() ? "rise" : "fall") + (isPlural(effect.metric()) ? "" : "s");
+        return inflected(change.isRise() ? "rise" : "fall", effect);
+    }
+
+    private static String inflected(String verb, Effect effect) {
+        return effect.isOfFault() || isPlural(effect.metric()) ? verb : verb + "s";
     }
 
     private static boolean isPlural(Metric metric) {
@@ -228,6 +241,9 @@ public final class EffectWords {
 
     /** {@code from 3 to 7 nodes}, {@code from topology line to grid}. */
     public static String range(Condition condition, String from, String to) {
+        if (condition.option() == TestOption.NEMESIS) {
+            return underNemesis(to) + (from.equals(Condition.NONE) ? "" : " instead of " + FaultWords.of(from));
+        }
         String unit = unit(condition);
         return unit.isEmpty()
                 ? "from %s %s to %s".formatted(condition.name(), from, to)
@@ -241,10 +257,17 @@ public final class EffectWords {
 
     /** {@code with partitions}, {@code without faults}. */
     public static String underNemesis(String nemesis) {
-        return switch (nemesis) {
-            case Condition.NONE -> "without faults";
-            case PARTITION -> "with partitions";
-            default -> "with the nemesis " + nemesis;
+        return nemesis.equals(Condition.NONE) ? "without faults" : "with " + FaultWords.of(nemesis);
+    }
+
+    /** A condition as the subject of a sentence. */
+    private static String subject(Condition condition) {
+        return switch (condition.option()) {
+            case NODE_COUNT -> "the number of nodes";
+            case LATENCY -> "network latency";
+            case RATE -> "the request rate";
+            case NEMESIS -> "the nemesis";
+            default -> "the option " + condition.name();
         };
     }
 
@@ -292,7 +315,15 @@ public final class EffectWords {
         } else {
             return "from %s to %s".formatted(before, after);
         }
-        return "%s (%s → %s)".formatted(size, before, after);
+        return size + " " + beforeAndAfter(metric, change);
+    }
+
+    private static String beforeAndAfter(Metric metric, Change change) {
+        return "(%s → %s%s)"
+                .formatted(
+                        measurement(metric, change.before()),
+                        measurement(metric, change.after()),
+                        unitAfterAll(metric));
     }
 
     /** A unit that is too long to follow each number. */

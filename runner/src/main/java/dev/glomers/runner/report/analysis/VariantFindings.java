@@ -3,7 +3,9 @@ package dev.glomers.runner.report.analysis;
 import static java.util.Comparator.comparingInt;
 
 import dev.glomers.bench.plan.TestOption;
+import dev.glomers.checkers.advice.Plural;
 import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.effects.Change;
 import dev.glomers.runner.effects.Condition;
@@ -72,7 +74,7 @@ final class VariantFindings {
                         .ifPresent(more -> addOfFault(more, Weight.MINOR, Aspect.OUTAGES, outages.meanDowntimeMs()));
             } else if (outages.hasFaults()) {
                 String text = words.noOutage(throughput.filter(Effect::isSteady).map(Effect::change));
-                addOfFault(text, Weight.MAJOR, Aspect.OUTAGES, 0);
+                addOfFault(text + leftOut(outages), Weight.MAJOR, Aspect.OUTAGES, 0);
             }
             Optional<Effect> indeterminate =
                     effectOfFault(outages, Metric.INFO_FRACTION).filter(VariantFindings::matters);
@@ -86,6 +88,18 @@ final class VariantFindings {
                         .ifPresent(effect -> add(EffectWords.ofUnproven(effect), effect, Weight.MAJOR));
             }
         }
+    }
+
+    /** The cells that are not valid may be just those with an outage. */
+    private String leftOut(Outages outages) {
+        long count = variant.cells().stream()
+                .filter(cell -> CellGroup.wasTried(cell) && cell.status() != CellStatus.VALID)
+                .filter(cell -> Condition.valueOf(cell, TestOption.NEMESIS).equals(outages.nemesis()))
+                .count();
+        return count == 0
+                ? ""
+                : " That leaves out %s that %s not valid."
+                        .formatted(Plural.of(count, "cell"), count == 1 ? "is" : "are");
     }
 
     private static boolean matters(Effect effect) {
