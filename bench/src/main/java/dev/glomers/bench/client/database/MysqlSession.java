@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** A session in the text protocol of MySQL and MariaDB. */
 final class MysqlSession implements SqlSession {
@@ -19,6 +20,9 @@ final class MysqlSession implements SqlSession {
     private static final int UNKNOWN_VARIABLE = 1193;
 
     private static final String SERIALIZATION_FAILURE = "40001";
+
+    /** The class of errors that the server raises before it runs a statement. */
+    private static final String SYNTAX_OR_ACCESS = "42";
 
     /** Conflicts without an SQLSTATE: a record has changed since it was read, a lock wait timeout, and NOWAIT. */
     private static final List<Integer> CONFLICTS = List.of(1020, 1205, 3572);
@@ -45,6 +49,13 @@ final class MysqlSession implements SqlSession {
     /** Any other statement may commit the transaction so far, as CREATE TABLE does, and as a procedure can. */
     private static final List<String> ROW_VERBS = List.of("SELECT", "INSERT", "UPDATE", "DELETE", "REPLACE", "WITH");
 
+    /** The warning "Some non-transactional changed tables couldn't be rolled back". */
+    private static final int INCOMPLETE_ROLLBACK = 1196;
+
+    private static final String TABLES_WITHOUT_ROLLBACK = "SELECT TABLE_NAME AS name FROM information_schema.TABLES"
+            + " WHERE TABLE_SCHEMA NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')"
+            + " AND ENGINE IN ('MyISAM', 'MRG_MyISAM', 'Aria', 'MEMORY', 'CSV', 'ARCHIVE')";
+
     private static final String QUERY = "\3";
 
     // The flags of the server's status.
@@ -58,6 +69,9 @@ final class MysqlSession implements SqlSession {
     private long status;
 
     private boolean isInTransaction;
+
+    /** False once the server has said that it has none, which spares later errors two round trips. */
+    private boolean mayHaveTablesWithoutRollback = true;
 
     MysqlSession(DatabaseConnection connection) {
         this.connection = connection;
@@ -98,8 +112,57 @@ final class MysqlSession implements SqlSession {
             sql.append(MysqlValues.literal(parameters.get(i - 1))).append(parts[i]);
         }
         boolean isAboutRows = ROW_VERBS.contains(statement.verb());
-        new Query(done -> next.accept(new Completed(done.rows, isAboutRows && done.foundRows == 0)), rejecting(next))
+        new Query(
+                        done -> next.accept(new Completed(done.rows, isAboutRows && done.foundRows == 0)),
+                        error -> reject(statement, error, next))
                 .send(sql.toString());
+    }
+
+    /** Outside a transaction, no ROLLBACK follows that would tell whether the statement has left changes. */
+    private void reject(SqlTransaction.Statement statement, MysqlPacket.ServerError error, Consumer<Result> next) {
+        Rejected rejected = rejected(error);
+        boolean changesRows =
+                ROW_VERBS.contains(statement.verb()) && !statement.verb().equals("SELECT");
+        boolean mayHaveRun = rejected.precedesCommit() && !error.isIn(List.of(SYNTAX_OR_ACCESS));
+        if (isInTransaction || !changesRows || !mayHaveRun || !mayHaveTablesWithoutRollback) {
+            next.accept(rejected);
+            return;
+        }
+        String why = error.text() + ", and a table that cannot roll back may keep some changes";
+        Rejected halfway = new Rejected(why, rejected.isMistake(), rejected.code(), false);
+        askIfChangesRemain(statement, mayRemain -> next.accept(mayRemain ? halfway : rejected));
+    }
+
+    /**
+     * The server warns only if an engine with transactions took part, as when a trigger on an InnoDB table writes
+     * to MyISAM. Otherwise, only the engines of the statement's tables tell.
+     */
+    private void askIfChangesRemain(SqlTransaction.Statement statement, Consumer<Boolean> next) {
+        select("SHOW WARNINGS", "Code", codes -> {
+            if (codes.contains(String.valueOf(INCOMPLETE_ROLLBACK))) {
+                next.accept(true);
+                return;
+            }
+            select(TABLES_WITHOUT_ROLLBACK, "name", tables -> {
+                mayHaveTablesWithoutRollback = !tables.isEmpty();
+                next.accept(tables.stream().anyMatch(table -> isNamedIn(statement, table)));
+            });
+        });
+    }
+
+    private static boolean isNamedIn(SqlTransaction.Statement statement, String table) {
+        return Pattern.compile("(?iU)(?<!\\w)" + Pattern.quote(table) + "(?!\\w)")
+                .matcher(statement.sql())
+                .find();
+    }
+
+    /** Reads one column. A server that only imitates MySQL may reject the query, which counts as no rows. */
+    private void select(String sql, String column, Consumer<List<String>> next) {
+        Consumer<Query> afterResults = done -> next.accept(done.rows.stream()
+                .flatMap(rows -> rows.json().valueStream())
+                .map(row -> row.path(column).asString(""))
+                .toList());
+        new Query(afterResults, error -> next.accept(List.of())).send(sql);
     }
 
     @Override
@@ -128,15 +191,16 @@ final class MysqlSession implements SqlSession {
     }
 
     private static Consumer<MysqlPacket.ServerError> rejecting(Consumer<Result> next) {
-        return error -> {
-            boolean isConflict = error.sqlState().equals(SERIALIZATION_FAILURE) || CONFLICTS.contains(error.code());
-            boolean precedesCommit =
-                    isConflict || error.isIn(BEFORE_COMMIT) || CODES_BEFORE_COMMIT.contains(error.code());
-            boolean isRefusal = error.isIn(REFUSALS) || error.code() == CHECK_VIOLATED;
-            ErrorCode code =
-                    isConflict ? ErrorCode.TXN_CONFLICT : isRefusal ? ErrorCode.PRECONDITION_FAILED : ErrorCode.ABORT;
-            next.accept(new Rejected(error.text(), error.isIn(MISTAKES), code, precedesCommit));
-        };
+        return error -> next.accept(rejected(error));
+    }
+
+    private static Rejected rejected(MysqlPacket.ServerError error) {
+        boolean isConflict = error.sqlState().equals(SERIALIZATION_FAILURE) || CONFLICTS.contains(error.code());
+        boolean precedesCommit = isConflict || error.isIn(BEFORE_COMMIT) || CODES_BEFORE_COMMIT.contains(error.code());
+        boolean isRefusal = error.isIn(REFUSALS) || error.code() == CHECK_VIOLATED;
+        ErrorCode code =
+                isConflict ? ErrorCode.TXN_CONFLICT : isRefusal ? ErrorCode.PRECONDITION_FAILED : ErrorCode.ABORT;
+        return new Rejected(error.text(), error.isIn(MISTAKES), code, precedesCommit);
     }
 
     /** One statement, and the results that it has had so far. A procedure can have several. */

@@ -53,7 +53,16 @@ class MysqlClientTest {
     }
 
     private static String column(int type, int characterSet) {
-        return "\0\0\0\0\1v\0\f" + int16(characterSet) + "\0\0\0\0" + (char) type + "\0\0\0\0\0";
+        return column("v", type, characterSet);
+    }
+
+    private static String text(String name, String value) {
+        return packets(1, "\1", column(name, 253, 45), EOF, (char) value.length() + value, EOF);
+    }
+
+    private static String column(String name, int type, int characterSet) {
+        return "\0\0\0\0" + (char) name.length() + name + "\0\f" + int16(characterSet) + "\0\0\0\0" + (char) type
+                + "\0\0\0\0\0";
     }
 
     private static String result(int type, int characterSet, String value) {
@@ -152,12 +161,28 @@ class MysqlClientTest {
         assertEquals(outcome, outcome(server.answer(sql("INSERT 1", "INSERT 2"))));
     }
 
+    @ParameterizedTest
+    @CsvSource({"1196, other, indeterminate", "1062, Plain, indeterminate", "1062, lain, failed"})
+    void aSingleStatementMayLeaveChangesInATableThatCannotRollBack(String warning, String table, String outcome) {
+        ScriptedServer server = server(error(1062, "23000"), text("Code", warning), text("name", table));
+        assertEquals(outcome, outcome(server.answer(sql("INSERT INTO plain VALUES (1), (1)"))));
+    }
+
+    @Test
+    void aSessionAsksOnlyOnceIfAllTablesCanRollBack() {
+        ScriptedServer server = server(error(1062, "23000"), IDLE, IDLE, error(1062, "23000"));
+        TestClient client = new TestClient(server, "", "", "");
+        assertEquals("failed", outcome(client.call(INSERT)));
+        assertEquals("failed", outcome(client.call(INSERT)));
+        assertEquals(4, statements(server).size());
+    }
+
     @Test
     void aTruncatedReplyIsIndeterminate() {
         ScriptedServer.assertOnlyTheWholeReplyCounts(MysqlClientTest::server, INSERT, IDLE, "succeeded");
         ScriptedServer.assertOnlyTheWholeReplyCounts(
                 MysqlClientTest::server, INSERT, result(3, BINARY, "7"), "succeeded");
-        ScriptedServer.assertOnlyTheWholeReplyCounts(MysqlClientTest::server, INSERT, error(1062, "23000"), "failed");
+        ScriptedServer.assertOnlyTheWholeReplyCounts(MysqlClientTest::server, INSERT, error(1064, "42000"), "failed");
     }
 
     @Test
