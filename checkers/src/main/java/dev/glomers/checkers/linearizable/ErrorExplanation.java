@@ -47,7 +47,8 @@ record ErrorExplanation(int place, String story, List<Integer> witnesses, List<O
     static <S, O> ErrorExplanation of(
             Model<S, O> model, List<Call<O>> calls, Outcome.Illegal<S> outcome, CallText text, List<Op> failed) {
         int place = outcome.refused();
-        String states = " Just before it, the state could have been " + states(outcome) + ".";
+        Function<Object, String> form = Models.isBuiltIn(model) ? ErrorExplanation::builtInState : String::valueOf;
+        String states = " Just before it, the state could have been " + states(outcome, form) + ".";
         List<Call<Action>> actions = actions(calls);
         if (actions.isEmpty() || !Models.isBuiltIn(model)) {
             return of(text, place, "completed " + calls.get(place).op(), Optional.empty(), states);
@@ -69,7 +70,39 @@ record ErrorExplanation(int place, String story, List<Integer> witnesses, List<O
                     text);
             return of(text, place, search.action(), ofKey.find(List.of()), states);
         }
+        if (model.initial() instanceof Map<?, ?> first && refused.f().equals("txn")) {
+            return ofOneKey(actions, place, first, text)
+                    .orElseGet(() -> of(text, place, search.action(), Optional.empty(), states));
+        }
         return of(text, place, search.action(), search.find(), states);
+    }
+
+    /** Explains a transaction on several registers by the first of its reads that one register alone contradicts. */
+    private static Optional<ErrorExplanation> ofOneKey(
+            List<Call<Action>> calls, int place, Map<?, ?> initial, CallText text) {
+        Action refused = calls.get(place).op();
+        for (RegisterAccess access : RegisterAccess.allOf(refused)) {
+            boolean isKnownRead = access.registerOpOf(refused) instanceof RegisterOp.Read read && read.value() != null;
+            // As one register's op, a transaction has only its last write, and we would deny the others.
+            if (!isKnownRead
+                    || calls.stream()
+                            .anyMatch(call -> access.writesIn(call.op()).size() > 1)) {
+                continue;
+            }
+            RegisterContradiction search = new RegisterContradiction(
+                    converted(calls, access::registerOpOf), place, initial.get(access.key()), text);
+            Optional<Contradiction> proof = search.find(List.of());
+            if (proof.isPresent()) {
+                return Optional.of(
+                        of(text, place, search.action() + " from key " + Edn.write(access.key()), proof, ""));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Texts and collections are written as the history writes them. */
+    private static String builtInState(Object state) {
+        return state instanceof CasRegister ? state.toString() : Edn.write(state);
     }
 
     private static List<Call<RegisterOp>> converted(List<Call<Action>> calls, Function<Action, RegisterOp> convert) {
@@ -87,9 +120,9 @@ record ErrorExplanation(int place, String story, List<Integer> witnesses, List<O
     }
 
     /** The search keeps only some of the possible states, so these are examples. */
-    private static String states(Outcome.Illegal<?> outcome) {
+    private static String states(Outcome.Illegal<?> outcome, Function<Object, String> form) {
         return outcome.reached().stream()
-                .map(each -> Cut.within(String.valueOf(each.state()), MAX_STATE_LENGTH))
+                .map(each -> Cut.within(form.apply(each.state()), MAX_STATE_LENGTH))
                 .distinct()
                 .limit(MAX_STATES)
                 .collect(Collectors.joining(" or "));

@@ -180,10 +180,10 @@ public final class Models {
             requireOneOf(action, "txn");
             Map<Object, Object> now = new LinkedHashMap<>(registers);
             for (Object each : collection(known(action))) {
-                List<Object> step = parts(each, 3, "[:read key value] or [:write key value]");
-                if (String.valueOf(step.get(0)).equals(":write")) {
-                    now.put(step.get(1), step.get(2));
-                } else if (step.get(2) != null && !step.get(2).equals(now.get(step.get(1)))) {
+                RegisterAccess step = RegisterAccess.of(each);
+                if (step.isWrite()) {
+                    now.put(step.key(), step.value());
+                } else if (step.value() != null && !step.value().equals(now.get(step.key()))) {
                     return Optional.empty();
                 }
             }

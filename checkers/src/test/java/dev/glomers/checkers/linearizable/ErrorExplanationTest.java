@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.ClientAssignment;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.HistoryFile;
@@ -43,7 +44,8 @@ class ErrorExplanationTest {
         MUTEX(Models.mutex(), random -> new Action(random.nextInt(3) == 0 ? "release" : "acquire", null)),
         QUEUE(Models.fifoQueue(), random -> new Action(random.nextBoolean() ? "enqueue" : "dequeue", value(random))),
         SET(Models.set(), ErrorExplanationTest::setOp),
-        MAP(Models.map(), ErrorExplanationTest::mapOp);
+        MAP(Models.map(), ErrorExplanationTest::mapOp),
+        MULTI_REGISTER(Models.multiRegister(), ErrorExplanationTest::transaction);
 
         @SuppressWarnings("ImmutableEnumChecker") // Models have no state.
         final Model<?, Action> model;
@@ -87,6 +89,15 @@ class ErrorExplanationTest {
             case 3 -> new Action("remove", key);
             default -> new Action("get", random.nextInt(4) == 0 ? List.of(key) : List.of(key, value(random)));
         };
+    }
+
+    private static Action transaction(SplittableRandom random) {
+        long key = random.nextLong(2);
+        return new Action("txn", List.of(access(random, key), access(random, random.nextInt(20) == 0 ? key : 1 - key)));
+    }
+
+    private static List<Object> access(SplittableRandom random, long key) {
+        return List.of(Keyword.of(random.nextInt(3) == 0 ? "read" : "write"), key, value(random));
     }
 
     /** Three clients make ops with arbitrary results. The time of an op, in seconds, is its index. */
@@ -156,7 +167,7 @@ class ErrorExplanationTest {
                 .matcher(context);
         if (write.find()) {
             Op written = mentioned.get(1);
-            assertTrue(Edn.write(written.value()).matches("(.* )?" + write.group(2) + "]?"), context);
+            assertTrue(Edn.write(written.value()).matches("(.* )?" + write.group(2) + "(].*)?"), context);
             assertTrue(written.index() < history.began(mentioned.get(0)), context);
         }
     }
@@ -236,6 +247,31 @@ class ErrorExplanationTest {
                         + " acknowledged by n0 at 0.3000 s. Faults in between: partition n0 | n1, n2 since 0.10 s;"
                         + " kill of n0 from 1.00 s to 2.00 s.",
                 explanation(Models.register(), LOST_WRITE));
+    }
+
+    @Test
+    void aFracturedReadNamesItsStaleKey() {
+        String text = explanation(Models.multiRegister(), """
+                {:type :invoke, :process 0, :f :txn, :value [[:w :x 1] [:w :y 1]]}
+                {:type :ok, :process 0, :f :txn, :value [[:w :x 1] [:w :y 1]]}
+                {:type :invoke, :process 0, :f :txn, :value [[:w :x 2] [:w :y 2]]}
+                {:type :ok, :process 0, :f :txn, :value [[:w :x 2] [:w :y 2]]}
+                {:type :invoke, :process 1, :f :txn, :value [[:r :x nil] [:r :y nil]]}
+                {:type :ok, :process 1, :f :txn, :value [[:r :x 2] [:r :y 1]]}
+                """);
+
+        assertTrue(
+                text.contains("read 1 from key :y on n1 at index 5, though the newer write of 2 by process 0"), text);
+    }
+
+    @Test
+    void theStateOfATextIsQuoted() {
+        String text = explanation(Models.text(), """
+                {:type :invoke, :process 0, :f :put, :value ""} {:type :ok, :process 0, :f :put, :value ""}
+                {:type :invoke, :process 1, :f :get, :value nil} {:type :ok, :process 1, :f :get, :value "a"}
+                """);
+
+        assertTrue(text.endsWith("the state could have been \"\"."), text);
     }
 
     @Test

@@ -56,6 +56,8 @@ class ModelsTest {
         assertEquals(Validity.INVALID, judge(Models.map(), map.replace("get [1]", "get [1 5]")));
         String registers = "0: |-txn [[:write 1 5] [:write 2 6]]-| |-txn [[:read 1 5] [:read 2 6]]-|";
         assertEquals(Validity.VALID, judge(Models.multiRegister(), registers));
+        String abbreviated = registers.replace(":write", ":w").replace(":read", ":r");
+        assertEquals(Validity.VALID, judge(Models.multiRegister(), abbreviated));
         assertEquals(Validity.INVALID, judge(Models.multiRegister(), registers.replace(":read 2 6", ":read 2 7")));
     }
 
