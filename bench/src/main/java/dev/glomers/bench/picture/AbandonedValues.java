@@ -37,6 +37,9 @@ record AbandonedValues(Scene scene, MessageJournal journal) {
             return Optional.empty();
         }
         String src = last.packet().src();
+        if (wasDownAfter(src, last.sentNanos())) {
+            return Optional.empty();
+        }
         String dest = last.packet().dest();
         long attempts =
                 carriers.stream().filter(each -> isBetween(each, src, dest)).count();
@@ -45,11 +48,19 @@ record AbandonedValues(Scene scene, MessageJournal journal) {
         String acknowledgement = last.packet().type() + "_ok";
         if (arrivedBeforeNextRetry(acknowledgement, last, missing)) {
             return Optional.of(new Advice(
-                    sent + ", until " + dest + "'s " + acknowledgement + " came, but it never arrived",
-                    "let a response acknowledge only the values in its request"));
+                    "%s, but it never arrived. %s did not send it again after a %s from %s"
+                            .formatted(sent, src, acknowledgement, dest),
+                    "if that response ended the retries, let it acknowledge only the values in its request"));
         }
         return Optional.of(
                 new Advice(sent + ", but it never arrived", "send it again until " + dest + " has acknowledged it"));
+    }
+
+    /** A sender may have stopped only because it was killed, or paused until the end of the test. */
+    private boolean wasDownAfter(String node, long timeNanos) {
+        return Outage.of(scene).stream()
+                .filter(outage -> outage.what().equals("killed") || outage.toNanos() == Outage.NEVER)
+                .anyMatch(outage -> outage.node().equals(node) && outage.toNanos() > timeNanos);
     }
 
     private Set<String> unreachedNodes(MissingValue missing, List<Message> carriers) {

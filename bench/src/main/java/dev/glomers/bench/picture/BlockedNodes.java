@@ -17,6 +17,9 @@ record BlockedNodes(Scene scene, MessageJournal journal) {
     /** A node that sends nothing for so long, although clients send it requests, is waiting for something. */
     private static final long SILENCE_NANOS = 1_000_000_000;
 
+    /** Messages do not show why a node is silent, so the fix has a condition. It may also wait for a lock, or loop. */
+    private static final String FIX = "if the loop that reads messages waits for this response, wait for it elsewhere";
+
     Optional<Advice> advice() {
         SortedMap<String, String> waitsFor = waitsFor();
         if (waitsFor.isEmpty()) {
@@ -25,15 +28,13 @@ record BlockedNodes(Scene scene, MessageJournal journal) {
         for (Map.Entry<String, String> wait : waitsFor.entrySet()) {
             if (wait.getKey().equals(waitsFor.get(wait.getValue()))) {
                 return Optional.of(new Advice(
-                        "%s waits for %s's response, and %2$s for %1$s's".formatted(wait.getKey(), wait.getValue()),
-                        "let one loop only read messages, and wait for responses elsewhere"));
+                        "%s and %s have sent nothing since their requests to each other"
+                                .formatted(wait.getKey(), wait.getValue()),
+                        FIX));
             }
         }
-        // The messages of one silent node do not show why it is silent, so the fix has a condition.
         String node = waitsFor.firstKey();
-        return Optional.of(new Advice(
-                node + " has sent nothing since its request to " + waitsFor.get(node),
-                "if the loop that reads messages waits for this response, wait for it elsewhere"));
+        return Optional.of(new Advice(node + " has sent nothing since its request to " + waitsFor.get(node), FIX));
     }
 
     /** Maps each silent node to the receiver of its last request. */

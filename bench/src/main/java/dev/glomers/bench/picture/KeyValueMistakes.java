@@ -85,7 +85,9 @@ final class KeyValueMistakes {
         if (type.equals("write") && replaced != null && lastReadWasBefore(reader, replaced) && loses(write, replaced)) {
             String cause = "%s's write to key %s of %s replaced what %s had written there since %1$s read it"
                     .formatted(reader.node, reader.key.key, reader.key.service, replaced.node);
-            return Optional.of(new Advice(cause, "use cas instead of write, and read again if it fails"));
+            return Optional.of(new Advice(
+                    cause,
+                    "if the new value depends on that read, use cas instead of write, and read again if it fails"));
         }
         // A cas that changes nothing also succeeds where the value is stale.
         if (!write.value.equals(request.path("from"))) {
@@ -106,7 +108,9 @@ final class KeyValueMistakes {
                     .formatted(reader.key.service, blamedNode, reader.key.key, responseBody.get("value"), newest.value);
             staleReads.put(
                     reader.key,
-                    new Advice(Cut.at(cause, MAX_CAUSE_LENGTH), "write a new value to any key before you read"));
+                    new Advice(
+                            Cut.at(cause, MAX_CAUSE_LENGTH),
+                            "if this read must be current, write a new value to any key before it"));
         }
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.sim.Segment;
+import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
@@ -14,6 +15,7 @@ import dev.glomers.checkers.picture.Scene;
 import dev.glomers.checkers.picture.Script;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,8 +75,8 @@ final class MessageCausesTest {
         assertEquals("", cause(false));
         send(5000, "c0", "n0", "'read','msg_id':2");
         send(5000, "c1", "n1", "'read','msg_id':2");
-        String fix = "\nFix: let one loop only read messages, and wait for responses elsewhere.";
-        assertEquals("n0 waits for n1's response, and n1 for n0's." + fix, cause(false));
+        String fix = "\nFix: if the loop that reads messages waits for this response, wait for it elsewhere.";
+        assertEquals("n0 and n1 have sent nothing since their requests to each other." + fix, cause(false));
         send(5001, "n0", "c0", "'read_ok','in_reply_to':2");
         assertEquals(
                 "n1 has sent nothing since its request to n0.\nFix: if the loop that reads messages waits for this response, wait for it elsewhere.",
@@ -104,7 +106,7 @@ final class MessageCausesTest {
         ask(950, "n1", "seq-kv", 1, "'read','key':'sum'", "'read_ok','value':3");
         assertEquals(
                 "seq-kv gave n1 an old value of key sum, 3 instead of 5, which its consistency model allows.\n"
-                        + "Fix: write a new value to any key before you read.",
+                        + "Fix: if this read must be current, write a new value to any key before it.",
                 cause(false));
         ask(960, "n1", "seq-kv", 2, "'read','key':'sum'", "'read_ok','value':5");
         assertEquals("", cause(false));
@@ -120,7 +122,7 @@ final class MessageCausesTest {
         ask(130, "n1", "lin-kv", 2, "'write','key':'5','value':[1,3]", "'write_ok'");
         assertEquals(
                 "n1's write to key 5 of lin-kv replaced what n0 had written there since n1 read it.\n"
-                        + "Fix: use cas instead of write, and read again if it fails.",
+                        + "Fix: if the new value depends on that read, use cas instead of write, and read again if it fails.",
                 cause(false));
     }
 
@@ -135,6 +137,16 @@ final class MessageCausesTest {
         assertEquals(
                 "n0 sent 7 to n2 once, but it never arrived.\nFix: send it again until n2 has acknowledged it.",
                 cause(true));
+    }
+
+    @Test
+    void aSenderThatWasKilledGetsNoAdviceToRetransmit() {
+        script.call(1000, 10, OpType.OK, 0, "broadcast", 7L)
+                .nemesis(1100, "kill", Map.of("n0", Keyword.of("killed")))
+                .nemesis(2000, "start", Map.of("n0", Keyword.of("started")))
+                .call(20_000, 10, OpType.OK, 2, "read", List.of());
+        lost(1005, "n0", "n2", "'gossip','values':[7]");
+        assertEquals("", cause(true));
     }
 
     @Test
@@ -157,8 +169,8 @@ final class MessageCausesTest {
         lost(2005, "n0", "n2", "'gossip','values':[7]");
         send(2100, "n2", "n0", "'gossip_ok','values':[8]");
         assertEquals(
-                "n0 sent 7 to n2 2 times, until n2's gossip_ok came, but it never arrived.\n"
-                        + "Fix: let a response acknowledge only the values in its request.",
+                "n0 sent 7 to n2 2 times, but it never arrived. n0 did not send it again after a gossip_ok from n2.\n"
+                        + "Fix: if that response ended the retries, let it acknowledge only the values in its request.",
                 cause(true));
     }
 }
