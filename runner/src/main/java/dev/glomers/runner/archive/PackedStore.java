@@ -82,11 +82,20 @@ public final class PackedStore {
     }
 
     private static List<Path> files(Path store) {
+        // Skip temporary files of an interrupted call.
+        return files(store, "[!.]*");
+    }
+
+    /** The files that packing or unpacking is writing, or has left if it was killed. */
+    static List<Path> temporaryFiles(Path store) {
+        return files(store, ".?*.tmp");
+    }
+
+    private static List<Path> files(Path store, String glob) {
         return DIRECTORIES.stream()
                 .map(store::resolve)
                 .filter(directory -> Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS))
-                // Skip temporary files of an interrupted call.
-                .flatMap(directory -> CellDirectory.list(directory, "[!.]*").stream())
+                .flatMap(directory -> CellDirectory.list(directory, glob).stream())
                 .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
                 .toList();
     }

@@ -117,10 +117,10 @@ public final class Removal {
             boolean isDirectory = Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS);
             if (isDirectory ? isLeftover(file) : isOldTemporary(file)) {
                 found.add(file);
-            } else if (isDirectory
-                    // The harness wrote the store, so it has no leftovers of ours, whatever its files are called.
-                    && !file.endsWith(Archive.STORE)
-                    && !(Files.exists(file.resolve(Archive.MANIFEST)) && Archive.isBeingWritten(file))) {
+            } else if (isDirectory && file.endsWith(Archive.STORE)) {
+                // The harness and the nodes wrote the rest of the store, whatever its files are called.
+                PackedStore.temporaryFiles(file).stream().filter(Removal::isOld).forEach(found::add);
+            } else if (isDirectory && !(Files.exists(file.resolve(Archive.MANIFEST)) && Archive.isBeingWritten(file))) {
                 addLeftovers(file, found);
             }
         }
@@ -128,10 +128,13 @@ public final class Removal {
 
     private static boolean isOldTemporary(Path file) {
         Matcher aside = ASIDE.matcher(String.valueOf(file.getFileName()));
-        long age = System.currentTimeMillis() - file.toFile().lastModified();
         return aside.matches()
-                && age > OLD_MILLIS
+                && isOld(file)
                 && ProcessHandle.of(Long.parseLong(aside.group(1))).isEmpty();
+    }
+
+    private static boolean isOld(Path file) {
+        return System.currentTimeMillis() - file.toFile().lastModified() > OLD_MILLIS;
     }
 
     private static boolean isLeftover(Path directory) {

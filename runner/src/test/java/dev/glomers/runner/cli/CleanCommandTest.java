@@ -151,11 +151,15 @@ final class CleanCommandTest {
         Path index = Files.writeString(archive().folder().resolve(".index.html.999999999-1.tmp"), "half of it");
         Path young = Files.writeString(archive().folder().resolve(".index.html.999999999-2.tmp"), "being written");
         Path node = Files.createDirectories(run.resolve("cells/a/store/node-storage/.work"));
+        Path packing = Files.writeString(run.resolve("cells/a/store/.history.edn.gz.tmp"), "half of it");
+        Files.writeString(run.resolve("cells/a/store/.timeline.html.tmp"), "being written");
+        age(Files.writeString(node.resolveSibling(".data.tmp"), "a node's own"));
+        age(packing);
         age(aside);
         age(index);
         List<Path> before = tree(run);
 
-        List<Path> leftovers = List.of(index, removed.getParent(), aside, work.getParent());
+        List<Path> leftovers = List.of(index, removed.getParent(), aside, packing, work.getParent());
         String shown = clean("--dry-run");
         assertTrue(shown.contains("\nWould remove "), shown);
         assertEquals(leftovers, inArchive(shown));
@@ -169,7 +173,7 @@ final class CleanCommandTest {
         }
         assertTrue(Files.exists(young), "another machine may still write it");
         assertTrue(Files.exists(node), "a store is the harness's");
-        before.removeIf(path -> path.startsWith(run.resolve("cells/b/.work")) || path.equals(aside));
+        before.removeIf(path -> path.startsWith(run.resolve("cells/b/.work")) || leftovers.contains(path));
         assertEquals(before, tree(run));
         assertEquals(List.of(), inArchive(clean()));
     }

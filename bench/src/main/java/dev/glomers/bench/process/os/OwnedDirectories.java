@@ -70,11 +70,12 @@ public final class OwnedDirectories {
         return directory;
     }
 
-    /** The orphans in {@code TMPDIR} and in Java's temporary directory. */
+    /** The orphans in {@code TMPDIR} and in Java's temporary directory, including those of earlier releases. */
     public static List<Path> orphans() {
         return Stream.of(TemporaryLocation.directory(), TemporaryLocation.OF_JAVA)
                 .distinct()
-                .flatMap(parent -> orphansIn(parent).stream())
+                .flatMap(parent ->
+                        Stream.concat(orphansIn(parent).stream(), OwnerlessDirectories.abandonedIn(parent).stream()))
                 .toList();
     }
 

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,6 +87,33 @@ public record ProcessEntry(
                     .toList();
         } catch (IOException e) {
             return List.of();
+        }
+    }
+
+    /**
+     * Whether a name occurs in the process's arguments, environment or mounts, or in the paths of its working directory
+     * and open files. What we may not read does not count.
+     */
+    boolean refersTo(String name) {
+        Path own = PROC.resolve(Long.toString(pid));
+        List<Path> files = new ArrayList<>(Stream.of("cmdline", "environ", "mountinfo", "cwd")
+                .map(own::resolve)
+                .toList());
+        try (Stream<Path> descriptors = Files.list(own.resolve("fd"))) {
+            descriptors.forEach(files::add);
+        } catch (IOException | UncheckedIOException e) {
+            // The process has just ended, or belongs to another user.
+        }
+        return files.stream().anyMatch(file -> textOrTarget(file).contains(name));
+    }
+
+    private static String textOrTarget(Path file) {
+        try {
+            return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                    ? Files.readString(file, StandardCharsets.ISO_8859_1)
+                    : Files.readSymbolicLink(file).toString();
+        } catch (IOException e) {
+            return "";
         }
     }
 
