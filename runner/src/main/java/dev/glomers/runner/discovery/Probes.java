@@ -2,6 +2,7 @@ package dev.glomers.runner.discovery;
 
 import dev.glomers.bench.basis.TestChecks;
 import dev.glomers.bench.process.TestThreads;
+import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.checkers.history.History;
@@ -58,8 +59,9 @@ public final class Probes {
         return timedOut.stream().map(Question::program).distinct().sorted().toList();
     }
 
+    /** A program can change any of the user's files, so a dry run starts none, and assumes the best of each. */
     Answer answer(Question question) {
-        return answers.getOrDefault(question, Answer.NONE);
+        return DryRun.isActive() ? Answer.ALL : answers.getOrDefault(question, Answer.NONE);
     }
 
     /**

@@ -57,8 +57,15 @@ final class NodeDirectoryIT {
                 """.formatted(name, replies));
     }
 
+    /** Chooses the programs as a real run does. The shard has no cells, so no test follows. */
     private Said plan(String... flags) {
-        List<String> line = new ArrayList<>(List.of("run", "../experiments/gossip-glomers.yaml", "--dry-run"));
+        return run(List.of("--shard", "50/50"), flags);
+    }
+
+    private Said run(List<String> mode, String... flags) {
+        List<String> line = new ArrayList<>(List.of("run", "../experiments/gossip-glomers.yaml"));
+        line.addAll(mode);
+        line.addAll(List.of("--results", folder.resolve(".results").toString()));
         line.addAll(List.of("--engine", "embedded", "--node", folder.toString()));
         line.addAll(List.of(flags));
         StringWriter out = new StringWriter();
@@ -84,9 +91,25 @@ final class NodeDirectoryIT {
                   3b        bin/3b
                   3e,3de    bin/broadcast-e
                 """), said.text());
-        assertTrue(said.text().contains("-w echo --bin " + folder.resolve("first/main")), said.text());
         assertTrue(said.text().contains("nothing shows that they are nodes: run.sh."), said.text());
         assertFalse(Files.exists(mark));
+    }
+
+    @Test
+    void aDryRunStartsNoProgramAndGoesByTheirNames() throws IOException {
+        Path echo = node("echo", ECHO);
+        node("other", SET);
+
+        Said said = run(List.of("--dry-run"), "--only", "1");
+
+        assertEquals(0, said.exitCode(), said.text());
+        assertTrue(said.text().contains("-w echo --bin " + echo), said.text());
+        // Only a probe would show that this program answers no echo.
+        node("another", ECHO);
+        Files.delete(echo);
+        Said open = run(List.of("--dry-run"), "--only", "1");
+        assertEquals(0, open.exitCode(), open.text());
+        assertTrue(open.text().contains("  1  another or other\n"), open.text());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.selection;
 
+import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.bench.text.ShellWords;
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.runner.cli.common.Terminal;
@@ -45,7 +46,9 @@ public record NodeDirectory(String text, Path directory, Probes probes, Consumer
             throw error("no Maelstrom node in this directory; build your nodes first, or name one", notStarted(files));
         }
         out.accept("Found " + Plural.of(files.nodes().size(), "node program") + " in " + shown(directory)
-                + ". To see which workloads they support, Glomers may start each briefly, even with --dry-run:");
+                + (DryRun.isActive()
+                        ? ". A dry run starts none of them and goes by their names, so a real run may choose differently:"
+                        : ". To see which workloads they support, Glomers may start each briefly:"));
         out.accept("  " + files.nodes().stream().map(this::relative).collect(Collectors.joining(", ")));
         notStarted(files).forEach(out);
         List<Challenge> challenges = Challenge.of(all);
@@ -57,7 +60,9 @@ public record NodeDirectory(String text, Path directory, Probes probes, Consumer
                 .filter(files.nodes()::contains)
                 .forEach(program -> out.accept("A probe of " + relative(program) + " did not end within "
                         + Probes.LIMIT.toSeconds() + " s, so the program may support more workloads than were found."));
-        refuseTies(chosen);
+        if (!DryRun.isActive()) {
+            refuseTies(chosen);
+        }
         Map<String, Path> byCell = new LinkedHashMap<>();
         chosen.forEach((challenge, programs) ->
                 programs.forEach(program -> challenge.cells().forEach(cell -> byCell.put(cell.id(), program))));
@@ -111,8 +116,8 @@ public record NodeDirectory(String text, Path directory, Probes probes, Consumer
         }
         int width = labels.values().stream().mapToInt(String::length).max().orElse(0);
         out.accept("The programs for the challenges:");
-        labels.forEach((programs, label) ->
-                out.accept("  " + label + " ".repeat(width - label.length() + 2) + relative(programs.get(0))));
+        labels.forEach((programs, label) -> out.accept("  " + label + " ".repeat(width - label.length() + 2)
+                + programs.stream().map(this::relative).collect(Collectors.joining(" or "))));
         if (missing != null) {
             out.accept("Skipped, because no program was found for them: " + missing + ". To name one, add "
                     + flag(firstId(chosen), "PATH") + ".");
