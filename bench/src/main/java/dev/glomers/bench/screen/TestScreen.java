@@ -138,7 +138,9 @@ public final class TestScreen implements TestProgress {
         // The warnings are repeated, since the first lines have scrolled away by now.
         result.request().notes().forEach(this::printWarning);
         result.warnings().summaryTexts().forEach(this::printWarning);
-        diagnosis.findings().forEach(finding -> out.println(Advice.indented(finding)));
+        diagnosis.findings().stream()
+                .filter(finding -> !diagnosis.likelyCause().equals(Optional.of(finding)))
+                .forEach(finding -> out.println(Advice.indented(finding)));
         out.println();
         judged.basis().ifPresent(basis -> out.println(BasisText.of(basis)));
         out.println(closingLine(result.ending(), judged.verdict().validity()));
