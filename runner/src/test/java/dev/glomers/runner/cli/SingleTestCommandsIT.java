@@ -169,6 +169,9 @@ final class SingleTestCommandsIT {
                 json(0, "shrink @/x.yaml --cell busy --rate 10 --scenario-out @/s.txt")
                         .get("ops")
                         .asInt());
+        String screen =
+                glomers(0, "shrink @/x.yaml --cell busy --scenario-out @/s.txt").out();
+        assertTrue(screen.contains("The limit is meant for the whole test"), screen);
     }
 
     @Test

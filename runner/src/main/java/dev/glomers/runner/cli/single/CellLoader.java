@@ -56,7 +56,8 @@ record CellLoader(GlomersCommand command, NodeBuilds builds) {
             PreparedTest test =
                     engine.prepare(task, Path.of("").toAbsolutePath()).withNotes(cell.warnings());
             String origin = read.name() + ", cell " + cell.planned().readableId();
-            return new LoadedTest(test, origin, cell.expectations(), Optional.empty());
+            return new LoadedTest(
+                    test, origin, cell.expectations(), cells.get(0).expectations(), Optional.empty());
         }
     }
 }

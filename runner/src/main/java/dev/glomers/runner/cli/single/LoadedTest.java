@@ -12,9 +12,20 @@ import java.util.Optional;
  *
  * @param origin where the test comes from, for the first line of the screen; empty for a workload
  * @param expectations those of the test's cell. A test outside of an experiment has none, and should be valid
+ * @param allExpectations the same, with the limits that are not judged because a flag has changed their conditions
  * @param earlier how the test ended when it was stored; empty for a new test, and for a scenario
  */
-record LoadedTest(PreparedTest test, String origin, List<Expectation> expectations, Optional<EarlierResult> earlier) {
+record LoadedTest(
+        PreparedTest test,
+        String origin,
+        List<Expectation> expectations,
+        List<Expectation> allExpectations,
+        Optional<EarlierResult> earlier) {
+    /** A test outside of an experiment. */
+    LoadedTest(PreparedTest test, String origin, Optional<EarlierResult> earlier) {
+        this(test, origin, List.of(), List.of(), earlier);
+    }
+
     /** For example {@code broadcast, 5 nodes, seed 7, in virtual time}. */
     static String describe(TestPlan plan) {
         return plan.workload().name() + ", " + Plural.of(plan.nodes().size(), "node") + ", seed " + plan.seed()

@@ -12,12 +12,15 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.FormatOption;
+import dev.glomers.runner.cli.common.Terminal.Style;
 import dev.glomers.runner.experiment.Expectation;
 import dev.glomers.runner.text.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +65,9 @@ public final class ShrinkCommand extends SingleTestCommand {
                     + " if it fails in K of N trials. Default: 2/3.")
     private @Nullable String fails;
 
+    /** The failures of the trials that were valid, but missed a limit. */
+    private final Set<FailureKind> missedLimits = ConcurrentHashMap.newKeySet();
+
     @Override
     boolean isText() {
         return !format.isJson();
@@ -81,8 +87,9 @@ public final class ShrinkCommand extends SingleTestCommand {
     @Override
     ExitCode run(LoadedTest loaded) throws IOException {
         TestPlan plan = loaded.test().plan();
+        // Every trial changes the conditions of a limit, so a flag that also does is no reason to drop it.
         ShrinkOptions options = ShrinkOptions.within(budget.forShrinking(plan.clock()))
-                .withCriterion(criterion(plan.clock()).withJudge(run -> kind(run, loaded.expectations())))
+                .withCriterion(criterion(plan.clock()).withJudge(run -> kind(run, loaded.allExpectations())))
                 .savingTo(scenarioOut);
         ShrinkSummary summary = new ShrinkSummary(terminal(), scenarioOut, this::isStopped);
         ShrinkResult result = Shrinker.shrink(plan, loaded.test().scenario(), options, summary);
@@ -90,6 +97,13 @@ public final class ShrinkCommand extends SingleTestCommand {
             VerdictJson.print(summary.toJson(result), out());
         } else {
             summary.print(result, loaded);
+            if (result instanceof ShrinkResult.Shrunk shrunk && missedLimits.contains(shrunk.kind())) {
+                terminal()
+                        .text(
+                                "The limit is meant for the whole test, and a correct node may also miss it in a smaller one."
+                                        + " A replay judges no limits, so check your fix with the original cell.",
+                                Style.DOUBTFUL);
+            }
         }
         return result instanceof ShrinkResult.Shrunk ? ExitCode.MET : ExitCode.NOT_JUDGED;
     }
@@ -106,7 +120,7 @@ public final class ShrinkCommand extends SingleTestCommand {
     }
 
     /** What the checkers found in a run, or else the first limit of its cell that it missed. */
-    private static FailureKind kind(RecordedRun run, List<Expectation> expectations) {
+    private FailureKind kind(RecordedRun run, List<Expectation> expectations) {
         FailureKind found = FailureCriterion.kindOf(run);
         if (found.isFailure() || expectations.isEmpty() || !(run instanceof RecordedRun.Judged judged)) {
             return found;
@@ -116,7 +130,9 @@ public final class ShrinkCommand extends SingleTestCommand {
             CellRecord.ExpectationResult result = expectation.check(CellStatus.VALID, metrics);
             // A short test may not have all measurements.
             if (metrics.containsKey(result.metric()) && !result.met()) {
-                return FailureKind.missed("misses " + result.metric() + " " + result.expected());
+                FailureKind missed = FailureKind.missed("misses " + result.metric() + " " + result.expected());
+                missedLimits.add(missed);
+                return missed;
             }
         }
         return found;

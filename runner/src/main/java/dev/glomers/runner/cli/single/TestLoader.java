@@ -158,7 +158,7 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
             LongStream seeds = LongStream.iterate(0, seed -> seed + 1);
             settings.seed(FaultSeeds.first(nodes, this::value, seeds).orElse(0));
         }
-        return new LoadedTest(settings.toTest(HERE), "", List.of(), Optional.empty());
+        return new LoadedTest(settings.toTest(HERE), "", Optional.empty());
     }
 
     private String value(TestOption option) {
@@ -190,7 +190,7 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
                     + Terminal.command(List.of(Launchers.GLOMERS, "check", path.toString())));
         }
         PreparedTest test = SavedTests.load(saved, HERE, overrides);
-        return new LoadedTest(test, path.toString(), List.of(), store.map(EarlierResult::ofStore));
+        return new LoadedTest(test, path.toString(), store.map(EarlierResult::ofStore));
     }
 
     /** @param path the failure's JSON file, or its shrunk scenario */
@@ -208,7 +208,7 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
             test = SavedTests.load(path, HERE, overrides);
         }
         EarlierResult earlier = new EarlierResult(Optional.of(failure.status()), failure.failure(), history);
-        return new LoadedTest(test, failure.cell(), List.of(), Optional.of(earlier));
+        return new LoadedTest(test, failure.cell(), Optional.of(earlier));
     }
 
     /** Returns the recorded arguments of a test, and refuses those of Maelstrom, whose tests have no seed. */
@@ -236,6 +236,7 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
                 test.withNotes(unjudged.warnings()),
                 directory.toString(),
                 unjudged.removedFrom(expectations),
+                expectations,
                 Optional.of(earlier));
     }
 
