@@ -213,7 +213,7 @@ $unsafe{Chart.shapes()}
 @for(PublishedComparison it : page.comparisons())
 <tr class="${it.isBetter() ? "better" : ""}">
 <th scope="row"><a href="${page.link(it.cell())}">${page.variation().label(it.cell())}</a></th>
-<td class="figure">${it.metric().label()}</td>
+<td class="figure">${it.metric().words()}</td>
 <td class="published">${Numbers.withUnit(it.metric(), it.published().value())}</td>
 <td class="here">${it.found()}</td>
 <td class="distance">${it.distance()}</td>

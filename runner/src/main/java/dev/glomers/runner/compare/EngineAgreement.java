@@ -41,7 +41,7 @@ final class EngineAgreement {
         boolean differ = run.count(Judgement.DIFFERENT) > 0 || !otherVerdicts.isEmpty();
         boolean isUndecided = run.count(Judgement.UNDECIDED) > 0;
         Judgement overall = differ ? Judgement.DIFFERENT : isUndecided ? Judgement.UNDECIDED : Judgement.SAME;
-        String advice = "Close is less than about 5 % apart. A difference between engines is not a regression of"
+        String advice = "Close means less than about 5 % apart. A difference between engines is not a regression of"
                 + " the node."
                 + (isUndecided ? " To decide the undecided measurements, run both engines with more --repeats." : "");
         return new Conclusion(overall, headline(run), findings, advice, List.of());
@@ -65,7 +65,7 @@ final class EngineAgreement {
                 .formatted(verdicts, close, Plural.of(all.size(), "measurement"), close == all.size() ? "" : rest);
     }
 
-    /** {@code Throughput: close in 20 of 24 groups (5 negligible, 19 undecided).}, and how the engines differ. */
+    /** {@code Throughput: close in 20 of 24 groups. Allowing for chance: 5 negligible, 19 undecided.}, and how the engines differ. */
     private static String sentence(RunComparison run, List<Delta> deltas, int metrics) {
         String words = deltas.get(0).metric().words();
         String name = words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1);
@@ -73,7 +73,8 @@ final class EngineAgreement {
             return "%s: the same in %s.".formatted(name, run.counted(deltas.size()));
         }
         String judgements = RunComparison.counts(deltas.stream().map(run::judgement));
-        return "%s: close in %s of %s (%s).".formatted(name, close(run, deltas), run.counted(deltas.size()), judgements)
+        return "%s: close in %s of %s. Allowing for chance: %s."
+                        .formatted(name, close(run, deltas), run.counted(deltas.size()), judgements)
                 + bias(run, deltas, metrics)
                 + largest(run, deltas.get(0).metric());
     }

@@ -122,11 +122,19 @@ public record Curve(
 
     /** Whether all inner points are this close to the shape that goes through the first and the last point. */
     private boolean isWithin(Shape shape, double limit, boolean allowsForNoise) {
-        DoubleUnaryOperator function = switch (shape) {
-            case LOGARITHMIC -> x(0) > 0 ? StrictMath::log : StrictMath::log1p;
-            case QUADRATIC -> x -> x * x;
-            case CONSTANT, LINEAR -> x -> x;
+        List<DoubleUnaryOperator> functions = switch (shape) {
+            case LOGARITHMIC -> List.of(x(0) > 0 ? StrictMath::log : StrictMath::log1p);
+            // Costs often grow with the number of a node's peers, which in a small cluster bends the curve more.
+            case QUADRATIC ->
+                condition.option() == TestOption.NODE_COUNT
+                        ? List.of(x -> x * x, x -> (x - 1) * (x - 1))
+                        : List.of(x -> x * x);
+            case CONSTANT, LINEAR -> List.of(x -> x);
         };
+        return functions.stream().anyMatch(function -> isWithin(function, limit, allowsForNoise));
+    }
+
+    private boolean isWithin(DoubleUnaryOperator function, double limit, boolean allowsForNoise) {
         int last = values.size() - 1;
         double start = function.applyAsDouble(x(0));
         return IntStream.range(1, last).allMatch(place -> {

@@ -66,6 +66,13 @@ final class CurveTest {
     }
 
     @Test
+    void floodingASmallClusterIsQuadratic() {
+        List<Integer> small = List.of(3, 5, 7);
+        assertEquals(Optional.of(Shape.QUADRATIC), shape(small, 3, 0, nodes -> (nodes - 2) * (nodes - 2)));
+        assertEquals(Optional.empty(), shape(small, 3, 0, nodes -> nodes * nodes * nodes));
+    }
+
+    @Test
     void oneSeedNeedsFourPoints() {
         assertEquals(Optional.empty(), shape(THREE, 1, 0, truth(Shape.LINEAR)));
         assertEquals(Optional.of(Shape.LINEAR), shape(List.of(3, 7, 15, 25), 1, 0, truth(Shape.LINEAR)));

@@ -126,8 +126,8 @@ final class ArchiveReportIT {
         String page = page();
 
         for (String step : List.of(
-                "<span class=\"step\">undecided: a msgs-per-op 24 → 31.5</span>",
-                "<span class=\"step\">better: b msgs-per-op 31.5 → 12</span>",
+                "<span class=\"step\">undecided: a, messages per operation 24 → 31.5</span>",
+                "<span class=\"step\">better: b, messages per operation 31.5 → 12</span>",
                 "<span class=\"step worse\">worse: a fails since here</span>")) {
             assertEquals(page.indexOf(step), page.lastIndexOf(step), page);
             assertTrue(page.contains(step), page);

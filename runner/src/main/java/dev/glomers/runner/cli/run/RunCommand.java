@@ -3,6 +3,7 @@ package dev.glomers.runner.cli.run;
 import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.bench.run.StoreDetail;
 import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunWriter;
@@ -204,7 +205,7 @@ public final class RunCommand extends ArchiveCommand {
             List<String> missing = engineChoice.missingLanguages(chosen, cells);
             terminal().title(experiment.question());
             terminal().text(part.describe(chosen));
-            terminal().text("A cell is one combination of the experiment's parameters.");
+            terminal().text(definitionOfCell(cells));
             MachineChecks.warn(chosen.engine(), cells, archive.folder(), terminal());
             leftOut.forEach(terminal()::text);
             engineChoice.warning(chosen).ifPresent(err()::println);
@@ -270,6 +271,17 @@ public final class RunCommand extends ArchiveCommand {
                         + cell.id() + "\n    name one with --node ./my-node, or pick other cells with --only"));
         return its.at(
                 name, Revisions.commit("--revision", extension.commitOf(its).orElse(name), its));
+    }
+
+    private static String definitionOfCell(List<Cell> cells) {
+        boolean areRepeated = cells.stream()
+                        .map(cell -> CellGroup.idWithoutRepetition(cell.id(), cell.parameters()))
+                        .distinct()
+                        .count()
+                < cells.size();
+        return areRepeated
+                ? "A cell is one test. Cells that differ only in their seed form a group."
+                : "A cell is one combination of the experiment's parameters.";
     }
 
     private void printPlan(ShardOption.Part part, EngineChoice.Chosen chosen, List<String> leftOut, OptionalInt jobs) {

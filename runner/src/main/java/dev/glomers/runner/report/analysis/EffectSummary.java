@@ -192,11 +192,17 @@ public record EffectSummary(List<VariantEffects> variants, List<Paragraph> parag
         if (isAnyKnown) {
             notes.add("Differences that are small or within the noise of the seeds are left out.");
         }
-        if (!effects.stream().allMatch(Effect::hasKnownNoise)) {
-            notes.add((isAnyKnown ? "Some settings have" : "Each setting has")
-                    + " results from only one seed, so the noise is unknown, and a change may be chance.");
-            notes.add((isAnyKnown ? "There, only" : "Only")
-                    + " large, consistent changes are named. To measure the noise, use repeats: 3.");
+        boolean isAnyUnknown = !effects.stream().allMatch(Effect::hasKnownNoise);
+        boolean hasRepeats = variants.stream()
+                .anyMatch(it -> CellGroup.areRepeated(CellGroup.of(it.variant().cells())));
+        if (isAnyUnknown && hasRepeats) {
+            notes.add(
+                    "Some settings have only one usable result, so their noise is unknown, and a change may be chance.");
+            notes.add("There, only large, consistent changes are named.");
+        } else if (isAnyUnknown) {
+            notes.add(
+                    "Each setting has results from only one seed, so the noise is unknown, and a change may be chance.");
+            notes.add("Only large, consistent changes are named. To measure the noise, use repeats: 3.");
         }
         long leftOut = variants.stream()
                 .map(VariantEffects::variant)

@@ -156,7 +156,8 @@ public final class RunSteps {
                 isGrade ? Metric.OK_FRACTION : Metric.of(series.metric()).orElseThrow();
         String change = isGrade
                 ? " passes " + Rounding.percent(before) + " → " + Numbers.percent(after)
-                : " " + metric.label() + " " + Numbers.figure(metric, before) + " → " + Numbers.withUnit(metric, after);
+                : ", " + metric.words() + " " + Numbers.figure(metric, before) + " → "
+                        + Numbers.withUnit(metric, after);
         if (isGrade && Math.abs(after - before) == 1) {
             change = after == 0 ? " fails since here" : " passes since here";
         }
