@@ -107,7 +107,7 @@ final class PublishedResultsIT {
         List<String> matrices =
                 runs().stream().filter(run -> run.startsWith("matrix/")).toList();
 
-        Printed list = Printed.by("list", "matrix", "--results", RESULTS.toString());
+        Printed list = Printed.by("list", "--results", RESULTS.toString());
         Printed comparison = Printed.by("compare", matrices.get(0), matrices.get(1), "--results", RESULTS.toString());
 
         for (String run : matrices) {
