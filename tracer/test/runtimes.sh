@@ -29,6 +29,9 @@ expect 'a JVM has the same arguments in each copy' \
   "$(cd / && run "$first/start" 'echo "$0" "$1"')" "$(cd / && run "$second/start" 'echo "$0" "$1"')"
 expect 'so it has if a shell enters the directory' \
   "$(cd / && run sh -c "cd $first; java -c '$show'")" "$(cd / && run sh -c "cd $second; java -c '$show'")"
+expect 'so it has if another server has started elsewhere before it' \
+  "$(cd / && run sh -c "java -c :; cd $first; java -c '$show'")" \
+  "$(cd / && run sh -c "java -c :; cd $second; java -c '$show'")"
 
 # The tracer knows a Go program by a name in its first page, here in the padding of the header, and a server by its size.
 for name in go-tool go-server; do

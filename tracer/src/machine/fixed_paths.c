@@ -128,20 +128,26 @@ static bool mount_at_fixed_path(struct node_directory *d) {
     return true;
 }
 
-// Most nodes never execute such a program, so the mounts are made at the first use. Returns whether they exist.
-static bool mount_all(void) {
-    static enum { UNTRIED, MOUNTED, FAILED } state;
-    if (state != UNTRIED) return state == MOUNTED;
+static bool mount_root(void) {
     char stored[PATH_MAX];
     snprintf(stored, sizeof stored, "%s/paths", machine_directory);
+    if (!make_directory(stored) || !mount_directory(stored, ROOT)) return false;
+    add_own_mount(ROOT);
+    return true;
+}
+
+// Most nodes never execute such a program, so a directory is mounted at its first use. Returns whether all are.
+static bool mount_all(void) {
+    static int mounted_count;
+    static bool has_failed;
+    if (has_failed || mounted_count == directory_count) return !has_failed;
     use_reserved_capability(true);
-    bool is_mounted = make_directory(stored) && mount_directory(stored, ROOT);
-    if (is_mounted) add_own_mount(ROOT);
-    for (int i = 0; i < directory_count && is_mounted; i++) is_mounted = mount_at_fixed_path(&directories[i]);
-    if (!is_mounted) log_line("the node's directories keep their real paths: %s", strerror(errno));
+    has_failed = !mounted_count && !mount_root();
+    while (!has_failed && mounted_count < directory_count)
+        has_failed = !mount_at_fixed_path(&directories[mounted_count++]);
+    if (has_failed) log_line("the node's directories keep their real paths: %s", strerror(errno));
     use_reserved_capability(false);
-    state = is_mounted ? MOUNTED : FAILED;
-    return is_mounted;
+    return !has_failed;
 }
 
 static bool is_part_of_name(char c) { return isalnum((unsigned char) c) || c & 0x80 || (c && strchr("._-+@~ ", c)); }
@@ -242,9 +248,12 @@ void use_fixed_paths(struct thread *t, uint64_t unused, uint64_t unused_end) {
     if (!machine_directory || !needs_fixed_paths(t)) return;
     snprintf(link, sizeof link, "/proc/%d/cwd", t->tid);
     if (readlink(link, working_directory, sizeof working_directory - 1) < 0) return;
-    // The node's command may be a shell that enters the node's directory.
-    if (is_first) add_directory(working_directory);
-    is_first = false;
+    // The node's command may be a shell that enters the node's directory. It may first start a server elsewhere, such
+    // as a database in its storage.
+    if (is_first && !is_system_directory(working_directory)) {
+        add_directory(working_directory);
+        is_first = false;
+    }
     if (!directory_count || !mount_all()) return;
     replace_in_arguments_and_environment(t, unused, unused_end);
     change_working_directory(t, working_directory);
