@@ -28,6 +28,9 @@ final class ChangePicture {
     /** Smaller multiples are drawn as this one. */
     private static final double LEAST = 1e-3;
 
+    /** An interval is drawn to at most this factor below both values. One that reaches 0 would squeeze all other rows. */
+    private static final double MAX_REACH = 4;
+
     private static final List<Chart.Entry> LEGEND =
             List.of(new Chart.Entry(MarkStyle.ofSeries(0, true), "run"), new Chart.Entry(MarkStyle.LIMIT, "base"));
 
@@ -97,7 +100,7 @@ final class ChangePicture {
         double multiple = multiple(delta, delta.difference().value());
         double low = delta.difference()
                 .interval()
-                .map(it -> multiple(delta, it.low()))
+                .map(it -> Math.max(multiple(delta, it.low()), Math.min(1, multiple) / MAX_REACH))
                 .orElse(Math.min(1, multiple));
         double high = delta.difference()
                 .interval()
@@ -131,7 +134,7 @@ final class ChangePicture {
                         ? "Only the %s largest changes of each metric; the table has all.".formatted(MAX_ROWS)
                         : "",
                 all.stream().anyMatch(delta -> delta.difference().interval().isPresent())
-                        ? "Lines are 99 % intervals."
+                        ? "Lines are 99 % intervals. One that reaches far down is cut, and the table has all of it."
                         : "",
                 rest.isEmpty()
                         ? ""

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.commons.statistics.distribution.BinomialDistribution;
 
 /** The conclusion of a comparison between the simulator and Maelstrom: where they agree, and where they differ. */
@@ -65,16 +66,14 @@ final class EngineAgreement {
                 .formatted(verdicts, close, Plural.of(all.size(), "measurement"), close == all.size() ? "" : rest);
     }
 
-    /** {@code Throughput: close in 20 of 24 groups. Allowing for chance: 5 negligible, 19 undecided.}, and how the engines differ. */
+    /** {@code Throughput: close in 20 of 24 groups.}, and how the engines differ. */
     private static String sentence(RunComparison run, List<Delta> deltas, int metrics) {
         String words = deltas.get(0).metric().words();
         String name = words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1);
         if (count(run, deltas, Judgement.SAME) == deltas.size()) {
             return "%s: the same in %s.".formatted(name, run.counted(deltas.size()));
         }
-        String judgements = RunComparison.counts(deltas.stream().map(run::judgement));
-        return "%s: close in %s of %s. Allowing for chance: %s."
-                        .formatted(name, close(run, deltas), run.counted(deltas.size()), judgements)
+        return "%s: close in %s of %s.".formatted(name, close(run, deltas), run.counted(deltas.size()))
                 + bias(run, deltas, metrics)
                 + largest(run, deltas.get(0).metric());
     }
@@ -103,11 +102,17 @@ final class EngineAgreement {
                                 .orElse(""));
     }
 
+    /** The largest difference that is more than chance, or else the largest one that is not close. */
     private static String largest(RunComparison run, Metric metric) {
-        return Conclusion.largestFirst(run, Judgement.DIFFERENT)
-                .filter(delta -> delta.metric() == metric)
+        return Stream.of(Judgement.DIFFERENT, Judgement.UNDECIDED)
+                .flatMap(judgement -> Conclusion.largestFirst(run, judgement))
+                .filter(delta -> delta.metric() == metric && delta.matters(run.criteria()))
                 .findFirst()
-                .map(delta -> " It differs most in %s (%s).".formatted(delta.cell(), delta.changeInWords()))
+                .map(delta -> " The largest difference (%s, in %s) %s."
+                        .formatted(
+                                delta.changeInWords(),
+                                delta.cell(),
+                                run.judgement(delta) == Judgement.DIFFERENT ? "is more than chance" : "may be chance"))
                 .orElse("");
     }
 

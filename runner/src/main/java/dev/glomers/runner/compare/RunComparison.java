@@ -205,7 +205,7 @@ public record RunComparison(
         return Plural.of(count, areRepeated ? "group" : "cell");
     }
 
-    static String counts(Stream<Judgement> all) {
+    private static String counts(Stream<Judgement> all) {
         return all.collect(groupingBy(each -> each, TreeMap::new, counting())).entrySet().stream()
                 .map(count -> count.getKey().counted(count.getValue()))
                 .collect(joining(", "));

@@ -104,6 +104,9 @@ final class ComparabilityTest {
         String headline = "The simulator and Maelstrom give the same verdict in 1 of 1 cell, and are close in 1 of 3"
                 + " measurements. Of the others, 1 differs by more than chance.";
         assertTrue(report.as(Format.TEXT).startsWith(headline + "\n- Messages per operation"), report.as(Format.TEXT));
+        String flowed = report.as(Format.TEXT).replaceAll("\\s+", " ");
+        assertTrue(flowed.matches(".*difference \\(\\+100 %, in [^)]*\\) is more than chance.*"), flowed);
+        assertTrue(flowed.matches(".*difference \\(\\+10 %, in [^)]*\\) may be chance.*"), flowed);
         for (Format format : List.of(Format.TEXT, Format.MARKDOWN, Format.HTML)) {
             String text = report.as(format);
             assertTrue(text.contains(headline) && text.indexOf(headline) < text.indexOf("trial/2026"), text);
