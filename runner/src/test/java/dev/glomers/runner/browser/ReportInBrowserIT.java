@@ -182,7 +182,7 @@ final class ReportInBrowserIT {
         browser.await("the cell's page", () -> browser.address().endsWith("/cell.html"));
         assertTrue(browser.title().startsWith("star"), browser::title);
         assertEquals(2, browser.all(".plot").size(), "both charts are there");
-        browser.the(".bar a").click();
+        browser.the(".bar a[href$='report.html']").click();
         browser.await("the report", () -> browser.address().endsWith("/report.html"));
     }
 
