@@ -88,6 +88,13 @@ static int open_in_proc(const char *format, pid_t pid, int flags) {
     return open(path, flags);
 }
 
+// For an id that only names a group, Linux 6.1 fails with EINVAL, and newer versions with ESRCH.
+static int open_pidfd(pid_t pid) {
+    int pidfd = (int) syscall(SYS_pidfd_open, pid, 0);
+    if (pidfd < 0 && errno == EINVAL) errno = ESRCH;
+    return pidfd;
+}
+
 static long signal_through(int pidfd) { return pidfd < 0 ? -1 : syscall(SYS_pidfd_send_signal, pidfd, SIGWINCH, 0, 0); }
 
 static void send_signals(pid_t pid) {
@@ -98,7 +105,7 @@ static void send_signals(pid_t pid) {
     SEND(syscall(SYS_tkill, pid, SIGWINCH));
     SEND(syscall(SYS_tgkill, pid, pid, SIGWINCH));
     SEND(syscall(SYS_rt_tgsigqueueinfo, pid, pid, SIGWINCH, &info));
-    SEND(signal_through((int) syscall(SYS_pidfd_open, pid, 0)));
+    SEND(signal_through(open_pidfd(pid)));
     SEND(signal_through(open_in_proc("/proc/%d", pid, O_RDONLY)));
     // Process 1 is the caller, for which -1 means the other processes.
     SEND(kill(-pid, SIGWINCH));

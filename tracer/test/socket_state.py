@@ -130,7 +130,9 @@ def owners():
     rows = subprocess.check_output(["ss", "-Hanpetux"], text=True).splitlines()
     for each in sockets:
         inode, owner = os.fstat(each.fileno()).st_ino, f"pid={os.getpid()},fd={each.fileno()})"
-        print(any(owner in row and str(inode) in row.replace(":", " ").split() for row in rows))
+        # Without the kernel's module udp_diag, ss prints no inode numbers for UDP.
+        is_udp = each.type == s.SOCK_DGRAM
+        print(any(owner in row and (is_udp or str(inode) in row.replace(":", " ").split()) for row in rows))
 
 
 def join():
