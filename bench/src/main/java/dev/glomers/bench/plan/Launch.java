@@ -30,7 +30,8 @@ public sealed interface Launch {
      * Each node is a process. {@link NodeVariables} lists the variables, such as {@code $ADDRESS}, that are replaced in
      * the arguments and in the values of the environment.
      *
-     * @param program the absolute path of the executable
+     * @param program the executable. As in a shell, a relative path starts in the working directory, and a bare name is
+     *     looked up in the PATH when the node starts
      * @param directory the working directory; if it is empty, the system's temporary directory, as in Maelstrom
      * @param environment variables in addition to those of this JVM
      * @param namedIn the directory in which the user wrote the command. Error messages look for files there
@@ -87,6 +88,13 @@ public sealed interface Launch {
                     program, arguments, directory, environment, namedIn, Optional.of(userAndGroup), container);
         }
 
+        /** The absolute path of the program; or its name, if it is looked up in the PATH. */
+        public Path executable() {
+            return program.getParent() == null
+                    ? program
+                    : directory.orElse(namedIn).resolve(program).normalize();
+        }
+
         public AsProcess withDirectory(Path workingDirectory) {
             return new AsProcess(
                     program, arguments, Optional.of(workingDirectory), environment, namedIn, user, container);
@@ -118,6 +126,11 @@ public sealed interface Launch {
     static AsProcess process(Path program, List<String> arguments) {
         Path here = Path.of("").toAbsolutePath();
         return new AsProcess(here.resolve(program), arguments, Optional.empty(), new TreeMap<>(), here);
+    }
+
+    /** A process in this directory, which is also where a relative path of its program starts. */
+    static AsProcess inDirectory(Path directory, Path program, List<String> arguments) {
+        return new AsProcess(program, arguments, Optional.of(directory), new TreeMap<>(), directory);
     }
 
     /**

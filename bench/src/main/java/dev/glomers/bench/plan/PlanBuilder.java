@@ -6,6 +6,7 @@ import dev.glomers.bench.workload.NamedWorkload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,7 @@ public final class PlanBuilder {
     private TestSettings settings = TestSettings.DEFAULT;
     private long seed;
     private Clock clock = Clock.VIRTUAL;
+    private Optional<Origin> origin = Optional.empty();
 
     PlanBuilder(NamedWorkload workload) {
         this.workload = workload;
@@ -101,6 +103,11 @@ public final class PlanBuilder {
         return this;
     }
 
+    public PlanBuilder origin(Optional<Origin> other) {
+        origin = other;
+        return this;
+    }
+
     /**
      * Returns the plan. It has a role for each mock of the workload, whether or not the caller has added that role.
      *
@@ -130,6 +137,7 @@ public final class PlanBuilder {
                 faults,
                 settings,
                 seed,
-                clock);
+                clock,
+                origin);
     }
 }

@@ -36,6 +36,7 @@ import java.util.TreeMap;
  * @param roles the parts of the system under test, in the order in which they start. Mocks run from the beginning
  * @param nodes the ids of all nodes, in the order of their roles. Mocks are not nodes
  * @param concurrency the number of clients. If the workload is a program, it is always the number of its nodes
+ * @param origin empty if the plan was not made from an experiment
  */
 public record TestPlan(
         List<Role> roles,
@@ -46,7 +47,8 @@ public record TestPlan(
         FaultPlan faults,
         TestSettings settings,
         long seed,
-        Clock clock) {
+        Clock clock,
+        Optional<Origin> origin) {
     /** How long a node may take to answer {@code init} on Maelstrom. */
     public static final Duration MAELSTROM_INIT_TIMEOUT = Duration.ofSeconds(10);
 
@@ -88,7 +90,8 @@ public record TestPlan(
                 .faults(faults)
                 .settings(settings)
                 .seed(seed)
-                .clock(clock);
+                .clock(clock)
+                .origin(origin);
     }
 
     /** Returns this plan with another value of an option. The node count and the concurrency cannot be set this way. */
@@ -109,6 +112,10 @@ public record TestPlan(
 
     public TestPlan withSeed(long other) {
         return toBuilder().seed(other).build();
+    }
+
+    public TestPlan withOrigin(Origin other) {
+        return toBuilder().origin(Optional.of(other)).build();
     }
 
     public TestPlan onRealClock() {

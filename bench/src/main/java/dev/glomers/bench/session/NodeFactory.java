@@ -194,7 +194,7 @@ final class NodeFactory implements AutoCloseable {
         };
 
         TracedProgram.Settings settings = settingsOf(role);
-        NodeThreads threads = schedule.preemptions().add(monitoring.nodeId(), role.name(), command.program());
+        NodeThreads threads = schedule.preemptions().add(monitoring.nodeId(), role.name(), command.executable());
         return new TracedProgram(
                 command,
                 storage,

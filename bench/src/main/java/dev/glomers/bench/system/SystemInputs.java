@@ -73,7 +73,7 @@ public final class SystemInputs {
     private static NodeInputs of(Launch.AsProcess process) {
         if (process.container().isEmpty()) {
             return new NodeInputs(
-                    List.of(process.program()), process.directory().stream().toList(), List.of());
+                    List.of(process.executable()), process.directory().stream().toList(), List.of());
         }
         Container container = process.container().get();
         List<Path> files = new ArrayList<>();

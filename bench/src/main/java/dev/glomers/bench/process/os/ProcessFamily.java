@@ -42,7 +42,12 @@ public record ProcessFamily(Process root, String name, boolean isLeader) {
     /** Starts a process. Changes the command and the environment of the builder. */
     public static ProcessFamily start(ProcessBuilder builder) throws IOException {
         List<String> command = new ArrayList<>(builder.command());
-        checkProgram(command.get(0));
+        String program = command.get(0);
+        boolean startsInDirectory = program.contains("/") && builder.directory() != null;
+        checkProgram(
+                startsInDirectory
+                        ? builder.directory().toPath().resolve(program).toString()
+                        : program);
         Optional<Path> setsid = SETSID.stream().filter(Files::isExecutable).findFirst();
         setsid.ifPresent(path -> command.add(0, path.toString()));
         String name = ProcessOwner.self() + "#" + COUNT.incrementAndGet();

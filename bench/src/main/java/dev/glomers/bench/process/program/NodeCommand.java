@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /**
  * The command of a node that is a process.
  *
- * @param program the resolved path of the program
+ * @param program a path, which may start in the working directory, or a name in the PATH
  * @param namedIn the user's working directory
  * @param directory the working directory of the node
  * @param environment variables in addition to those of this JVM
@@ -67,6 +67,13 @@ public record NodeCommand(
     /** The command of one node in a system of equal nodes. */
     public NodeCommand of(String node, Addresses all) {
         return withVariables(new NodeVariables(node, all.of(node), all.peersOf(node), Map.of()));
+    }
+
+    /** The absolute path of the program; or its name, if it is looked up in the PATH. */
+    public Path executable() {
+        return program.getParent() == null
+                ? program
+                : directory.resolve(program).normalize();
     }
 
     /** The address of the node, followed by those of its peers. */
@@ -143,7 +150,7 @@ public record NodeCommand(
             return "";
         }
         Optional<Path> behindShell = DirectoryShell.startedBy(program, arguments);
-        ProgramFile file = new ProgramFile(behindShell.orElse(program));
+        ProgramFile file = new ProgramFile(behindShell.orElse(executable()));
         // A program that the bench starts itself was checked for certain problems before its start.
         Optional<String> why = behindShell.isPresent() ? file.problem().or(file::suspicion) : file.suspicion();
         if (why.isPresent()) {

@@ -82,7 +82,7 @@ public record TracedProgram(
     @Override
     public RunningNode start(NodeLife life) throws IOException {
         if (settings.container().isEmpty()) {
-            ProcessFamily.checkProgram(node.program().toString());
+            ProcessFamily.checkProgram(node.executable().toString());
         }
         // The last life of the node may still hold locks on its files.
         temporary.awaitDyingUsers();
