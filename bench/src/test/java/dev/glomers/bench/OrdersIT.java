@@ -47,7 +47,7 @@ class OrdersIT {
 
         BenchRun wrong = BenchRun.of(directory, "orders shrunk.txt");
         assertEquals(Bench.INVALID, wrong.exitCode(), wrong::toString);
-        assertTrue(wrong.console().contains(" fails: "), wrong::toString);
+        assertTrue(wrong.console().contains(" fails\n"), wrong::toString);
         assertTrue(wrong.console().contains("Look at it: order.svg"), wrong::toString);
         assertTrue(Files.readString(directory.resolve("order.svg")).contains("✗ "), "with what is wrong");
         BenchRun again = BenchRun.of(directory, "test --scenario order.txt");
@@ -55,14 +55,14 @@ class OrdersIT {
 
         BenchRun right = BenchRun.of(directory, "orders shrunk.txt --budget 600 -- right");
         assertEquals(Bench.VALID, right.exitCode(), right::toString);
-        assertTrue(right.console().contains("All "), right::toString);
+        assertTrue(right.console().contains("valid in every order"), right::toString);
     }
 
     @Test
     void whatWasNotPlayedIsUnknown() {
         BenchRun run = BenchRun.of(directory, "orders shrunk.txt --program lin-kv --trials 1");
         assertEquals(Bench.UNKNOWN, run.exitCode(), run::toString);
-        assertTrue(run.console().contains("that were not explored, and may fail: at least "), run::toString);
+        assertTrue(run.console().contains(" did not run, and may fail."), run::toString);
     }
 
     @ParameterizedTest

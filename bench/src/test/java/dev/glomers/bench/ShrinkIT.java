@@ -30,7 +30,7 @@ class ShrinkIT {
         String scenario = Files.readString(directory.resolve("shrunk.txt"));
         assertEquals(
                 1, scenario.lines().filter(line -> line.contains(" client ")).count(), scenario);
-        assertTrue(shrunk.console().contains(scenario), shrunk::toString);
+        assertTrue(shrunk.console().contains(scenario.replaceAll("(?m)^(?=.)", "  ")), shrunk::toString);
         assertTrue(shrunk.console().contains("Look at it: shrunk.svg"), shrunk::toString);
         assertTrue(shrunk.console().contains("bench orders "), shrunk::toString);
         assertTrue(Files.readString(directory.resolve("shrunk.svg")).contains("✗ Process "), "with what is wrong");

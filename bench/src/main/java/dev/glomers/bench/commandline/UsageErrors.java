@@ -61,7 +61,7 @@ public final class UsageErrors {
             return option.longestName() + ": found a second time; expected once";
         }
         return error.getArgSpec() != null && error.getValue() != null
-                ? badValue(error.getArgSpec(), error.getValue(), String.valueOf(error.getMessage()))
+                ? badValue(error.getArgSpec(), error.getValue(), error)
                 : command.qualifiedName() + ": " + error.getMessage();
     }
 
@@ -183,7 +183,7 @@ public final class UsageErrors {
                 .orElse(isNumber(option) ? "a whole number" : option.paramLabel());
     }
 
-    private static String badValue(ArgSpec argument, String value, String message) {
+    private static String badValue(ArgSpec argument, String value, ParameterException error) {
         String name = argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
         String found = name + ": found \"" + value + "\"; ";
         Optional<List<String>> candidates = candidates(argument);
@@ -199,7 +199,10 @@ public final class UsageErrors {
         if (argument.typeInfo().isBoolean()) {
             return found + "it takes no value: write " + name + " alone";
         }
-        return found + "expected " + (isNumber(argument) ? "a whole number" : message);
+        if (error.getCause() instanceof UnexpectedValue refusal) {
+            return found + "expected " + refusal.getMessage();
+        }
+        return found + "expected " + (isNumber(argument) ? "a whole number" : error.getMessage());
     }
 
     private static boolean isNumber(ArgSpec argument) {

@@ -1,4 +1,4 @@
-/** What the commands {@code bench} and {@code glomers} share: the version, usage errors, and the flags of checkers. */
+/** What the commands {@code bench} and {@code glomers} share: the version, usage errors, flags and summaries. */
 @NullMarked
 package dev.glomers.bench.commandline;
 

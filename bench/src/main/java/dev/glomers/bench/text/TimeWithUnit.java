@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 public final class TimeWithUnit {
     public static final String EXPECTED = "a time with its unit, such as 50 ms, 1.5 s or 2 min";
 
-    private static final Pattern FORM = Pattern.compile("([0-9]{1,6}(?:\\.[0-9]{1,3})?) *(ms|s|min)");
+    private static final Pattern FORM = Pattern.compile("([0-9]{1,6}(?:\\.[0-9]{1,3})?) *(ms|s|m|min|h)");
 
     private TimeWithUnit() {}
 
@@ -21,6 +21,7 @@ public final class TimeWithUnit {
         double unitNanos = switch (time.group(2)) {
             case "ms" -> 1e6;
             case "s" -> 1e9;
+            case "h" -> 3600e9;
             default -> 60e9;
         };
         return Optional.of(Duration.ofNanos(Math.round(Double.parseDouble(time.group(1)) * unitNanos)));

@@ -232,7 +232,7 @@ final class SingleTestCommandsIT {
                 "test echo --program echo --time-limit 1500ms | --time-limit",
                 "test echo --program echo --scenario-out @/no/such.txt | --scenario-out",
                 "test gossip-glomers | gossip-glomers",
-                "shrink echo --program echo --budget 300 | --budget",
+                "shrink echo --program echo --budget soon | --budget",
                 "shrink echo --program echo --fails 3/2 | --fails",
                 "replay @/none.txt | @/none.txt",
                 "replay echo --program echo | echo",

@@ -15,7 +15,6 @@ import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.runner.cli.common.ArchiveCommand;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.Terminal;
-import dev.glomers.runner.cli.common.Terminal.Style;
 import dev.glomers.runner.cli.selection.CellSelection;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
 import dev.glomers.runner.text.UserError;
@@ -105,7 +104,11 @@ public final class CheckCommand extends ArchiveCommand {
             case json -> VerdictJson.print(toJson(report), out());
             case edn -> VerdictJson.print(report.toEdn(), out());
         }
-        return switch (report.verdict().validity()) {
+        return exitCode(report.verdict().validity());
+    }
+
+    static ExitCode exitCode(Validity validity) {
+        return switch (validity) {
             case VALID -> ExitCode.MET;
             case INVALID -> ExitCode.MISSED;
             case UNKNOWN -> ExitCode.NOT_JUDGED;
@@ -154,11 +157,8 @@ public final class CheckCommand extends ArchiveCommand {
         report.notes().forEach(screen::paragraph);
         report.warnings().forEach(screen::warning);
         terminal().println();
-        switch (verdict.validity()) {
-            case VALID -> screen.headline("valid", "", Style.GOOD);
-            case INVALID -> screen.headline("invalid", FailureKind.of(verdict).toString(), Style.BAD);
-            case UNKNOWN -> screen.headline("unknown", "", Style.DOUBTFUL);
-        }
+        String failure = verdict.validity() == Validity.INVALID ? ": " + FailureKind.of(verdict) : "";
+        screen.headline(verdict.validity(), verdict.validity().name().toLowerCase(Locale.ROOT) + failure);
         report.findings().forEach(screen::paragraph);
         screen.anomalies(verdict.anomalies(), report.findings());
         if (verdict.validity() != Validity.VALID && out == null) {

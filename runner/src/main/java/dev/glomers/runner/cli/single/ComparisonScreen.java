@@ -4,6 +4,7 @@ import dev.glomers.bench.divergence.ComparisonText;
 import dev.glomers.bench.divergence.ReplayComparison;
 import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.store.SyscallRecords;
+import dev.glomers.checkers.Validity;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ record ComparisonScreen(Terminal terminal, ReplayComparison comparison, Path sto
         }
         VerdictScreen screen = new VerdictScreen(terminal);
         if (!comparison.isReproduced()) {
-            screen.headline("not reproducible", "", Style.BAD);
+            screen.headline(Validity.INVALID, "not reproducible");
             screen.paragraph(text.conclusion());
         } else {
             Style style = comparison.behavior().isPresent() ? Style.DOUBTFUL : Style.BOLD;

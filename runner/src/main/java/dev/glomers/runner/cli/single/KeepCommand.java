@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.single;
 
+import dev.glomers.bench.commandline.SearchFlags;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.recording.Recording;
@@ -69,7 +70,7 @@ public final class KeepCommand extends SingleTestCommand {
     private int variations = RegressionFile.DEFAULT_VARIATIONS;
 
     @Mixin
-    private final SearchBudgetOption budget = new SearchBudgetOption();
+    private final SearchFlags search = new SearchFlags();
 
     private record Failure(FailureKind kind, ScenarioRun run) {}
 
@@ -80,7 +81,6 @@ public final class KeepCommand extends SingleTestCommand {
 
     @Override
     void checkFlags() {
-        var unused = budget.get();
         UserError.require(
                 variations >= 0 && variations <= MAX_VARIATIONS, "--variations", variations, "0 to " + MAX_VARIATIONS);
         UserError.require(
@@ -145,9 +145,11 @@ public final class KeepCommand extends SingleTestCommand {
                             new Failure(FailureCriterion.kindOf(run.outcome()), new ScenarioRun(plan, run.effective())))
                     .filter(failure -> failure.kind().isFailure());
         }
-        ShrinkSummary progress = new ShrinkSummary(terminal(), directory, this::isStopped);
-        if (!(Shrinker.shrink(plan, scenario, ShrinkOptions.within(budget.get()), progress)
-                instanceof ShrinkResult.Shrunk shrunk)) {
+        ShrinkResult result;
+        try (ShrinkProgress progress = new ShrinkProgress(terminal(), this::isStopped)) {
+            result = Shrinker.shrink(plan, scenario, ShrinkOptions.within(search.budget()), progress);
+        }
+        if (!(result instanceof ShrinkResult.Shrunk shrunk)) {
             return Optional.empty();
         }
         TestPlan small = shrunk.smallest().plan();

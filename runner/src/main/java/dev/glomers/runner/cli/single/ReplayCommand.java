@@ -1,9 +1,13 @@
 package dev.glomers.runner.cli.single;
 
+import dev.glomers.bench.commandline.OrdersSummary;
+import dev.glomers.bench.commandline.SearchFlags;
 import dev.glomers.bench.orders.Orders;
 import dev.glomers.bench.process.SearchBudget;
+import dev.glomers.checkers.Validity;
 import dev.glomers.runner.cli.common.Durations;
 import dev.glomers.runner.cli.common.ExitCode;
+import dev.glomers.runner.report.command.FailureHints;
 import dev.glomers.runner.run.Timing;
 import dev.glomers.runner.text.UserError;
 import java.io.IOException;
@@ -54,13 +58,13 @@ public final class ReplayCommand extends SingleTestCommand {
     private String late = "100ms";
 
     @Mixin
-    private final SearchBudgetOption budget = new SearchBudgetOption();
+    private final SearchFlags search = new SearchFlags();
 
     @Option(
             names = "--scenario-out",
             paramLabel = "FILE",
             description = "With --all-orders, write the first interleaving that fails to this file." + DEFAULT)
-    private Path scenarioOut = Path.of("order.txt");
+    private Path scenarioOut = Path.of(OrdersSummary.DEFAULT_FILE);
 
     @Override
     boolean isText() {
@@ -94,7 +98,7 @@ public final class ReplayCommand extends SingleTestCommand {
                 .orElseThrow(
                         () -> UserError.badValue("--late", "\"" + late + "\"", "a time with its unit, such as 100ms"));
         Path file = writable(scenarioOut);
-        SearchBudget limits = budget.get();
+        SearchBudget limits = search.budget();
         if (loaded.test().scenario().isEmpty()) {
             throw new UserError("--all-orders: found a whole test, which has too many interleavings;"
                     + " expected a short scenario"
@@ -104,10 +108,15 @@ public final class ReplayCommand extends SingleTestCommand {
         OrdersSummary summary = new OrdersSummary(Orders.explore(loaded.test(), maxLate, limits), file);
         summary.saveFailure();
         if (format.isText()) {
-            summary.print(terminal());
+            VerdictScreen screen = new VerdictScreen(terminal());
+            summary.print(screen, Path.of("").toAbsolutePath());
+            if (summary.validity() == Validity.INVALID) {
+                screen.hint("Replay it", "replay", file);
+                screen.hints(FailureHints.of(file, loaded.test().plan(), true));
+            }
         } else {
             VerdictJson.print(summary.toJson(), out());
         }
-        return summary.exitCode();
+        return CheckCommand.exitCode(summary.validity());
     }
 }

@@ -1,7 +1,8 @@
 package dev.glomers.runner.cli.single;
 
+import dev.glomers.bench.commandline.ShrinkFlags;
+import dev.glomers.bench.commandline.ShrinkSummary;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.bench.recording.RecordedRun;
 import dev.glomers.bench.shrink.FailureCriterion;
 import dev.glomers.bench.shrink.FailureKind;
@@ -14,19 +15,18 @@ import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.FormatOption;
 import dev.glomers.runner.cli.common.Terminal.Style;
 import dev.glomers.runner.experiment.Expectation;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.report.command.FailureHints;
+import dev.glomers.wire.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 @Command(
         name = "shrink",
@@ -47,23 +47,14 @@ import picocli.CommandLine.Option;
                 glomers shrink my-experiment.yaml --cell nemesis=partition --budget 5m
                 """)
 public final class ShrinkCommand extends SingleTestCommand {
-    private static final Pattern FAILING_RUNS = Pattern.compile("([1-9]\\d?)/([1-9]\\d?)");
-
     @Mixin
     private final FormatOption format = new FormatOption();
 
     @Mixin
-    private final SearchBudgetOption budget = new SearchBudgetOption();
+    private final ShrinkFlags shrinking = new ShrinkFlags();
 
     @Option(names = "--scenario-out", paramLabel = "FILE", description = "Write the scenario to this file." + DEFAULT)
-    private Path scenarioOut = Path.of("shrunk.txt");
-
-    @Option(
-            names = "--fails",
-            paramLabel = "K/N",
-            description = "On the real clock, where a test does not fail every time, accept a smaller test only"
-                    + " if it fails in K of N trials. Default: 2/3.")
-    private @Nullable String fails;
+    private Path scenarioOut = Path.of(ShrinkFlags.DEFAULT_FILE);
 
     /** The failures of the trials that were valid, but missed a limit. */
     private final Set<FailureKind> missedLimits = ConcurrentHashMap.newKeySet();
@@ -75,8 +66,6 @@ public final class ShrinkCommand extends SingleTestCommand {
 
     @Override
     void checkFlags() {
-        SearchBudget unusedBudget = budget.get();
-        FailureCriterion unusedCriterion = criterion(TestPlan.Clock.VIRTUAL);
         scenarioOut = writable(scenarioOut);
     }
 
@@ -88,35 +77,56 @@ public final class ShrinkCommand extends SingleTestCommand {
     ExitCode run(LoadedTest loaded) throws IOException {
         TestPlan plan = loaded.test().plan();
         // Every trial changes the conditions of a limit, so a flag that also does is no reason to drop it.
-        ShrinkOptions options = ShrinkOptions.within(budget.forShrinking(plan.clock()))
-                .withCriterion(criterion(plan.clock()).withJudge(run -> kind(run, loaded.allExpectations())))
+        ShrinkOptions options = shrinking
+                .options(plan.clock())
+                .withCriterion(shrinking.criterion(plan.clock()).withJudge(run -> kind(run, loaded.allExpectations())))
                 .savingTo(scenarioOut);
-        ShrinkSummary summary = new ShrinkSummary(terminal(), scenarioOut, this::isStopped);
-        ShrinkResult result = Shrinker.shrink(plan, loaded.test().scenario(), options, summary);
+        ShrinkResult result;
+        try (ShrinkProgress progress = new ShrinkProgress(terminal(), this::isStopped)) {
+            result = Shrinker.shrink(plan, loaded.test().scenario(), options, progress);
+        }
         if (format.isJson()) {
-            VerdictJson.print(summary.toJson(result), out());
+            VerdictJson.print(toJson(result), out());
+        } else if (result instanceof ShrinkResult.Shrunk shrunk) {
+            print(shrunk);
         } else {
-            summary.print(result, loaded);
-            if (result instanceof ShrinkResult.Shrunk shrunk && missedLimits.contains(shrunk.kind())) {
-                terminal()
-                        .text(
-                                "The limit is meant for the whole test, and a correct node may also miss it in a smaller one."
-                                        + " A replay judges no limits, so check your fix with the original cell.",
-                                Style.DOUBTFUL);
-            }
+            new ShrinkSummary(new VerdictScreen(terminal()))
+                    .printNoFailure(plan, loaded.earlier().isPresent());
         }
         return result instanceof ShrinkResult.Shrunk ? ExitCode.MET : ExitCode.NOT_JUDGED;
     }
 
-    private FailureCriterion criterion(TestPlan.Clock clock) {
-        FailureCriterion usual = FailureCriterion.defaultFor(clock);
-        if (fails == null) {
-            return usual;
+    private void print(ShrinkResult.Shrunk shrunk) throws IOException {
+        VerdictScreen screen = new VerdictScreen(terminal());
+        TestPlan plan = shrunk.smallest().plan();
+        new ShrinkSummary(screen).print(shrunk, scenarioOut, Path.of("").toAbsolutePath());
+        screen.hint("Replay it", "replay", scenarioOut);
+        screen.hints(FailureHints.of(scenarioOut, plan, shrunk.failedReruns() == shrunk.reruns()));
+        if (plan.clock() == TestPlan.Clock.VIRTUAL) {
+            screen.hints(List.of(FailureHints.keep(scenarioOut)));
+            screen.hint("After a fix, try every order of its messages", "replay", scenarioOut, "--all-orders");
         }
-        Matcher form = FAILING_RUNS.matcher(fails);
-        boolean isValid = form.matches() && Integer.parseInt(form.group(1)) <= Integer.parseInt(form.group(2));
-        UserError.require(isValid, "--fails", "\"" + fails + "\"", "K/N with K up to N, such as 2/3");
-        return new FailureCriterion(usual.judge(), Integer.parseInt(form.group(1)), Integer.parseInt(form.group(2)));
+        if (missedLimits.contains(shrunk.kind())) {
+            String doubt =
+                    "The limit is meant for the whole test, and a correct node may also miss it in a smaller one."
+                            + " A replay judges no limits, so check your fix with the original cell.";
+            terminal().text(doubt, Style.DOUBTFUL);
+        }
+    }
+
+    private ObjectNode toJson(ShrinkResult result) throws IOException {
+        ObjectNode json = Json.object().put("fails", result instanceof ShrinkResult.Shrunk);
+        if (result instanceof ShrinkResult.Shrunk shrunk) {
+            json.put("failure", shrunk.kind().toString())
+                    .put("scenario", scenarioOut.toString())
+                    .put("picture", shrunk.smallest().draw(scenarioOut).toString())
+                    .put("ops", shrunk.smallest().ops())
+                    .put("faults", shrunk.smallest().faults())
+                    .put("smaller", shrunk.isSmaller())
+                    .put("trials", shrunk.trials())
+                    .put("complete", shrunk.isComplete());
+        }
+        return json;
     }
 
     /** What the checkers found in a run, or else the first limit of its cell that it missed. */

@@ -15,7 +15,6 @@ import dev.glomers.checkers.advice.Warning;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.cli.common.Terminal;
-import dev.glomers.runner.cli.common.Terminal.Style;
 import dev.glomers.runner.experiment.Expectation;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -82,8 +81,11 @@ final class TestSummary implements TestProgress {
         if (test.hasPassed() && !test.result().isValid()) {
             verdict += ", as expected";
         }
-        Style style = test.hasPassed() ? Style.GOOD : test.status() == CellStatus.UNKNOWN ? Style.DOUBTFUL : Style.BAD;
-        screen.headline(missesLimit ? "valid, but it misses its expectations" : verdict, test.failure(), style);
+        Validity result = test.hasPassed()
+                ? Validity.VALID
+                : test.status() == CellStatus.UNKNOWN ? Validity.UNKNOWN : Validity.INVALID;
+        String failure = test.failure().isEmpty() ? "" : ": " + test.failure();
+        screen.headline(result, missesLimit ? "valid, but it misses its expectations" : verdict + failure);
     }
 
     /** Why the test is not valid, and which expectations it missed: the most important text first. */

@@ -1,6 +1,8 @@
 package dev.glomers.runner.cli.single;
 
+import dev.glomers.bench.commandline.Screen;
 import dev.glomers.checkers.Anomaly;
+import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.Op;
@@ -16,19 +18,39 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Prints the parts of a verdict that {@code test}, {@code replay} and {@code check} have in common. */
-record VerdictScreen(Terminal terminal) {
+record VerdictScreen(Terminal terminal) implements Screen {
     private static final String INDENT = "  ";
     private static final int MAX_OPS = 6;
     private static final int MAX_OP_LENGTH = 160;
 
     /** For example {@code ✗ invalid: lost-write}. */
-    void headline(String verdict, String detail, Style style) {
-        String sign = style == Style.GOOD ? "✓ " : style == Style.BAD ? "✗ " : "? ";
-        terminal.text(sign + verdict + (detail.isEmpty() ? "" : ": " + detail), style);
+    @Override
+    public void headline(Validity result, String text) {
+        switch (result) {
+            case VALID -> terminal.text("✓ " + text, Style.GOOD);
+            case INVALID -> terminal.text("✗ " + text, Style.BAD);
+            case UNKNOWN -> terminal.text("? " + text, Style.DOUBTFUL);
+        }
     }
 
-    /** Prints a text with all of its lines. The lines after the first are indented further. */
-    void paragraph(String text) {
+    @Override
+    public void text(String text) {
+        terminal.text(text);
+    }
+
+    @Override
+    public void listing(String text) {
+        text.lines().forEach(line -> terminal.println(line.isBlank() ? "" : INDENT + Terminal.printable(line)));
+    }
+
+    @Override
+    public void blankLine() {
+        terminal.println();
+    }
+
+    /** The lines after the first are indented further. */
+    @Override
+    public void paragraph(String text) {
         String indent = INDENT;
         for (String line : text.strip().lines().toList()) {
             terminal.folded(Terminal.printable(line), indent).forEach(terminal::println);

@@ -1,56 +1,56 @@
-package dev.glomers.runner.cli.single;
+package dev.glomers.bench.commandline;
 
 import dev.glomers.bench.orders.Orders;
 import dev.glomers.bench.process.program.Launchers;
+import dev.glomers.bench.replay.ScenarioFile;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Plural;
-import dev.glomers.runner.cli.common.ExitCode;
-import dev.glomers.runner.cli.common.Terminal;
-import dev.glomers.runner.cli.common.Terminal.Style;
-import dev.glomers.runner.report.command.FailureHints;
 import dev.glomers.wire.Json;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The result of {@code glomers replay --all-orders}.
+ * The result of {@code bench orders} and {@code glomers replay --all-orders}.
  *
  * @param file where the order that fails is written
  */
-record OrdersSummary(Orders.Result orders, Path file) {
-    ExitCode exitCode() {
+public record OrdersSummary(Orders.Result orders, Path file) {
+    /** The default of that file. */
+    public static final String DEFAULT_FILE = "order.txt";
+
+    public Validity validity() {
         if (orders.failure().isPresent()) {
-            return ExitCode.MISSED;
+            return Validity.INVALID;
         }
-        return orders.left() == 0 && orders.undecided() == 0 ? ExitCode.MET : ExitCode.NOT_JUDGED;
+        return orders.left() == 0 && orders.undecided() == 0 ? Validity.VALID : Validity.UNKNOWN;
     }
 
-    void saveFailure() throws IOException {
+    public void saveFailure() throws IOException {
         if (orders.failure().isPresent()) {
-            Files.writeString(file, orders.failure().get().run().text(file));
+            Orders.Failure failure = orders.failure().get();
+            ScenarioFile.write(file, failure.run().plan(), failure.run().scenario());
         }
     }
 
-    void print(Terminal terminal) throws IOException {
-        VerdictScreen screen = new VerdictScreen(terminal);
-        terminal.println();
+    /** @param directory the working directory of the user */
+    public void print(Screen screen, Path directory) throws IOException {
+        screen.blankLine();
         if (orders.failure().isPresent()) {
-            printFailure(orders.failure().get(), screen);
+            printFailure(orders.failure().get(), screen, directory);
             return;
         }
-        String passed = Plural.of(orders.count() - orders.undecided(), "order") + " of the "
-                + Plural.of(orders.messages(), "message") + " to nodes passed";
-        if (exitCode() == ExitCode.MET) {
-            screen.headline("valid in every order", passed, Style.GOOD);
-        } else {
-            screen.headline("unknown", passed, Style.DOUBTFUL);
-        }
+        screen.headline(
+                validity(),
+                (validity() == Validity.VALID ? "valid in every order: " : "unknown: ")
+                        + Plural.of(orders.count() - orders.undecided(), "order") + " of the "
+                        + Plural.of(orders.messages(), "message") + " to nodes passed");
         if (orders.undecided() > 0) {
             screen.paragraph("The checkers could not decide " + Plural.of(orders.undecided(), "order")
                     + ". If values are still in transit at the last read, let the scenario wait for 10 s before it.");
@@ -63,8 +63,8 @@ record OrdersSummary(Orders.Result orders, Path file) {
                 + (orders.isLimited() ? " There are more orders if messages may arrive later: see --late." : ""));
     }
 
-    private void printFailure(Orders.Failure failure, VerdictScreen screen) throws IOException {
-        screen.headline("order " + failure.number() + " fails", "", Style.BAD);
+    private void printFailure(Orders.Failure failure, Screen screen, Path directory) throws IOException {
+        screen.headline(Validity.INVALID, "order " + failure.number() + " fails");
         screen.paragraph(Advice.sentence(failure.why()));
         if (failure.delays().isEmpty()) {
             screen.paragraph("This is the scenario's own order.");
@@ -76,20 +76,13 @@ record OrdersSummary(Orders.Result orders, Path file) {
                     .collect(Collectors.joining("\n"));
             screen.paragraph("It differs from the scenario in when these messages arrive:\n" + rules);
         }
-        screen.terminal().println();
-        screen.terminal()
-                .text("Look at it: "
-                        + Launchers.argument(
-                                Path.of("").toAbsolutePath(), failure.run().draw(file)));
-        screen.hint("Replay it", "replay", file);
-        screen.hints(FailureHints.of(file, failure.run().plan(), true));
+        screen.blankLine();
+        screen.text("Look at it: " + Launchers.argument(directory, failure.run().draw(file)));
     }
 
-    ObjectNode toJson() {
+    public ObjectNode toJson() {
         ObjectNode json = Json.object()
-                .put(
-                        "verdict",
-                        orders.failure().isPresent() ? "invalid" : exitCode() == ExitCode.MET ? "valid" : "unknown")
+                .put("verdict", validity().name().toLowerCase(Locale.ROOT))
                 .put("orders", orders.count())
                 .put("undecided", orders.undecided())
                 .put("left", orders.left())

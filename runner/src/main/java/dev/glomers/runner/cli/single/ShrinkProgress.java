@@ -1,0 +1,49 @@
+package dev.glomers.runner.cli.single;
+
+import dev.glomers.bench.commandline.ShrinkSummary;
+import dev.glomers.bench.shrink.FailureKind;
+import dev.glomers.bench.shrink.ScenarioRun;
+import dev.glomers.bench.shrink.ShrinkListener;
+import dev.glomers.checkers.advice.Plural;
+import dev.glomers.runner.cli.common.BarLine;
+import dev.glomers.runner.cli.common.Terminal;
+import java.util.function.BooleanSupplier;
+
+/** Counts the trials of a search below its summary, and ends the search after Ctrl-C. */
+final class ShrinkProgress implements ShrinkListener, AutoCloseable {
+    private final ShrinkSummary summary;
+    private final BarLine line;
+    private final BooleanSupplier isStopped;
+
+    ShrinkProgress(Terminal terminal, BooleanSupplier isStopped) {
+        this.summary = new ShrinkSummary(new VerdictScreen(terminal));
+        this.line = new BarLine(terminal.isInteractive());
+        this.isStopped = isStopped;
+    }
+
+    @Override
+    public void failed(FailureKind kind, ScenarioRun original) {
+        summary.failed(kind, original);
+    }
+
+    @Override
+    public void smaller(ScenarioRun run) {
+        line.clear();
+        summary.smaller(run);
+    }
+
+    @Override
+    public void progress(int trials) {
+        line.accept("  " + Plural.of(trials, "trial") + " so far. Ctrl-C keeps the smallest scenario.");
+    }
+
+    @Override
+    public boolean isStopped() {
+        return isStopped.getAsBoolean();
+    }
+
+    @Override
+    public void close() {
+        line.close();
+    }
+}
