@@ -52,6 +52,7 @@
     <commons-statistics.version>1.2</commons-statistics.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <aircompressor.version>2.0.3</aircompressor.version>
     <slf4j.version>2.0.20</slf4j.version>
     <picocli.version>4.7.7</picocli.version>
     <progressbar.version>0.10.2</progressbar.version>
@@ -206,6 +207,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.airlift</groupId>
+        <artifactId>aircompressor</artifactId>
+        <version>${aircompressor.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
@@ -604,6 +610,7 @@
           <argLine>${quick.jvm}</argLine>
           <environmentVariables>
             <LC_ALL>${tests.locale}</LC_ALL>
+            <GLOMERS_PULL>never</GLOMERS_PULL>
           </environmentVariables>
         </configuration>
       </plugin>
@@ -619,6 +626,7 @@
           <argLine>${integration.jvm}</argLine>
           <environmentVariables>
             <LC_ALL>${tests.locale}</LC_ALL>
+            <GLOMERS_PULL>never</GLOMERS_PULL>
           </environmentVariables>
           <trimStackTrace>false</trimStackTrace>
           <properties>

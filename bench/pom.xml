@@ -52,6 +52,11 @@
       <artifactId>commons-compress</artifactId>
     </dependency>
     <dependency>
+      <!-- Decompresses zstd layers, without native code. -->
+      <groupId>io.airlift</groupId>
+      <artifactId>aircompressor</artifactId>
+    </dependency>
+    <dependency>
       <groupId>commons-codec</groupId>
       <artifactId>commons-codec</artifactId>
       <version>1.19.0</version>
