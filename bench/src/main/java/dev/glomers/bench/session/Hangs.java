@@ -1,5 +1,6 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.explain.Timeouts;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.inspection.StoppedProcess;

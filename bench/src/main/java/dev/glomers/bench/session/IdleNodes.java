@@ -1,5 +1,6 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.explain.Timeouts;
 import dev.glomers.bench.picture.Outage;
 import dev.glomers.bench.sim.NodeNames;
 import dev.glomers.checkers.advice.Plural;

@@ -1,5 +1,6 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.explain.Timeouts;
 import dev.glomers.bench.sim.Seconds;
 import dev.glomers.checkers.picture.FaultInterval;
 import dev.glomers.checkers.picture.Operation;

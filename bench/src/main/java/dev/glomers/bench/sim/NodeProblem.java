@@ -19,7 +19,7 @@ public record NodeProblem(Type type, String node, Advice advice) {
         MUTED(Kind.MUTED, "was muted: ", "were muted"),
         LATE_REPLY(Kind.OTHER, "was late: ", "were late"),
         UNMATCHED_REPLY(Kind.MISTAKE, "", "sent replies that match no request"),
-        UNANSWERED(Kind.OTHER, "", "left requests unanswered"),
+        UNANSWERED(Kind.UNANSWERED, "", "left requests unanswered"),
         TRAILING_TEXT(Kind.OTHER, "", ""),
         DIED(Kind.OTHER, "", "died"),
         CRASHED(Kind.CRASH, "", "crashed"),

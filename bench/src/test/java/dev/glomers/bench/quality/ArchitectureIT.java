@@ -39,6 +39,7 @@ class ArchitectureIT {
                 "scenario",
                 "check",
                 "basis",
+                "explain",
                 "standin",
                 "definition"),
         /** One test, from its plan to its result. */

@@ -18,6 +18,10 @@ public record Warning(Kind kind, String node, Advice advice) {
         MUTED,
         /** A node violated the protocol in another way. */
         MISTAKE,
+        /** A node wrote an error of its runtime to stderr, and kept running. */
+        LOGGED_ERROR,
+        /** A node left requests unanswered, and nothing shows why. */
+        UNANSWERED,
         OTHER,
         /** The checks of the workload cannot detect lost or stale data. */
         WEAK_WORKLOAD,

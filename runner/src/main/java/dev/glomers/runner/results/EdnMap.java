@@ -1,5 +1,6 @@
 package dev.glomers.runner.results;
 
+import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.edn.Ratio;
 import dev.glomers.checkers.edn.Tagged;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,15 +63,8 @@ public record EdnMap(Map<?, ?> entries) {
         return get("valid?") instanceof Boolean valid ? Optional.of(valid) : Optional.empty();
     }
 
-    /** What an exception, or the first cause that has it, says under this keyword: {@code :type}, {@code :message}. */
-    Optional<Object> ofException(String keyword) {
-        return items("via").stream()
-                .flatMap(cause -> Stream.ofNullable(of(cause).get(keyword)))
-                .findFirst();
-    }
-
     public static String name(@Nullable Object value) {
-        return value instanceof Keyword keyword ? keyword.name() : Explanation.show(value);
+        return value instanceof Keyword keyword ? keyword.name() : Edn.excerpt(value, 120);
     }
 
     public static OptionalDouble number(@Nullable Object value) {

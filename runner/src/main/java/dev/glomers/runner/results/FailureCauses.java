@@ -1,21 +1,19 @@
 package dev.glomers.runner.results;
 
+import dev.glomers.bench.explain.LoggedErrors;
+import dev.glomers.bench.explain.SilentNodes;
 import dev.glomers.bench.nodelog.Panic;
 import dev.glomers.bench.session.TestEvidence;
-import dev.glomers.bench.sim.NodeNames;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.advice.Warning.Kind;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,8 +71,8 @@ public final class FailureCauses {
         all.addAll(logged.unmatchedReplies());
         all.addAll(errors());
         if (logged.unmatchedReplies().isEmpty() && observed.scene().isPresent()) {
-            all.addAll(
-                    SilentNodes.describe(observed.scene().get(), nodes(), logged.isOfBench(), evidence.areServers()));
+            SilentNodes.of(observed.scene().get(), nodes(), logged.isOfBench(), evidence.areServers())
+                    .forEach(warning -> all.add(warning.text()));
         }
         all.remove("");
         return all;
@@ -124,32 +122,10 @@ public final class FailureCauses {
 
     /** A sentence for each error in the nodes' logs that belongs to no crash. Nodes with the same error share it. */
     private List<String> errors() {
-        Set<String> told = new LinkedHashSet<>();
-        Map<String, List<String>> nodesByError = new LinkedHashMap<>();
-        panics.forEach((node, panic) -> {
-            if (isToldOf(node)) {
-                told.add(panic.describe());
-            } else {
-                nodesByError
-                        .computeIfAbsent(panic.describe(), first -> new ArrayList<>())
-                        .add(node);
-            }
-        });
-        List<String> all = new ArrayList<>();
-        nodesByError.forEach((error, nodes) -> {
-            String first = nodes.get(0);
-            String who = NodeNames.subject(nodes);
-            String place = nodeLogs.place(first);
-            // A stack trace in a log does not show whether the program caught the error, as servers usually do.
-            String fix = evidence.areServers()
-                    ? ""
-                    : Objects.requireNonNull(panics.get(first)).fix();
-            all.add(
-                    told.contains(error)
-                            ? Advice.more(who + " logged the same error", place)
-                            : new Advice(who + " logged an error: " + error, fix, place).text());
-        });
-        return all;
+        Set<String> crashed = panics.keySet().stream().filter(this::isToldOf).collect(Collectors.toSet());
+        return LoggedErrors.of(panics, crashed, evidence.areServers()).stream()
+                .map(warning -> Advice.more(warning.text(), nodeLogs.place(warning.node())))
+                .toList();
     }
 
     /** Whether the sentence about a crash already mentions the node's panic. */

@@ -1,13 +1,16 @@
 package dev.glomers.runner.results;
 
+import dev.glomers.bench.explain.VerdictText;
 import dev.glomers.bench.process.os.MachineLimits;
 import dev.glomers.bench.session.EvidenceGap;
 import dev.glomers.bench.session.TestEvidence;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Warning;
+import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.remark.FaultEffects;
 import dev.glomers.checkers.remark.UnsentValues;
+import dev.glomers.checkers.stored.StoredResults;
 import dev.glomers.runner.archive.CellDetail;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
@@ -89,13 +92,27 @@ public final class FindingsBuilder {
         String ofNodes = causes.first().orElse("");
         // Nodes may wait for one that crashed.
         String both = causes.nodes().isEmpty() ? Advice.more(inMessages, ofNodes) : Advice.more(ofNodes, inMessages);
-        String text = new Explanation(checked, observed.scene(), observed.nodeCount()).text(both);
+        History history = observed.history().orElse(new History(List.of()));
+        Optional<String> missing = MissingTools.describe(checked);
+        Verdict verdict = StoredResults.verdict(
+                missing.isPresent() ? MissingTools.withoutErrors(checked) : checked.entries(), history);
+        boolean areServers =
+                TestEvidence.in(checked.entries()).orElse(TestEvidence.NONE).areServers();
+        String text = joined(VerdictText.of(verdict, observed.scene(), List.of(both, missing.orElse("")), areServers));
         return Advice.more(text + MissingTools.written(results, store), areValuesTraceable ? story : "");
     }
 
     /** Explains a verdict from its results alone. The text is empty if the verdict is valid. */
     public static String explain(Verdict verdict) {
-        return new Explanation(EdnMap.of(verdict.toEdn()), Optional.empty(), Integer.MAX_VALUE).text("");
+        return joined(VerdictText.of(verdict, Optional.empty(), List.of(), false));
+    }
+
+    /** The first fix keeps its own line. */
+    private static String joined(List<String> texts) {
+        return texts.stream()
+                .reduce((all, next) ->
+                        all.lines().count() == 1 ? Advice.sentence(all) + " " + next : Advice.more(all, next))
+                .orElse("");
     }
 
     /** Explains that the harness did not accept a test. */

@@ -1,5 +1,6 @@
 package dev.glomers.runner.results;
 
+import dev.glomers.bench.explain.ActiveFaults;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import java.time.Duration;

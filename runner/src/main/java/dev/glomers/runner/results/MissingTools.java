@@ -1,12 +1,16 @@
 package dev.glomers.runner.results;
 
+import dev.glomers.bench.explain.Enumeration;
 import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.edn.Keyword;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out whether gnuplot or graphviz was missing. Jepsen draws with them, and if that fails, the verdict is unknown.
@@ -46,6 +50,14 @@ final class MissingTools {
                 : ", and the verdict is unknown for that" + (isOnlyPerf(results) ? " alone" : "");
         return Optional.of("gnuplot is missing where the analysis ran, so the plots could not be drawn" + unknown
                 + ": install gnuplot, and run it again.");
+    }
+
+    /** The results without the errors of their checkers, which the missing tool explains. */
+    static Map<?, ?> withoutErrors(EdnMap results) {
+        Map<Object, @Nullable Object> rest = new LinkedHashMap<>(results.entries());
+        rest.remove(Keyword.of("error"));
+        rest.replaceAll((key, part) -> part instanceof Map<?, ?> ? withoutErrors(EdnMap.of(part)) : part);
+        return rest;
     }
 
     /** A sentence with the anomalies that Elle had written before the drawing failed, or an empty text. */

@@ -1,5 +1,6 @@
 package dev.glomers.runner.results;
 
+import dev.glomers.bench.explain.FailedOps;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;

@@ -1,6 +1,7 @@
 package dev.glomers.runner.run;
 
 import dev.glomers.bench.basis.VerdictBasis;
+import dev.glomers.bench.explain.Enumeration;
 import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.remark.FaultEffects.Missed;
@@ -20,7 +21,6 @@ import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.engine.HarnessOutcome;
 import dev.glomers.runner.engine.HarnessTask;
 import dev.glomers.runner.experiment.Cell;
-import dev.glomers.runner.results.Enumeration;
 import dev.glomers.runner.results.Findings;
 import dev.glomers.runner.results.ResultSource;
 import dev.glomers.runner.storereader.SecondOpinion;

@@ -1,5 +1,6 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.bench.explain.Enumeration;
 import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.runner.archive.CellRecord.ExpectationResult;
@@ -8,7 +9,6 @@ import dev.glomers.runner.archive.EvidenceExpectation;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
-import dev.glomers.runner.results.Enumeration;
 import dev.glomers.runner.results.Findings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package dev.glomers.runner.storereader;
 
+import dev.glomers.bench.explain.Timeouts;
 import dev.glomers.bench.picture.Outage;
-import dev.glomers.bench.session.Timeouts;
 import dev.glomers.bench.sim.Network.LateReply;
 import dev.glomers.bench.sim.Seconds;
 import dev.glomers.checkers.advice.Advice;

@@ -1,6 +1,6 @@
 package dev.glomers.runner.storereader;
 
-import dev.glomers.bench.session.Timeouts;
+import dev.glomers.bench.explain.Timeouts;
 import dev.glomers.bench.sim.NodeProblem;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.history.History;

@@ -2,7 +2,7 @@ package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.basis.BasisText;
 import dev.glomers.bench.check.StoredSpacetime;
-import dev.glomers.bench.judgement.CheckFindings;
+import dev.glomers.bench.explain.UnknownVerdict;
 import dev.glomers.bench.run.Diagnosis;
 import dev.glomers.bench.run.Ending;
 import dev.glomers.bench.run.TestProgress;
@@ -127,7 +127,7 @@ final class TestSummary implements TestProgress {
                 .ifPresent(reasons::add);
         reasons.addAll(diagnosis.findings());
         if (judged.verdict().validity() == Validity.UNKNOWN && reasons.isEmpty()) {
-            reasons.add(CheckFindings.whyUnknown(judged.verdict()));
+            reasons.add(UnknownVerdict.explain(judged.verdict()));
         }
         return reasons;
     }

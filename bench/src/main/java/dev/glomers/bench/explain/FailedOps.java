@@ -1,6 +1,6 @@
-package dev.glomers.runner.results;
+package dev.glomers.bench.explain;
 
-import dev.glomers.bench.session.Timeouts;
+import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.advice.Cut;
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.checkers.edn.Edn;
@@ -21,11 +21,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Explains why all requests of a kind failed, and why clients could not use some answers. */
-final class FailedOps {
+public final class FailedOps {
     private static final int MAX_KINDS = 5;
     private static final int MAX_TEXT = 160;
     /** Functions of kafka that always end in :info. Maelstrom's statistics ignore them, too. */
-    static final Set<String> NEVER_OK = Set.of("crash", "debug-topic-partitions");
+    public static final Set<String> NEVER_OK = Set.of("crash", "debug-topic-partitions");
 
     private static final String MALFORMED = "with a malformed response";
     private static final int MAX_ERROR = 120;
@@ -46,9 +46,9 @@ final class FailedOps {
             // An error is [:temporarily-unavailable "not a leader"], or a client's exception.
             Object error = op.extra().get(Keyword.of("error"));
             Object exception = op.extra().get(Keyword.of("exception"));
-            EdnMap data = EdnMap.of(exception).map("data");
+            Object data = Edn.at(exception, "data");
             List<?> parts = error instanceof List<?> list ? list : List.of();
-            Object name = parts.isEmpty() ? data.get("name") : parts.get(0);
+            Object name = parts.isEmpty() ? Edn.at(data, "name") : parts.get(0);
             boolean isTimeout = Timeouts.timedOut(op);
             String kind = isTimeout
                     ? "without a response in time"
@@ -58,12 +58,12 @@ final class FailedOps {
             return new Tally(kind, 1, text(error, data, isTimeout || name instanceof Keyword));
         }
 
-        private static String text(@Nullable Object error, EdnMap data, boolean isNamed) {
+        private static String text(@Nullable Object error, @Nullable Object data, boolean isNamed) {
             if (error instanceof List<?> parts && parts.size() > 1 && parts.get(1) != null) {
                 return Edn.excerpt(parts.get(1), MAX_ERROR);
             }
             if (isNamed) {
-                return data.map("body").get("text") instanceof String said ? Edn.excerpt(said, MAX_ERROR) : "";
+                return Edn.at(data, "body", "text") instanceof String said ? Edn.excerpt(said, MAX_ERROR) : "";
             }
             return error instanceof String said
                     ? Cut.at(said, MAX_ERROR)
@@ -106,22 +106,23 @@ final class FailedOps {
     }
 
     /** A sentence for each function without a successful op, with its most common error. */
-    List<String> noneSucceeded(EdnMap stats) {
+    List<String> noneSucceeded(Map<?, ?> stats) {
         List<String> sentences = new ArrayList<>();
         int others = 0;
-        for (Map.Entry<?, ?> entry : stats.map("by-f").entries().entrySet()) {
-            EdnMap byF = EdnMap.of(entry.getValue());
-            String name = EdnMap.name(entry.getKey());
-            if (byF.entries().isEmpty() || byF.valid().orElse(false) || NEVER_OK.contains(name)) {
+        for (Map.Entry<?, ?> entry : ResultMap.map(stats, "by-f").entrySet()) {
+            Map<?, ?> byF = ResultMap.fields(entry.getValue());
+            String name = ResultMap.name(entry.getKey());
+            if (!VerdictText.isBad(byF) || NEVER_OK.contains(name)) {
                 continue;
             }
             if (sentences.size() == MAX_KINDS) {
                 others++;
                 continue;
             }
-            String none = Long.valueOf(1).equals(byF.get("count"))
+            String count = AnomalySummary.show(ResultMap.get(byF, "count"));
+            String none = count.equals("1")
                     ? "The one " + name + " request did not succeed"
-                    : "None of " + Explanation.show(byF.get("count")) + " " + name + " requests succeeded";
+                    : "None of " + count + " " + name + " requests succeeded";
             sentences.add(none + commonest(name).map(most -> ": " + most).orElse("") + ".");
         }
         if (others > 0) {
@@ -130,22 +131,12 @@ final class FailedOps {
         return sentences;
     }
 
-    /** Answers that clients could not use, from the history or, without one, from the results. */
-    List<String> unusable(EdnMap results) {
+    /** Sentences about the answers that clients could not use. */
+    List<String> unusable() {
         List<String> sentences = new ArrayList<>();
         if (history.isPresent()) {
             MalformedReplies.of(history.get()).ifPresent(sentences::add);
             sentences.addAll(thrown(history.get()));
-            return sentences;
-        }
-        for (Object each : results.map("exceptions").items("exceptions")) {
-            EdnMap kind = EdnMap.of(each);
-            String why = MalformedReplies.reason(
-                    message(EdnMap.of(kind.get("example")).map("exception")));
-            if (!why.isEmpty() && sentences.size() < MAX_KINDS) {
-                sentences.add(Explanation.show(kind.get("count"))
-                        + " responses could not be used; the first one was malformed: " + why + ".");
-            }
         }
         return sentences;
     }
@@ -154,8 +145,8 @@ final class FailedOps {
     private static List<String> thrown(History history) {
         Map<String, Integer> kinds = new LinkedHashMap<>();
         history.clientOps().forEach(op -> {
-            EdnMap exception = EdnMap.of(op.extra().get(Keyword.of("exception")));
-            boolean isForeseen = exception.map("data").get("type") != null;
+            Object exception = op.extra().get(Keyword.of("exception"));
+            boolean isForeseen = Edn.at(exception, "data", "type") != null;
             String type = type(exception);
             if (!type.isEmpty() && !isForeseen && (kinds.size() < MAX_KINDS || kinds.containsKey(type))) {
                 kinds.merge(type, 1, Integer::sum);
@@ -167,17 +158,13 @@ final class FailedOps {
         return sentences;
     }
 
-    private static String type(EdnMap exception) {
-        String message = message(exception);
-        return exception
-                .ofException("type")
-                .map(type -> Explanation.show(type) + (message.isEmpty() ? "" : ": " + message))
-                .flatMap(text -> text.lines().findFirst())
-                .map(line -> Cut.at(line, MAX_TEXT))
-                .orElse("");
-    }
-
-    private static String message(EdnMap exception) {
-        return exception.ofException("message").orElse("") instanceof String message ? message : "";
+    /** The class and the message of an exception as data, or an empty text. */
+    private static String type(@Nullable Object exception) {
+        Object type = Edn.at(exception, "via", 0, "type");
+        if (type == null) {
+            return "";
+        }
+        String message = Edn.at(exception, "via", 0, "message") instanceof String text ? ": " + text : "";
+        return Cut.at((AnomalySummary.show(type) + message).lines().findFirst().orElse(""), MAX_TEXT);
     }
 }

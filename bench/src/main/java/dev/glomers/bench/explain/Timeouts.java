@@ -1,4 +1,4 @@
-package dev.glomers.bench.session;
+package dev.glomers.bench.explain;
 
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;

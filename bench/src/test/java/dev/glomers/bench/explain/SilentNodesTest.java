@@ -1,7 +1,8 @@
-package dev.glomers.runner.results;
+package dev.glomers.bench.explain;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.picture.Scene;
 import java.io.IOException;
@@ -29,8 +30,11 @@ final class SilentNodesTest {
             lines.append("{:time " + i + "100000000, " + end + what);
         }
         Path file = Files.writeString(folder.resolve("history.edn"), lines);
-        return SilentNodes.describe(
-                new Scene("", "", List.of("n0"), 1, List.of(), HistoryFile.read(file)), Set.of(), true, false);
+        return SilentNodes.of(
+                        new Scene("", "", List.of("n0"), 1, List.of(), HistoryFile.read(file)), Set.of(), true, false)
+                .stream()
+                .map(Warning::text)
+                .toList();
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.glomers.runner.results;
+package dev.glomers.bench.explain;
 
 import dev.glomers.bench.sim.NodeNames;
 import dev.glomers.checkers.advice.Plural;

@@ -1,4 +1,4 @@
-package dev.glomers.runner.results;
+package dev.glomers.bench.explain;
 
 import dev.glomers.bench.nemesis.FaultTarget;
 import dev.glomers.bench.nemesis.Grudge;
@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The nodes and messages that are disturbed after some ops of the nemesis. */
-final class ActiveFaults {
+public final class ActiveFaults {
     private static final String PARTITION = "partition";
 
     /** The senders whose messages are dropped, by kind of partition and receiver. */
@@ -26,7 +26,7 @@ final class ActiveFaults {
     private final Set<String> others = new TreeSet<>();
 
     /** Whether the op begins or ends a partition. */
-    static boolean isOfPartition(Op op) {
+    public static boolean isOfPartition(Op op) {
         return !op.isClient()
                 && (op.f().startsWith("stop-" + PARTITION) || !grudge(op).isEmpty());
     }
@@ -34,13 +34,13 @@ final class ActiveFaults {
     /**
      * The senders whose messages a receiver drops: {@code [:isolated {"receiver" #{"sender"}}]}. Empty for other ops.
      */
-    static Map<String, Set<String>> grudge(Op op) {
+    public static Map<String, Set<String>> grudge(Op op) {
         return op.f().startsWith("start-" + PARTITION) && FaultTarget.of(op).orElse(null) instanceof Grudge cut
                 ? cut.drops()
                 : Map.of();
     }
 
-    void apply(Op op) {
+    public void apply(Op op) {
         FaultKind kind = FaultKind.of(op.f());
         String fault = kind.name();
         boolean isBegin = kind.begins().equals(op.f());
@@ -73,22 +73,22 @@ final class ActiveFaults {
         }
     }
 
-    void endPartitions() {
+    public void endPartitions() {
         drops.clear();
     }
 
-    boolean areNone() {
+    public boolean areNone() {
         return killed.isEmpty() && paused.isEmpty() && others.isEmpty() && drops.isEmpty();
     }
 
     /** Whether partitions let messages pass. */
-    boolean passes(String from, String to) {
+    public boolean passes(String from, String to) {
         return drops.values().stream()
                 .noneMatch(kind -> kind.getOrDefault(to, Set.of()).contains(from));
     }
 
     /** More than half of the nodes, if all of them run and reach each other, and nobody else. Otherwise empty. */
-    Set<String> majority(List<String> nodes) {
+    public Set<String> majority(List<String> nodes) {
         if (!others.isEmpty()) {
             return Set.of();
         }
@@ -124,7 +124,7 @@ final class ActiveFaults {
         return killed.contains(node);
     }
 
-    boolean runs(String node) {
+    public boolean runs(String node) {
         return !killed.contains(node) && !paused.contains(node);
     }
 

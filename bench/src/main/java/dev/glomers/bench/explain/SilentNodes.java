@@ -1,8 +1,8 @@
-package dev.glomers.runner.results;
+package dev.glomers.bench.explain;
 
-import dev.glomers.bench.session.Timeouts;
 import dev.glomers.bench.sim.NodeProblem;
 import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** Finds nodes that did not answer, though no log says why. Skips tests with faults, which have the same effect. */
-final class SilentNodes {
+public final class SilentNodes {
     /** Fewer unanswered requests can be a coincidence. */
     private static final int MIN_UNANSWERED = 3;
     /** The same for requests of one kind, if none of them was answered. */
@@ -34,9 +34,10 @@ final class SilentNodes {
      *
      * @param areServers whether the nodes are servers or adapters, whose users did not write the handlers of requests
      */
-    static List<String> describe(Scene scene, Set<String> known, boolean isOfBench, boolean areServers) {
+    public static List<Warning> of(Scene scene, Set<String> known, boolean isOfBench, boolean areServers) {
         History history = scene.history();
-        if (history.ops().stream().anyMatch(op -> !op.isClient())) {
+        if (history.ops().stream().anyMatch(op -> !op.isClient())
+                || history.clientOps().noneMatch(Timeouts::timedOut)) {
             return List.of();
         }
         Map<String, List<Op>> byNode = new TreeMap<>();
@@ -70,7 +71,7 @@ final class SilentNodes {
                 report.accept(new Advice(since(ops, ops.size() - (int) unanswered), ""));
             }
         });
-        return NodeProblem.texts(problems);
+        return NodeProblem.groups(problems).stream().map(NodeProblem::warning).toList();
     }
 
     /** Names the requests that are special, because a node has nothing to report. */

@@ -1,4 +1,4 @@
-package dev.glomers.runner.results;
+package dev.glomers.bench.explain;
 
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.AnomalyKind;
@@ -6,19 +6,21 @@ import dev.glomers.checkers.Checks;
 import dev.glomers.checkers.CounterChecker;
 import dev.glomers.checkers.EchoChecker;
 import dev.glomers.checkers.Ranges;
+import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.SetChecker;
 import dev.glomers.checkers.SetFullChecker;
 import dev.glomers.checkers.UniqueIdsChecker;
+import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Cut;
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.checkers.advice.RoundedNumbers;
 import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.elle.ElleKinds;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.linearizable.Linearizability;
 import dev.glomers.checkers.linearizable.LinearizabilityError;
-import dev.glomers.checkers.stored.StoredResults;
 import dev.glomers.checkers.workload.FailureSentences;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,29 +36,30 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Summarizes the anomalies of a workload whose results have no explanation of their own, as with Maelstrom's workloads.
- * The kinds of the anomalies decide what is said, and the results supply the totals.
+ * Summarizes the anomalies of a workload whose checker gives no sentence of its own, as with Maelstrom's workloads. The
+ * kinds of the anomalies decide what is said, and the checker's results supply the totals.
  */
-final class WorkloadSentences {
+final class AnomalySummary {
     private static final int MAX_EXAMPLES = 5;
+    private static final int MAX_EXAMPLE_LENGTH = 120;
 
-    private final EdnMap results;
-    private final EdnMap workload;
+    private final Map<?, ?> workload;
     private final Optional<History> history;
     private final List<Anomaly> anomalies;
     private final boolean areServers;
 
     /** @param areServers whether the nodes are servers, to which advice about the code of a node does not apply */
-    WorkloadSentences(EdnMap results, Optional<History> history, boolean areServers) {
-        this.results = results;
-        this.workload = results.map(Checks.WORKLOAD);
+    AnomalySummary(Verdict verdict, Optional<History> history, boolean areServers) {
+        this.workload = ResultMap.map(verdict.results(), Checks.WORKLOAD);
         this.history = history;
         this.areServers = areServers;
-        this.anomalies = StoredResults.anomalies(
-                Edn.map(Checks.WORKLOAD, workload.entries()), Map.of(), history.orElse(new History(List.of())));
+        this.anomalies = verdict.anomalies().stream()
+                .filter(anomaly -> anomaly.part().equals(Checks.WORKLOAD))
+                .toList();
     }
 
-    List<String> sentences() {
+    /** @param haveRequestsFailed whether another sentence says that requests failed, and why */
+    List<String> sentences(boolean haveRequestsFailed) {
         List<String> sentences = new ArrayList<>();
         if (has(SetChecker.LOST_ELEMENT)) {
             sentences.add(lostElements());
@@ -65,20 +68,30 @@ final class WorkloadSentences {
             addDuplicates(sentences);
         }
         if (has(EchoChecker.WRONG_ECHO)) {
-            addEchoes(sentences);
+            addEchoes(sentences, haveRequestsFailed);
         }
         if (has(CounterChecker.WRONG_SUM)) {
-            Collection<?> finalReads = workload.items("final-reads");
+            Collection<?> finalReads = items("final-reads");
             sentences.add("The final reads gave " + examples(finalReads) + "; acceptable is "
-                    + Ranges.describe(workload.items("acceptable")) + excess(finalReads) + ".");
+                    + Ranges.describe(items("acceptable")) + excess(finalReads) + ".");
         }
-        // Elle also names kinds in a verdict that is unknown, and therefore has no anomalies.
-        addAnomalies(sentences, named(workload.items("anomaly-types")));
-        addAnomalies(sentences, named(workload.items("bad-error-types")));
+        addAnomalies(sentences, named(items("anomaly-types")), haveRequestsFailed);
+        addAnomalies(sentences, named(items("bad-error-types")), haveRequestsFailed);
         if (has(Linearizability.NONLINEARIZABLE)) {
             addLinearizability(sentences);
         }
+        if (sentences.isEmpty() && !anomalies.isEmpty()) {
+            sentences.add(anomalies.get(0).explanation());
+        }
         return sentences;
+    }
+
+    private Collection<?> items(String key) {
+        return ResultMap.items(ResultMap.get(workload, key));
+    }
+
+    private long count(String key, int otherwise) {
+        return ResultMap.get(workload, key) instanceof Number count ? count.longValue() : otherwise;
     }
 
     private boolean has(AnomalyKind kind) {
@@ -101,37 +114,23 @@ final class WorkloadSentences {
                 : "";
     }
 
-    /** What to say if there is no other sentence. */
-    String withoutDetails() {
-        if (history.isPresent() && !anomalies.isEmpty() && !has(AnomalyKind.UNNAMED)) {
-            return anomalies.get(0).explanation();
-        }
-        if (workload.number("attempt-count").isPresent()
-                && workload.number("stable-count").orElse(0) == 0) {
-            return "No read returned any element, so the checker can't tell whether elements were lost.";
-        }
-        return "The workload's checker " + (workload.valid().isPresent() ? "rejects the history." : "could not tell.");
-    }
-
     private String lostElements() {
-        long lost = Math.round(
-                workload.number("lost-count").orElse(workload.items("lost").size()));
+        long lost = count("lost-count", items("lost").size());
         // The checker "set" writes them as Jepsen's does: "#{3 7..9}"
-        String which = workload.get("lost") instanceof String runs
-                ? Cut.at(runs.replaceAll("[#{}]", "").replace(" ", ", "), Explanation.MAX_EXAMPLE_LENGTH, "...")
-                : examples(workload.items("lost"));
+        String which = ResultMap.get(workload, "lost") instanceof String runs
+                ? Cut.at(runs.replaceAll("[#{}]", "").replace(" ", ", "), MAX_EXAMPLE_LENGTH, "...")
+                : examples(items("lost"));
         return lost + (lost == 1 ? " element was " : " elements were ") + "acknowledged and then lost: " + which + ".";
     }
 
     private void addDuplicates(List<String> sentences) {
-        Map<?, ?> duplicated = workload.map("duplicated").entries();
+        Map<?, ?> duplicated = ResultMap.map(workload, "duplicated");
         if (duplicated.isEmpty()) {
             return;
         }
-        long number = Math.round(workload.number("duplicated-count").orElse(duplicated.size()));
+        long number = count("duplicated-count", duplicated.size());
         String examples = examples(
-                duplicated.entrySet(),
-                entry -> Explanation.show(entry.getKey()) + " (" + Explanation.show(entry.getValue()) + " times)");
+                duplicated.entrySet(), entry -> show(entry.getKey()) + " (" + show(entry.getValue()) + " times)");
         String were = number + (number == 1 ? " value was" : " values were");
         if (has(SetFullChecker.DUPLICATE_VALUE)) {
             sentences.add(advice(
@@ -143,7 +142,7 @@ final class WorkloadSentences {
         String cause = were + " given out more than once";
         String fix = "give out each only once on all nodes together, for example with the node's id in it";
         // The node's id would not make these ids unique.
-        Optional<Advice> withinNode = history.flatMap(WorkloadSentences::repeatedByOneNode)
+        Optional<Advice> withinNode = history.flatMap(AnomalySummary::repeatedByOneNode)
                 .map(fact -> new Advice(cause + ": " + examples + ". " + fact, ""));
         sentences.add(RoundedNumbers.advice(duplicated.keySet(), cause, examples)
                 .or(() -> withinNode)
@@ -158,12 +157,11 @@ final class WorkloadSentences {
                 .filter(op -> op.isOk("generate") && history.node(op).isPresent())
                 .filter(op -> !given.add(Arrays.asList(history.node(op).orElseThrow(), op.value())))
                 .findFirst()
-                .map(op ->
-                        history.node(op).orElseThrow() + " alone gave out " + Explanation.show(op.value()) + " twice.");
+                .map(op -> history.node(op).orElseThrow() + " alone gave out " + show(op.value()) + " twice.");
     }
 
-    private void addEchoes(List<String> sentences) {
-        Collection<?> errors = workload.items("errors");
+    private void addEchoes(List<String> sentences, boolean haveRequestsFailed) {
+        Collection<?> errors = items("errors");
         if (!(errors.stream().findFirst().orElse(null) instanceof List<?> echo) || echo.size() != 4) {
             return;
         }
@@ -172,64 +170,70 @@ final class WorkloadSentences {
                 Objects.equals(echo.get(1), echo.get(3)) ? new FailedOps(history).commonest("echo") : Optional.empty();
         if (failure.isEmpty()) {
             String cause = errors.size() + (errors.size() == 1 ? " response was" : " responses were")
-                    + " not the echo of what was sent: sent " + Explanation.show(echo.get(1)) + ", got "
-                    + Explanation.show(EdnMap.of(echo.get(3)).get("echo"));
+                    + " not the echo of what was sent: sent " + show(echo.get(1)) + ", got "
+                    + show(Edn.at(echo.get(3), "echo"));
             sentences.add(
                     advice(cause, "send the value of echo back as it came").text());
         } else {
             // If none succeeded, another sentence has said so.
             sentences.add(
-                    Explanation.isBad(results.map("stats"))
+                    haveRequestsFailed
                             ? ""
                             : Plural.of(errors.size(), "echo request") + " failed: " + failure.get() + ".");
         }
     }
 
     /** Adds what happened to clients. The names of the anomalies come last, for those who want to look them up. */
-    private void addAnomalies(List<String> sentences, List<String> found) {
+    private void addAnomalies(List<String> sentences, List<String> found, boolean haveRequestsFailed) {
         List<String> names = found.stream()
                 .filter(name -> !name.equals(ElleKinds.EMPTY_TRANSACTION_GRAPH.storedName()))
                 .toList();
         if (names.isEmpty() && !found.isEmpty()) {
-            // If requests failed, another sentence has given the reason.
-            boolean isTold = Explanation.isBad(results.map("stats")) || Explanation.isBad(results.map("availability"));
-            sentences.add(isTold ? "" : "No transaction depended on another one, so the checker had nothing to judge.");
+            sentences.add(haveRequestsFailed ? "" : UnknownVerdict.NO_DEPENDENCIES);
         }
         if (!names.isEmpty()) {
             if (history.isPresent()) {
                 FailureSentences.simplestExplanation(anomalies).ifPresent(sentences::add);
             }
-            List<String> ruledOut = named(workload.items("not"));
+            List<String> ruledOut = named(items("not"));
             sentences.add("Anomalies: " + String.join(", ", names) + "."
                     + (ruledOut.isEmpty() ? "" : " The history is " + Enumeration.none(ruledOut) + "."));
         }
     }
 
     private void addLinearizability(List<String> sentences) {
-        Collection<?> failures = workload.items("failures");
+        Collection<?> failures = items("failures");
         if (failures.isEmpty()) {
             return;
         }
         Object first = failures.iterator().next();
-        Object result = workload.map("results").entries().get(first);
-        String why = history.flatMap(ops -> new LinearizabilityError.Finder(ops)
-                        .find(first, EdnMap.of(result).get("linearizable")))
-                .map(register ->
-                        (first == null ? "" : "Key " + Explanation.show(first) + ": ") + register.words() + " ")
+        Object result = ResultMap.map(workload, "results").get(first);
+        String why = history.flatMap(
+                        ops -> new LinearizabilityError.Finder(ops).find(first, Edn.at(result, "linearizable")))
+                .map(register -> (first == null ? "" : "Key " + show(first) + ": ") + register.words() + " ")
                 .orElse("");
         sentences.add(why + "Not linearizable: the keys " + examples(failures) + ".");
     }
 
     private static List<String> named(Collection<?> things) {
-        return things.stream().map(EdnMap::name).sorted().toList();
+        return things.stream()
+                .map(thing -> thing instanceof Keyword name ? name.name() : show(thing))
+                .sorted()
+                .toList();
     }
 
     private static String examples(Collection<?> values) {
-        return examples(values, Explanation::show);
+        return examples(values, AnomalySummary::show);
     }
 
     private static <T> String examples(Collection<T> values, Function<T, String> show) {
         String shown = values.stream().limit(MAX_EXAMPLES).map(show).collect(Collectors.joining(", "));
         return values.size() > MAX_EXAMPLES ? shown + " and others" : shown;
+    }
+
+    /** A value as EDN, or its beginning. */
+    static String show(@Nullable Object value) {
+        // A value can be as long as the file, so only its beginning is written.
+        return Cut.at(Edn.excerpt(value, MAX_EXAMPLE_LENGTH), MAX_EXAMPLE_LENGTH, "...");
     }
 }

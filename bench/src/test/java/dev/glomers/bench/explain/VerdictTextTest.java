@@ -1,4 +1,4 @@
-package dev.glomers.runner.results;
+package dev.glomers.bench.explain;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,8 +8,8 @@ import dev.glomers.checkers.CounterChecker;
 import dev.glomers.checkers.EchoChecker;
 import dev.glomers.checkers.SetChecker;
 import dev.glomers.checkers.UniqueIdsChecker;
+import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.Edn;
-import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.elle.ListAppendChecker;
 import dev.glomers.checkers.elle.RwRegisterChecker;
 import dev.glomers.checkers.history.History;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The first line names the cause, in words that need no knowledge of anomalies. */
-final class ExplanationTest {
+final class VerdictTextTest {
     private static final String SHARED_OFFSET = """
             0 :invoke :send [[:send "k" 1]]
             0 :ok :send [[:send "k" [0 1]]]
@@ -50,11 +50,10 @@ final class ExplanationTest {
 
     private String explained(Checker checker, int messages, String ops) throws IOException {
         History history = history(ops);
-        Object net = Edn.read("{:servers {:msg-count " + messages + "}}");
-        Map<Keyword, Object> results =
-                Map.of(Keyword.of("workload"), checker.check(history).toEdn(), Keyword.of("net"), net);
-        return new Explanation(EdnMap.of(results), Optional.of(new Scene("", "", List.of(), 1, List.of(), history)), 2)
-                .text("");
+        Verdict net = Verdict.of(true, Edn.map("servers", Edn.map("msg-count", messages)));
+        Verdict verdict = Verdict.compose(Map.of("workload", checker.check(history), "net", net));
+        Scene scene = new Scene("", "", List.of("n0", "n1"), 1, List.of(), history);
+        return String.join(" ", VerdictText.of(verdict, Optional.of(scene), List.of(), false));
     }
 
     @Test
@@ -81,12 +80,12 @@ final class ExplanationTest {
 
     @Test
     void theSentenceOfACheckerComesBeforeTheCausesInTheLogs() {
-        for (String validity : List.of("false", ":unknown")) {
-            Object results = Edn.read("{:workload {:valid? " + validity + ", :explanation \"No balance changed.\"}}");
+        for (Verdict ofWorkload :
+                List.of(Verdict.invalid("No balance changed."), Verdict.unknown("No balance changed."))) {
+            Verdict verdict = Verdict.compose(Map.of("workload", ofWorkload));
             assertEquals(
-                    "No balance changed. Node n0 logged an error.\nFix: correct it.",
-                    new Explanation(EdnMap.of(results), Optional.empty(), 1)
-                            .text("Node n0 logged an error.\nFix: correct it."));
+                    List.of("No balance changed.", "Node n0 logged an error."),
+                    VerdictText.of(verdict, Optional.empty(), List.of("Node n0 logged an error."), false));
         }
     }
 

@@ -1,4 +1,4 @@
-package dev.glomers.runner.results;
+package dev.glomers.bench.explain;
 
 import java.util.List;
 

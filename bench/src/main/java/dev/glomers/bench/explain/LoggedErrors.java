@@ -1,0 +1,51 @@
+package dev.glomers.bench.explain;
+
+import dev.glomers.bench.nodelog.Panic;
+import dev.glomers.bench.sim.NodeNames;
+import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.advice.Warning;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+
+/** Warns of the errors that the runtimes of nodes wrote to stderr, such as an exception in a handler. */
+public final class LoggedErrors {
+    private LoggedErrors() {}
+
+    /**
+     * One warning for each error. Nodes with the same error share it.
+     *
+     * @param panics the last error of each node
+     * @param crashed the nodes whose error is already quoted by the text about their crash
+     * @param areServers servers get no fix, since they usually catch the errors whose stacks they log
+     */
+    public static List<Warning> of(SortedMap<String, Panic> panics, Set<String> crashed, boolean areServers) {
+        List<String> quoted = new ArrayList<>();
+        Map<String, List<String>> nodesByError = new LinkedHashMap<>();
+        panics.forEach((node, panic) -> {
+            if (crashed.contains(node)) {
+                quoted.add(panic.describe());
+            } else {
+                nodesByError
+                        .computeIfAbsent(panic.describe(), first -> new ArrayList<>())
+                        .add(node);
+            }
+        });
+        List<Warning> warnings = new ArrayList<>();
+        nodesByError.forEach((error, nodes) -> {
+            String who = NodeNames.subject(nodes);
+            String fix = areServers
+                    ? ""
+                    : Objects.requireNonNull(panics.get(nodes.get(0))).fix();
+            Advice advice = quoted.contains(error)
+                    ? new Advice(who + " logged the same error", "")
+                    : new Advice(who + " logged an error: " + error, fix);
+            warnings.add(new Warning(Warning.Kind.LOGGED_ERROR, nodes.get(0), advice));
+        });
+        return warnings;
+    }
+}
