@@ -231,7 +231,7 @@
       </dependencies>
     </profile>
     <profile>
-      <!-- For bin/benchmark-checkers and bin/benchmark-shrink. -->
+      <!-- For benchmarks/checkers and benchmarks/shrink. -->
       <id>benchmark</id>
       <properties>
         <benchmark.main>dev.glomers.bench.benchmark.BenchmarkCheckers</benchmark.main>

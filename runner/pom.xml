@@ -477,7 +477,7 @@
       </build>
     </profile>
     <profile>
-      <!-- For bin/soak. -->
+      <!-- For benchmarks/soak. -->
       <id>soak</id>
       <properties>
         <soak.arguments/>
@@ -506,7 +506,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Gives bin/benchmark-query the class path. If Maven ran the benchmark, it would add its own messages to a failure. -->
+      <!-- Gives benchmarks/query the class path. If Maven ran the benchmark, it would add its own messages to a failure. -->
       <id>benchmark-query</id>
       <build>
         <plugins>

@@ -290,9 +290,10 @@ final class LaunchersIT {
 
     @Test
     void eachScriptExplainsItself() throws IOException, InterruptedException {
-        for (String folder : List.of("bench/bin", "node/bin", "runner/bin")) {
+        for (String folder : List.of("bench/bin", "benchmarks", "node/bin", "runner/bin")) {
             try (Stream<Path> scripts = Files.list(PROJECT.resolve(folder))) {
-                for (Path script : scripts.filter(file -> !file.endsWith("make-archive") && Files.isExecutable(file))
+                for (Path script : scripts.filter(file ->
+                                !file.endsWith("make-archive") && Files.isRegularFile(file) && Files.isExecutable(file))
                         .toList()) {
                     String help = said(script.toString(), "--help");
                     assertTrue(help.contains(String.valueOf(script.getFileName())), () -> script + ": " + help);

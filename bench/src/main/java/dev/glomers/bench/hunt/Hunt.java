@@ -47,7 +47,7 @@ public interface Hunt {
      * The first test and every fourth after it keep the options of the test. All of these but the first preempt the
      * threads of processes, so that a request without a response can be blamed on a deadlock, and not on the options.
      *
-     * <p>This follows Groce and others, <em>Swarm Testing</em> (ISSTA 2012). bench/bin/benchmark-hunt measures what
+     * <p>This follows Groce and others, <em>Swarm Testing</em> (ISSTA 2012). benchmarks/hunt measures what
      * each technique contributes.
      */
     final class Swarm implements Hunt {

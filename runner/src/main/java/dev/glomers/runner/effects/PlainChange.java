@@ -9,7 +9,7 @@ import java.util.Optional;
  * Recognizes a change that is too large for chance, although there are too few repeats for a statistical test: every
  * repeat of one version exceeds every repeat of the other by a factor that seeds do not cause.
  *
- * <p>The factors are assumptions about tests, which {@code runner/bin/calibrate-compare} checks. They hold for metrics
+ * <p>The factors are assumptions about tests, which {@code benchmarks/calibrate-compare} checks. They hold for metrics
  * that sum over all ops of a test. They do not hold for a single quantile, which can jump between two modes, or for
  * outages, which are 0 with one seed and seconds with the next.
  */

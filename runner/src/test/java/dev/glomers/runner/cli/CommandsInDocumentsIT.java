@@ -45,9 +45,11 @@ final class CommandsInDocumentsIT {
             script(launcher, note);
         }
         Files.createSymbolicLink(folder.resolve("experiments"), PROJECT.resolve("experiments"));
-        for (String scripts : List.of("bench/bin", "node/bin", "runner/bin", ".ci")) {
+        for (String scripts : List.of("bench/bin", "benchmarks", "node/bin", "runner/bin", ".ci")) {
             try (Stream<Path> files = Files.list(PROJECT.resolve(scripts))) {
-                for (Path file : files.filter(Files::isExecutable).toList()) {
+                for (Path file : files.filter(Files::isRegularFile)
+                        .filter(Files::isExecutable)
+                        .toList()) {
                     Path stub = folder.resolve(PROJECT.relativize(file));
                     if (!Files.exists(stub)) {
                         script(PROJECT.relativize(file).toString(), "exit 0");

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The program of {@code runner/bin/calibrate-compare}. Each version runs once with a pool of seeds, and each comparison
+ * The program of {@code benchmarks/calibrate-compare}. Each version runs once with a pool of seeds, and each comparison
  * draws its repeats from that pool. Comparisons of the same two versions share no seed among their first five repeats.
  * Further repeats are a random sample of the rest of the pool, so those are shared.
  */

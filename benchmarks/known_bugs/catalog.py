@@ -9,7 +9,7 @@ from typing import Any
 
 from systems import CACHE, SERVERS, System
 
-KNOWN_BUGS = Path(__file__).resolve().parent.parent
+KNOWN_BUGS = Path(__file__).resolve().parents[2] / "experiments/known-bugs"
 # PostgreSQL runs as another user, who could not reach the home directory of root.
 RELEASES = Path("/var/cache/glomers/known-bugs") if os.geteuid() == 0 else CACHE.with_name("known-bugs")
 
