@@ -43,7 +43,7 @@ public final class SearchFlags {
             if (text.matches("\\d{1,9}")) {
                 return Duration.ofSeconds(Long.parseLong(text));
             }
-            return TimeWithUnit.parse(text).orElseThrow(() -> new UnexpectedValue("a time, such as 90s, 5m or 1h"));
+            return TimeWithUnit.parse(text).orElseThrow(() -> new UnexpectedValue(TimeWithUnit.EXPECTED));
         }
     }
 

@@ -17,10 +17,13 @@ import dev.glomers.bench.nemesis.FaultTiming;
 import dev.glomers.bench.plan.OptionType.Unit;
 import dev.glomers.bench.sim.DiskOptions;
 import dev.glomers.bench.sim.Latency.Distribution;
+import dev.glomers.bench.text.TimeWithUnit;
 import dev.glomers.bench.workload.Topology;
 import dev.glomers.bench.workload.WorkloadOptions.Keys;
 import dev.glomers.checkers.advice.WordTable;
 import dev.glomers.checkers.elle.ConsistencyModels;
+import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -128,6 +131,26 @@ public enum TestOption {
 
     public String expected() {
         return type.expected();
+    }
+
+    /** Whether the value is a number of seconds or milliseconds. */
+    public boolean isTime() {
+        return isIn(Unit.SECONDS) || isIn(Unit.MS);
+    }
+
+    private boolean isIn(Unit unit) {
+        return type.placeholder().equals(unit.name());
+    }
+
+    /** Converts a duration such as {@code 2m} to a number in this option's unit. Any other text stays as it is. */
+    public String withoutUnit(String value) {
+        Optional<Duration> duration = isTime() ? TimeWithUnit.parse(value) : Optional.empty();
+        if (duration.isEmpty()) {
+            return value;
+        }
+        return BigDecimal.valueOf(duration.get().toNanos(), isIn(Unit.MS) ? 6 : 9)
+                .stripTrailingZeros()
+                .toPlainString();
     }
 
     /** A value that an option does not take, or the wrong one of several names. The fix may be empty. */

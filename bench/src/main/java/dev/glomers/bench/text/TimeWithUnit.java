@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses the times that workloads have, such as {@code 1.5 s}. */
+/** The one grammar of durations in files and flags: a number and a unit, such as {@code 1.5 s} or {@code 5m}. */
 public final class TimeWithUnit {
-    public static final String EXPECTED = "a time with its unit, such as 50 ms, 1.5 s or 2 min";
+    public static final String EXPECTED = "a time with its unit, such as 500 ms, 90 s, 5 min or 1 h";
 
-    private static final Pattern FORM = Pattern.compile("([0-9]{1,6}(?:\\.[0-9]{1,3})?) *(ms|s|m|min|h)");
+    private static final Pattern FORM = Pattern.compile("([0-9]{1,6}(?:\\.[0-9]{1,3})?)\\s*(ms|s|m|min|h)");
 
     private TimeWithUnit() {}
 

@@ -1,6 +1,7 @@
 package dev.glomers.bench.yaml;
 
 import dev.glomers.bench.text.Nearest;
+import dev.glomers.bench.text.TimeWithUnit;
 import dev.glomers.checkers.advice.Cut;
 import java.time.Duration;
 import java.util.Collection;
@@ -13,7 +14,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -91,15 +91,9 @@ public sealed interface Yaml {
                         .filter(it -> it >= min && it <= max));
     }
 
-    /** A time with its unit: {@code 90 s}, {@code 5 min}. */
+    /** A time above zero, with its unit: {@code 90 s}, {@code 5 min}. */
     default Optional<Duration> asDuration() {
-        return asParsed(
-                "a time with its unit, such as 90 s, 5 min or 1 h",
-                text -> Optional.of(Fixes.DURATION.matcher(text.strip()))
-                        .filter(Matcher::matches)
-                        .map(form -> Duration.parse(
-                                "PT" + form.group(1) + form.group(2).charAt(0)))
-                        .filter(time -> !time.isZero()));
+        return asParsed(TimeWithUnit.EXPECTED, text -> TimeWithUnit.parse(text).filter(time -> !time.isZero()));
     }
 
     /** A text as errors show it. */
@@ -249,7 +243,6 @@ public sealed interface Yaml {
 
     /** How to write a value of another type, if that can be told from what is there. */
     final class Fixes {
-        private static final Pattern DURATION = Pattern.compile("([0-9]{1,6}) *(s|min|h)");
         private static final Pattern NO_SPACE = Pattern.compile("[A-Za-z][A-Za-z0-9.-]*:\\S.*");
         private static final Pattern NO_COLON = Pattern.compile("[a-z][a-z0-9.-]*(?: | *= *)\\S+");
         private static final String INDENT = "indent the lines that belong to it by two spaces more than it";

@@ -665,7 +665,7 @@ options:
       Writes are ordered by real time, and no read may return a value that was overwritten more than this many
       milliseconds before the read began. The limit also applies during faults.
   within:
-    type: a time in ms, s or min
+    type: a time with its unit
     default: "`1 s`"
     text: A read may miss the writes that were acknowledged at most this long before it began.
   at-least:

@@ -174,10 +174,14 @@ final class CellMaker {
         private final SortedMap<String, Yaml.Scalar> parameters = new TreeMap<>();
 
         private void put(Parameters.Parameter parameter, Yaml.Scalar value) {
+            Optional<TestOption> option = TestOption.of(parameter.name());
             if (parameter.isArgument()) {
                 arguments.put(parameter.bare(), value);
-            } else if (TestOption.of(parameter.name()).isPresent()) {
-                options.put(parameter.name(), value);
+            } else if (option.isPresent()) {
+                String text = option.get().withoutUnit(value.text());
+                // The error for a wrong value quotes it as it is written.
+                boolean isValid = option.get().mistake(text).isEmpty();
+                options.put(parameter.name(), isValid ? new Yaml.Scalar(value.place(), text, value.kind()) : value);
             }
             parameters.put(parameter.name(), value);
         }

@@ -21,9 +21,12 @@ final class ProblemsTest {
     private static final String START = "question: q\nworkload: broadcast\nnode: broadcast\n";
     private static final String OPTIONS = String.join(", ", TestOption.labels());
 
+    private static ReadResult read(String yaml) {
+        return new ExperimentReader(new ExperimentFiles(Path.of("experiments"))).read(Path.of("x.yaml"), yaml);
+    }
+
     private static String refusal(String yaml) {
-        ReadResult result =
-                new ExperimentReader(new ExperimentFiles(Path.of("experiments"))).read(Path.of("x.yaml"), yaml);
+        ReadResult result = read(yaml);
         return assertInstanceOf(ReadResult.Rejected.class, result, result::toString).problems().stream()
                 .map(Problem::toString)
                 .collect(Collectors.joining("\n"))
@@ -140,12 +143,22 @@ final class ProblemsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "time-limit: 20s, 20",
-        "time-limit: 2 min, 120",
-        "latency: 100ms, 100",
-        "latency: 1 s, 1000",
-        "nemesis-interval: 5 s, 5"
+        "time-limit, 20s, 20",
+        "time-limit, 2m, 120",
+        "time-limit, 0.5 h, 1800",
+        "latency, 1.5 s, 1500",
+        "nemesis-interval, 500 ms, 0.5"
     })
+    void aTimeOptionTakesADurationAsItsFlagDoes(String option, String duration, String number) {
+        ReadResult result = read(START + "options: {" + option + ": " + duration + "}\n");
+
+        Experiment experiment =
+                assertInstanceOf(ReadResult.Accepted.class, result).experiment();
+        assertEquals(number, experiment.cells().get(0).options().get(option));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"time-limit: 20 seconds, 20", "latency: 1 sec, 1000", "rate: 5 hz, 5"})
     void anUnneededUnitIsReportedWithTheRightValue(String option, String value) {
         String first = refusal(START + "options: {" + option + "}\n")
                 .lines()
@@ -443,7 +456,7 @@ final class ProblemsTest {
                 expected one of bank, broadcast, echo, fifo-queue, g-counter, g-set, kafka, leader, lin-kv, lock, log, lww-map, names, or-set, pn-counter, queue, txn-list-append, txn-rw-register, unique-ids; or a YAML file with one of your own
             """);
         assertRefused(START + "timeout: 5\noptions: {rate: fast}\nrepeats: 0\n" + cases, """
-            x.yaml:4:10: timeout: found 5; expected a time with its unit, such as 90 s, 5 min or 1 h
+            x.yaml:4:10: timeout: found 5; expected a time with its unit, such as 500 ms, 90 s, 5 min or 1 h
             x.yaml:5:17: options.rate: found "fast"; expected a number of ops per second, 0 or more
             x.yaml:6:10: repeats: found 0; expected a whole number from 1 to 100000
             """);

@@ -40,7 +40,10 @@ final class ParameterSchemas {
         OptionDomain domain = option.domain();
         if (domain instanceof Numbers numbers) {
             ObjectNode schema = ofType(numbers.isWhole() ? "integer" : "number").put("minimum", numbers.min());
-            return numbers.max() == Integer.MAX_VALUE ? schema : schema.put("maximum", numbers.max());
+            if (numbers.max() < Integer.MAX_VALUE) {
+                schema.put("maximum", numbers.max());
+            }
+            return option.isTime() ? anyOf(List.of(schema, SchemaNotation.parse("duration"))) : schema;
         }
         if (domain instanceof OneOf choice) {
             return enumOf(choice.names());

@@ -81,7 +81,7 @@ final class YamlSchemaTest {
                 "node: my-node",
                 "node: {command: ./my-node, args: {--fan-out: 3}}",
                 "options: {nodes: 5}",
-                "options: {time-limit: 20 s}",
+                "options: {time-limit: 20 seconds}",
                 "options: {node-count: 0}",
                 "options: {strict: yes}",
                 "options: {nemesis: partiton}",

@@ -4,6 +4,7 @@ import static dev.glomers.bench.hunt.Hunt.byName;
 
 import dev.glomers.bench.divergence.ComparisonText;
 import dev.glomers.bench.process.SearchBudget;
+import dev.glomers.bench.text.TimeWithUnit;
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.runner.archive.BehaviourFile;
 import dev.glomers.runner.archive.CellStatus;
@@ -15,7 +16,6 @@ import dev.glomers.runner.archive.HuntWriter;
 import dev.glomers.runner.archive.Replay;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.cli.common.BarLine;
-import dev.glomers.runner.cli.common.Durations;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.cli.common.ProcessArguments;
@@ -126,10 +126,9 @@ public final class HuntCommand extends SearchCommand {
         boolean isMethod = method == null || byName().containsKey(method);
         UserError.require(isMethod, "--hunt", "\"" + method + "\"", "aimed, swarm or seeds");
         if (shrinkBudget != null) {
-            Duration unused = Durations.positive("--shrink-budget", shrinkBudget);
+            Duration unused = timeAboveZero("--shrink-budget", shrinkBudget);
         }
-        HuntRun.Limits limits =
-                new HuntRun.Limits(from, seeds, Durations.positive("--budget", budget), failures, jobs());
+        HuntRun.Limits limits = new HuntRun.Limits(from, seeds, timeAboveZero("--budget", budget), failures, jobs());
         Experiment read = experimentArgument.read(this, node);
         KnownFailuresReader.Result known = KnownFailuresReader.of(read, knownFailures(read));
         ExperimentArgument.refuse(known.problems());
@@ -213,9 +212,15 @@ public final class HuntCommand extends SearchCommand {
                 || there.stop() == HuntStop.OUT_OF_TIME && planned.budgetMs() <= there.budgetMs();
     }
 
+    private static Duration timeAboveZero(String flag, String text) {
+        Duration time = TimeWithUnit.parse(text).orElse(Duration.ZERO);
+        UserError.require(!time.isZero(), flag, "\"" + text + "\"", TimeWithUnit.EXPECTED);
+        return time;
+    }
+
     private SearchBudget toShrink(HuntFailure find, Cell cell, Engine engine) {
         if (shrinkBudget != null) {
-            return SearchBudget.of(Durations.positive("--shrink-budget", shrinkBudget));
+            return SearchBudget.of(timeAboveZero("--shrink-budget", shrinkBudget));
         }
         return find.isVirtual()
                 ? SearchBudget.forShrinking(TO_SHRINK)

@@ -4,8 +4,8 @@ import dev.glomers.bench.commandline.OrdersSummary;
 import dev.glomers.bench.commandline.SearchFlags;
 import dev.glomers.bench.orders.Orders;
 import dev.glomers.bench.process.SearchBudget;
+import dev.glomers.bench.text.TimeWithUnit;
 import dev.glomers.checkers.Validity;
-import dev.glomers.runner.cli.common.Durations;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.report.command.FailureHints;
 import dev.glomers.runner.run.Timing;
@@ -94,9 +94,8 @@ public final class ReplayCommand extends SingleTestCommand {
         if (!exploresOrders) {
             return singleRun(format).replay(loaded);
         }
-        Duration maxLate = Durations.parse(late)
-                .orElseThrow(
-                        () -> UserError.badValue("--late", "\"" + late + "\"", "a time with its unit, such as 100ms"));
+        Duration maxLate = TimeWithUnit.parse(late)
+                .orElseThrow(() -> UserError.badValue("--late", "\"" + late + "\"", TimeWithUnit.EXPECTED));
         Path file = writable(scenarioOut);
         SearchBudget limits = search.budget();
         if (loaded.test().scenario().isEmpty()) {

@@ -1,10 +1,7 @@
 package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.runner.cli.common.Durations;
 import dev.glomers.runner.text.UserError;
-import java.math.BigDecimal;
-import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +12,6 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** Offers {@link TestOption}s as flags. They have the names and the values that they have in an experiment. */
 final class TestOptionFlags {
-    /** The number of decimal places by which milliseconds differ from the unit of an option, by its placeholder. */
-    private static final Map<String, Integer> SCALES = Map.of("MS", 0, "SECONDS", 3);
 
     private TestOptionFlags() {}
 
@@ -49,7 +44,7 @@ final class TestOptionFlags {
             if (value != null) {
                 String text = value instanceof List<?> names
                         ? names.stream().map(String::valueOf).collect(Collectors.joining(","))
-                        : withoutUnit(option, value.toString());
+                        : option.withoutUnit(value.toString());
                 Optional<TestOption.Mistake> mistake = option.mistake(text);
                 if (mistake.isPresent()) {
                     throw error(
@@ -61,18 +56,6 @@ final class TestOptionFlags {
             }
         }
         return values;
-    }
-
-    /** Converts a duration such as {@code 2m} to a number in the option's unit. Any other text stays as it is. */
-    private static String withoutUnit(TestOption option, String text) {
-        Integer scale = SCALES.get(option.placeholder());
-        Optional<Duration> duration = Durations.parse(text);
-        if (scale == null || duration.isEmpty()) {
-            return text;
-        }
-        return BigDecimal.valueOf(duration.get().toMillis(), scale)
-                .stripTrailingZeros()
-                .toPlainString();
     }
 
     private static UserError error(TestOption option, TestOption.Mistake mistake, String found) {
