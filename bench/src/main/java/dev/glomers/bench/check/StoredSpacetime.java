@@ -8,6 +8,7 @@ import dev.glomers.bench.picture.Spacetime;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.store.NetJournal;
 import dev.glomers.bench.store.TestMap;
+import dev.glomers.bench.text.EdnJson;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnException;

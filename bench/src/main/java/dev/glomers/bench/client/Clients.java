@@ -1,6 +1,6 @@
 package dev.glomers.bench.client;
 
-import dev.glomers.bench.http.HttpClient;
+import dev.glomers.bench.client.http.HttpClient;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.Network;
 

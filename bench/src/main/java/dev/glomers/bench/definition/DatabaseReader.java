@@ -1,13 +1,13 @@
 package dev.glomers.bench.definition;
 
-import dev.glomers.bench.check.EdnJson;
 import dev.glomers.bench.client.database.Database;
 import dev.glomers.bench.client.database.DatabaseRequest;
 import dev.glomers.bench.client.database.RedisCommands;
 import dev.glomers.bench.client.database.SqlDialect;
 import dev.glomers.bench.client.database.SqlTransaction;
-import dev.glomers.bench.template.Template;
-import dev.glomers.bench.workload.HttpServers;
+import dev.glomers.bench.client.template.Template;
+import dev.glomers.bench.text.EdnJson;
+import dev.glomers.bench.workload.Servers;
 import dev.glomers.bench.yaml.KeyTable;
 import dev.glomers.bench.yaml.Yaml;
 import dev.glomers.checkers.edn.Keyword;
@@ -30,7 +30,7 @@ import tools.jackson.databind.JsonNode;
  * @param settings the entries of {@code databases}, by the names of their services
  * @param references collects the services that the requests name
  */
-record DatabaseReader(Map<String, Yaml.Mapping> settings, List<HttpServers.DatabaseName> references) {
+record DatabaseReader(Map<String, Yaml.Mapping> settings, List<Servers.DatabaseName> references) {
     static final String SQL = "sql";
     static final String REDIS = "redis";
     /** The field of a filled-in request that has its values. */
@@ -80,9 +80,8 @@ record DatabaseReader(Map<String, Yaml.Mapping> settings, List<HttpServers.Datab
                         new RequestReader.Sent(fields, new RequestForm.ToDatabase(database, timeout, operation)));
     }
 
-    private static HttpServers.DatabaseName reference(String service, Yaml written) {
-        return new HttpServers.DatabaseName(
-                service, written.at(), written.place().path());
+    private static Servers.DatabaseName reference(String service, Yaml written) {
+        return new Servers.DatabaseName(service, written.at(), written.place().path());
     }
 
     private SqlDialect dialect(String service) {

@@ -1,18 +1,18 @@
 package dev.glomers.bench.definition;
 
-import dev.glomers.bench.check.EdnJson;
 import dev.glomers.bench.client.Cause;
 import dev.glomers.bench.client.Exchange;
 import dev.glomers.bench.client.PreparedRequest;
 import dev.glomers.bench.client.Reply;
 import dev.glomers.bench.client.WorkloadClient;
 import dev.glomers.bench.client.database.DatabaseMistakes;
-import dev.glomers.bench.http.mock.Mocks;
-import dev.glomers.bench.template.Template;
-import dev.glomers.bench.template.UnresolvedVariables;
-import dev.glomers.bench.template.UnresolvedVariables.Filled;
-import dev.glomers.bench.template.UnresolvedVariables.Need;
-import dev.glomers.bench.template.UnresolvedVariables.Use;
+import dev.glomers.bench.client.http.mock.Mocks;
+import dev.glomers.bench.client.template.Template;
+import dev.glomers.bench.client.template.UnresolvedVariables;
+import dev.glomers.bench.client.template.UnresolvedVariables.Filled;
+import dev.glomers.bench.client.template.UnresolvedVariables.Need;
+import dev.glomers.bench.client.template.UnresolvedVariables.Use;
+import dev.glomers.bench.text.EdnJson;
 import dev.glomers.checkers.OnceChecker;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.history.ClientAssignment;

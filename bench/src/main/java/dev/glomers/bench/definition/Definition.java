@@ -2,13 +2,13 @@ package dev.glomers.bench.definition;
 
 import dev.glomers.bench.client.JsonEdn;
 import dev.glomers.bench.client.database.DatabaseMistakes;
+import dev.glomers.bench.client.http.mock.Mock;
+import dev.glomers.bench.client.http.mock.Mocks;
+import dev.glomers.bench.client.template.UnresolvedVariables;
 import dev.glomers.bench.generator.Generator;
-import dev.glomers.bench.http.mock.Mock;
-import dev.glomers.bench.http.mock.Mocks;
 import dev.glomers.bench.random.Seed;
-import dev.glomers.bench.template.UnresolvedVariables;
-import dev.glomers.bench.workload.HttpServers;
 import dev.glomers.bench.workload.NamedWorkload;
+import dev.glomers.bench.workload.Servers;
 import dev.glomers.bench.workload.Workload;
 import dev.glomers.bench.workload.WorkloadOptions;
 import java.util.Collections;
@@ -37,7 +37,7 @@ record Definition(
         WorkloadChecks checks,
         Optional<Http> http)
         implements WorkloadDefinition {
-    record Http(HttpServers servers, List<Mock> mocks) {}
+    record Http(Servers servers, List<Mock> mocks) {}
 
     Definition {
         requests = Collections.unmodifiableMap(new LinkedHashMap<>(requests));

@@ -1,6 +1,6 @@
 package dev.glomers.bench.definition;
 
-import dev.glomers.bench.template.Template;
+import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.text.Nearest;
 import dev.glomers.bench.yaml.KeyTable;
 import dev.glomers.bench.yaml.Yaml;

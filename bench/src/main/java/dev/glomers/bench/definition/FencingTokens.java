@@ -1,8 +1,8 @@
 package dev.glomers.bench.definition;
 
 import dev.glomers.bench.client.Schema;
-import dev.glomers.bench.template.Template;
-import dev.glomers.bench.template.Template.Reference;
+import dev.glomers.bench.client.template.Template;
+import dev.glomers.bench.client.template.Template.Reference;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;

@@ -1,14 +1,14 @@
 package dev.glomers.bench.definition;
 
+import dev.glomers.bench.client.http.HttpDiagnostics;
+import dev.glomers.bench.client.http.HttpRequest;
+import dev.glomers.bench.client.http.HttpRequestSpec;
+import dev.glomers.bench.client.http.UrlEncoding;
+import dev.glomers.bench.client.http.mock.Mock;
+import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.definition.RequestReader.Sent;
-import dev.glomers.bench.http.UrlEncoding;
-import dev.glomers.bench.http.mock.Mock;
-import dev.glomers.bench.http.transport.HttpDiagnostics;
-import dev.glomers.bench.http.transport.HttpRequest;
-import dev.glomers.bench.http.transport.HttpRequestSpec;
-import dev.glomers.bench.template.Template;
 import dev.glomers.bench.text.TimeWithUnit;
-import dev.glomers.bench.workload.HttpServers;
+import dev.glomers.bench.workload.Servers;
 import dev.glomers.bench.workload.Workload;
 import dev.glomers.bench.yaml.Yaml;
 import dev.glomers.checkers.edn.Keyword;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the requests of a workload whose nodes are servers with HTTP. The timeout is for requests that name none. */
-record HttpReader(HttpServers servers, List<Mock> mocks, Duration defaultTimeout, DatabaseReader databases) {
+record HttpReader(Servers servers, List<Mock> mocks, Duration defaultTimeout, DatabaseReader databases) {
     static final String HTTP = "http";
     static final String LOGIN = HttpDiagnostics.LOGIN;
     static final String MOCKS = "mocks";
@@ -60,7 +60,7 @@ record HttpReader(HttpServers servers, List<Mock> mocks, Duration defaultTimeout
         boolean keepAlive = !workload.has(KEEP_ALIVE) || RequestReader.isTrue(workload, KEEP_ALIVE);
         List<Mock> mocks = MockReader.read(workload);
         List<String> mockedServers = mocks.stream().map(Mock::server).distinct().toList();
-        HttpServers servers = new HttpServers(port, keepAlive, readyRequest, startTimeout, mockedServers);
+        Servers servers = new Servers(port, keepAlive, readyRequest, startTimeout, mockedServers);
         return new HttpReader(
                 servers, mocks, timeout(workload).orElse(Workload.DEFAULT_TIMEOUT), DatabaseReader.of(workload));
     }

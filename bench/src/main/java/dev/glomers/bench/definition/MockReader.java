@@ -1,9 +1,9 @@
 package dev.glomers.bench.definition;
 
-import dev.glomers.bench.http.mock.Mock;
-import dev.glomers.bench.http.mock.MockRoute;
-import dev.glomers.bench.http.transport.HttpRequest;
-import dev.glomers.bench.template.Template;
+import dev.glomers.bench.client.http.HttpRequest;
+import dev.glomers.bench.client.http.mock.Mock;
+import dev.glomers.bench.client.http.mock.MockRoute;
+import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.text.Nearest;
 import dev.glomers.bench.yaml.Yaml;
 import java.time.Duration;

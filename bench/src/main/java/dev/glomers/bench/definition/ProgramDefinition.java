@@ -1,7 +1,7 @@
 package dev.glomers.bench.definition;
 
+import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.generator.Generators;
-import dev.glomers.bench.template.Template;
 import dev.glomers.bench.workload.CheckScope;
 import dev.glomers.bench.workload.ClientProgram;
 import dev.glomers.bench.workload.NamedWorkload;

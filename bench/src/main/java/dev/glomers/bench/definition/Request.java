@@ -1,7 +1,7 @@
 package dev.glomers.bench.definition;
 
-import dev.glomers.bench.http.mock.Mock;
-import dev.glomers.bench.template.Template;
+import dev.glomers.bench.client.http.mock.Mock;
+import dev.glomers.bench.client.template.Template;
 import java.util.Optional;
 
 /**

@@ -1,9 +1,9 @@
 package dev.glomers.bench.definition;
 
+import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.definition.Request.AtEnd;
 import dev.glomers.bench.generator.OpRule;
 import dev.glomers.bench.generator.Plan;
-import dev.glomers.bench.template.Template;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;

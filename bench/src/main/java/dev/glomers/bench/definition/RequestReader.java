@@ -2,8 +2,8 @@ package dev.glomers.bench.definition;
 
 import dev.glomers.bench.client.Rpc;
 import dev.glomers.bench.client.Schema;
-import dev.glomers.bench.template.Template;
-import dev.glomers.bench.template.ValuePath;
+import dev.glomers.bench.client.template.Template;
+import dev.glomers.bench.client.template.ValuePath;
 import dev.glomers.bench.text.Nearest;
 import dev.glomers.bench.yaml.Yaml;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.glomers.bench.definition;
 
-import dev.glomers.bench.check.EdnJson;
 import dev.glomers.bench.client.Schema;
-import dev.glomers.bench.http.transport.ResponsePattern;
-import dev.glomers.bench.http.transport.ResponsePattern.Meaning;
+import dev.glomers.bench.client.http.ResponsePattern;
+import dev.glomers.bench.client.http.ResponsePattern.Meaning;
+import dev.glomers.bench.text.EdnJson;
 import dev.glomers.bench.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.List;

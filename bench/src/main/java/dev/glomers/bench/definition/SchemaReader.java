@@ -1,7 +1,7 @@
 package dev.glomers.bench.definition;
 
-import dev.glomers.bench.check.EdnJson;
 import dev.glomers.bench.client.Schema;
+import dev.glomers.bench.text.EdnJson;
 import dev.glomers.bench.text.Nearest;
 import dev.glomers.bench.yaml.Yaml;
 import java.util.LinkedHashMap;

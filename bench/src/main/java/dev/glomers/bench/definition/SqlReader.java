@@ -2,7 +2,7 @@ package dev.glomers.bench.definition;
 
 import dev.glomers.bench.client.database.SqlDialect;
 import dev.glomers.bench.client.database.SqlTransaction;
-import dev.glomers.bench.template.Template;
+import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.glomers.bench.definition;
 
 import dev.glomers.bench.check.CheckOptions;
-import dev.glomers.bench.check.EdnJson;
 import dev.glomers.bench.client.JsonEdn;
+import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.generator.Generator;
 import dev.glomers.bench.generator.Generators;
 import dev.glomers.bench.interpreter.Interpreter;
@@ -11,7 +11,7 @@ import dev.glomers.bench.sim.VirtualEventLoop;
 import dev.glomers.bench.standin.Call;
 import dev.glomers.bench.standin.Response;
 import dev.glomers.bench.standin.StandIn;
-import dev.glomers.bench.template.Template;
+import dev.glomers.bench.text.EdnJson;
 import dev.glomers.bench.workload.Topology;
 import dev.glomers.bench.workload.WorkloadOptions;
 import dev.glomers.checkers.Checker;

@@ -1,12 +1,12 @@
 package dev.glomers.bench.definition;
 
-import dev.glomers.bench.check.EdnJson;
-import dev.glomers.bench.http.UrlEncoding;
-import dev.glomers.bench.http.transport.HttpRequest;
-import dev.glomers.bench.template.Template;
-import dev.glomers.bench.template.Template.Reference;
-import dev.glomers.bench.template.ValuePath;
-import dev.glomers.bench.template.ValuePath.Placeholder;
+import dev.glomers.bench.client.http.HttpRequest;
+import dev.glomers.bench.client.http.UrlEncoding;
+import dev.glomers.bench.client.template.Template;
+import dev.glomers.bench.client.template.Template.Reference;
+import dev.glomers.bench.client.template.ValuePath;
+import dev.glomers.bench.client.template.ValuePath.Placeholder;
+import dev.glomers.bench.text.EdnJson;
 import dev.glomers.bench.text.Nearest;
 import dev.glomers.bench.yaml.Yaml;
 import dev.glomers.checkers.edn.Keyword;

@@ -1,6 +1,6 @@
 package dev.glomers.bench.judgement;
 
-import dev.glomers.bench.check.EdnJson;
+import dev.glomers.bench.text.EdnJson;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.EdnLimits;
 import dev.glomers.wire.Json;

@@ -1,7 +1,7 @@
 package dev.glomers.bench.plan;
 
-import dev.glomers.bench.workload.HttpServers;
 import dev.glomers.bench.workload.NamedWorkload;
+import dev.glomers.bench.workload.Servers;
 
 /** Selects the transport over which the workload's clients send their requests. */
 public sealed interface ClientProtocol {
@@ -20,7 +20,7 @@ public sealed interface ClientProtocol {
         if (workload.servers().isEmpty()) {
             return new Messages();
         }
-        HttpServers servers = workload.servers().get();
+        Servers servers = workload.servers().get();
         return new Http(servers.port(), servers.keepAlive());
     }
 }

@@ -1,7 +1,7 @@
 package dev.glomers.bench.plan;
 
-import dev.glomers.bench.workload.HttpServers;
 import dev.glomers.bench.workload.NamedWorkload;
+import dev.glomers.bench.workload.Servers;
 import java.time.Duration;
 
 /** How a test finds out that a node is ready. The next role, and finally the workload, start only after that. */
@@ -56,7 +56,7 @@ public sealed interface Readiness {
         if (workload.servers().isEmpty()) {
             return new MaelstromInit();
         }
-        HttpServers servers = workload.servers().get();
+        Servers servers = workload.servers().get();
         if (servers.readyRequest().isEmpty()) {
             return new OpenPort(servers.port(), servers.startTimeout());
         }

@@ -1,8 +1,8 @@
 package dev.glomers.bench.plan;
 
 import dev.glomers.bench.process.program.NodeVariables;
-import dev.glomers.bench.workload.HttpServers;
 import dev.glomers.bench.workload.NamedWorkload;
+import dev.glomers.bench.workload.Servers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -24,7 +24,7 @@ final class RoleRules {
         if (roles.stream().noneMatch(Role::servesClients)) {
             throw new IllegalArgumentException("No role serves clients. Create at least one with Role.serving.");
         }
-        List<String> mocks = workload.servers().map(HttpServers::mocks).orElse(List.of());
+        List<String> mocks = workload.servers().map(Servers::mocks).orElse(List.of());
         Set<String> names = new TreeSet<>();
         int nodeCount = 0;
         for (Role role : roles) {

@@ -3,9 +3,9 @@ package dev.glomers.bench.session;
 import dev.glomers.bench.client.Reply;
 import dev.glomers.bench.client.Transport;
 import dev.glomers.bench.client.database.DatabaseTransport;
-import dev.glomers.bench.http.transport.HttpRequest;
-import dev.glomers.bench.http.transport.HttpResponse;
-import dev.glomers.bench.http.transport.HttpTransport;
+import dev.glomers.bench.client.http.HttpRequest;
+import dev.glomers.bench.client.http.HttpResponse;
+import dev.glomers.bench.client.http.HttpTransport;
 import java.util.function.Consumer;
 
 /** A client of servers, which speaks HTTP and the protocols of databases from one machine. */

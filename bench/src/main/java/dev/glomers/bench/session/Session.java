@@ -1,7 +1,7 @@
 package dev.glomers.bench.session;
 
 import dev.glomers.bench.client.Clients;
-import dev.glomers.bench.http.transport.HttpDiagnostics;
+import dev.glomers.bench.client.http.HttpDiagnostics;
 import dev.glomers.bench.plan.NetworkMode;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;

@@ -1,9 +1,9 @@
 package dev.glomers.bench.session;
 
-import dev.glomers.bench.http.HttpServer;
-import dev.glomers.bench.http.MockHandler;
-import dev.glomers.bench.http.mock.MockServer;
-import dev.glomers.bench.http.transport.HttpDiagnostics;
+import dev.glomers.bench.client.http.HttpDiagnostics;
+import dev.glomers.bench.client.http.HttpServer;
+import dev.glomers.bench.client.http.MockHandler;
+import dev.glomers.bench.client.http.mock.MockServer;
 import dev.glomers.bench.plan.ClientProtocol;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;

@@ -3,8 +3,8 @@ package dev.glomers.bench.system;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.plan.Role;
-import dev.glomers.bench.workload.HttpServers;
 import dev.glomers.bench.workload.NamedWorkload;
+import dev.glomers.bench.workload.Servers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -59,8 +59,7 @@ public record Service(
         if (check.logText().isPresent()) {
             return new Readiness.LogText(check.logText().get(), check.timeout());
         }
-        int port =
-                check.port().or(() -> workload.servers().map(HttpServers::port)).orElse(DEFAULT_PORT);
+        int port = check.port().or(() -> workload.servers().map(Servers::port)).orElse(DEFAULT_PORT);
         return check.request().isPresent()
                 ? new Readiness.HttpRequest(port, check.request().get(), check.timeout())
                 : new Readiness.OpenPort(port, check.timeout());

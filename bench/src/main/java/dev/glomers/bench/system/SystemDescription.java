@@ -5,8 +5,8 @@ import dev.glomers.bench.compose.PublishedPort;
 import dev.glomers.bench.definition.CaseWorkload;
 import dev.glomers.bench.text.Nearest;
 import dev.glomers.bench.workload.ClientProgram;
-import dev.glomers.bench.workload.HttpServers;
 import dev.glomers.bench.workload.NamedWorkload;
+import dev.glomers.bench.workload.Servers;
 import dev.glomers.bench.yaml.Problems;
 import dev.glomers.bench.yaml.Yaml;
 import java.nio.file.Path;
@@ -82,8 +82,8 @@ public record SystemDescription(
     private void checkDatabases(NamedWorkload workload, List<Service> read) {
         List<String> known = new ArrayList<>(names());
         read.forEach(service -> known.addAll(service.toRole(workload).namedIds()));
-        for (HttpServers.DatabaseName database :
-                workload.servers().map(HttpServers::databases).orElse(List.of())) {
+        for (Servers.DatabaseName database :
+                workload.servers().map(Servers::databases).orElse(List.of())) {
             // A service with mistakes has no nodes, so one of its nodes would seem unknown.
             if (read.size() == names().size() && !known.contains(database.name())) {
                 placeOf(database, workload)
@@ -96,7 +96,7 @@ public record SystemDescription(
     }
 
     /** The workload has been read on its own, and may be in another file. */
-    private Yaml.Place placeOf(HttpServers.DatabaseName database, NamedWorkload workload) {
+    private Yaml.Place placeOf(Servers.DatabaseName database, NamedWorkload workload) {
         Path file =
                 Path.of(CaseWorkload.of(workload.flag()).map(CaseWorkload::file).orElse(workload.flag()));
         Path sibling = directory.relativize(file.toAbsolutePath().normalize());

@@ -21,7 +21,7 @@ public record NamedWorkload(
         Optional<String> definition,
         Function<WorkloadOptions, Workload> source,
         Function<WorkloadOptions, List<Advice>> selfTest,
-        Optional<HttpServers> servers,
+        Optional<Servers> servers,
         Optional<ClientProgram> clientProgram) {
     /** A workload whose requests Glomers sends. */
     public NamedWorkload(
@@ -30,7 +30,7 @@ public record NamedWorkload(
             Optional<String> definition,
             Function<WorkloadOptions, Workload> source,
             Function<WorkloadOptions, List<Advice>> selfTest,
-            Optional<HttpServers> servers) {
+            Optional<Servers> servers) {
         this(name, flag, definition, source, selfTest, servers, Optional.empty());
     }
 

@@ -2,9 +2,9 @@ package dev.glomers.bench.workload;
 
 import dev.glomers.bench.client.OnError;
 import dev.glomers.bench.client.WorkloadClient;
+import dev.glomers.bench.client.http.MockHandler;
 import dev.glomers.bench.generator.Generator;
 import dev.glomers.bench.generator.OpRule;
-import dev.glomers.bench.http.MockHandler;
 import dev.glomers.checkers.Checker;
 import java.time.Duration;
 import java.util.List;

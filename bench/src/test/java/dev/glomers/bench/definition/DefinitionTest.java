@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.client.Rpc;
 import dev.glomers.bench.client.Schema;
+import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.definition.WorkloadLoader.UnusableWorkloadException;
 import dev.glomers.bench.generator.Generators;
 import dev.glomers.bench.generator.Plan;
@@ -14,7 +15,6 @@ import dev.glomers.bench.nodes.RegisterProxy;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
-import dev.glomers.bench.template.Template;
 import dev.glomers.bench.text.ShellWords;
 import dev.glomers.bench.workload.Workload;
 import dev.glomers.bench.workload.WorkloadOptions;

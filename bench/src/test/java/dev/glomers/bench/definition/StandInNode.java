@@ -1,10 +1,10 @@
 package dev.glomers.bench.definition;
 
-import dev.glomers.bench.check.EdnJson;
 import dev.glomers.bench.client.JsonEdn;
 import dev.glomers.bench.standin.Call;
 import dev.glomers.bench.standin.Response;
 import dev.glomers.bench.standin.StandIn;
+import dev.glomers.bench.text.EdnJson;
 import dev.glomers.node.Node;
 import dev.glomers.node.Protocol;
 import dev.glomers.wire.ErrorCode;

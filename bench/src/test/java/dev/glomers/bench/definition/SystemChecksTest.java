@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.http.HttpMessage;
-import dev.glomers.bench.http.mock.Mocks;
+import dev.glomers.bench.client.http.HttpMessage;
+import dev.glomers.bench.client.http.mock.Mocks;
 import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.yaml.Problems;
 import dev.glomers.bench.yaml.Yaml;

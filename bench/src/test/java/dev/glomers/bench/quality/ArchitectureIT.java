@@ -32,8 +32,6 @@ class ArchitectureIT {
                 "generator",
                 "interpreter",
                 "client",
-                "http",
-                "template",
                 "workload",
                 "nemesis",
                 "scenario",

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.client.Clients;
-import dev.glomers.bench.http.transport.HttpDiagnostics;
+import dev.glomers.bench.client.http.HttpDiagnostics;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.TestPlan;

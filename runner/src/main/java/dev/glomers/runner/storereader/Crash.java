@@ -1,9 +1,9 @@
 package dev.glomers.runner.storereader;
 
-import dev.glomers.bench.check.EdnJson;
 import dev.glomers.bench.process.NodeEnd;
 import dev.glomers.bench.process.program.ProgramFile;
 import dev.glomers.bench.sim.QuotedOutput;
+import dev.glomers.bench.text.EdnJson;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.edn.Edn;

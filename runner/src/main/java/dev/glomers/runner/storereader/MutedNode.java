@@ -1,9 +1,9 @@
 package dev.glomers.runner.storereader;
 
-import dev.glomers.bench.check.EdnJson;
 import dev.glomers.bench.sim.NodeLine;
 import dev.glomers.bench.sim.NodeMistake;
 import dev.glomers.bench.sim.NodeProblem;
+import dev.glomers.bench.text.EdnJson;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Cut;
 import dev.glomers.checkers.edn.Edn;

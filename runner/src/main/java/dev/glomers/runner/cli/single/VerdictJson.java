@@ -1,8 +1,8 @@
 package dev.glomers.runner.cli.single;
 
-import dev.glomers.bench.check.EdnJson;
 import dev.glomers.bench.judgement.CheckReport;
 import dev.glomers.bench.run.TestResult;
+import dev.glomers.bench.text.EdnJson;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.advice.ControlCharacters;

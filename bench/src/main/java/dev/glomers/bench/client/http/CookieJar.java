@@ -1,0 +1,128 @@
+package dev.glomers.bench.client.http;
+
+import java.time.DateTimeException;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The cookies of one client, which expire in virtual time. {@code Domain} and {@code Secure} are ignored, because the
+ * nodes stand for one service behind a load balancer that ends TLS.
+ *
+ * @see <a href="https://www.rfc-editor.org/rfc/rfc6265#section-5">RFC 6265, section 5</a>
+ */
+public final class CookieJar {
+    /** What the wall clock of a node shows when a test begins, as in the tracer's {@code clock.h}. */
+    private static final long START_EPOCH_SECONDS = 1_700_000_000;
+
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
+    /** Longer than any test, and short enough for nanoseconds in a {@code long}. */
+    private static final long MAX_AGE_SECONDS = 1_000_000_000;
+
+    private static final List<String> MONTHS =
+            List.of("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec");
+    private static final Pattern TIME = Pattern.compile("(\\d\\d?):(\\d\\d?):(\\d\\d?)");
+
+    /** By name and path, in the order of creation. */
+    private final Map<List<String>, Cookie> cookies = new LinkedHashMap<>();
+
+    private record Cookie(String name, String value, String path, long expiryNanos) {
+        boolean appliesTo(String requested) {
+            return requested.equals(path) || requested.startsWith(path.endsWith("/") ? path : path + "/");
+        }
+    }
+
+    /** The value of the {@code Cookie} header for a request to this path, or an empty string. */
+    public String header(String path, long nowNanos) {
+        cookies.values().removeIf(cookie -> cookie.expiryNanos <= nowNanos);
+        return cookies.values().stream()
+                .filter(cookie -> cookie.appliesTo(path))
+                .sorted(Comparator.comparingInt(cookie -> -cookie.path.length()))
+                .map(cookie -> cookie.name + "=" + cookie.value)
+                .collect(Collectors.joining("; "));
+    }
+
+    /** Stores the cookies that the response to a request for this path sets. */
+    public void store(String requestPath, HttpMessage response, long nowNanos) {
+        for (String line : response.header("set-cookie").lines().toList()) {
+            // Expires is a time on the server's clock, which a fault may have changed.
+            long serverSeconds =
+                    parseDate(response.header("date")).orElse(START_EPOCH_SECONDS + nowNanos / NANOS_PER_SECOND);
+            store(line, requestPath, serverSeconds, nowNanos);
+        }
+    }
+
+    private void store(String setCookie, String requestPath, long serverSeconds, long nowNanos) {
+        String[] parts = setCookie.split(";", -1);
+        String[] pair = parts[0].split("=", 2);
+        if (pair.length < 2 || pair[0].isBlank()) {
+            return;
+        }
+        String defaultPath = requestPath.substring(0, Math.max(1, requestPath.lastIndexOf('/')));
+        String path = defaultPath;
+        OptionalLong maxAge = OptionalLong.empty();
+        long untilExpires = MAX_AGE_SECONDS;
+        for (int i = 1; i < parts.length; i++) {
+            String[] attribute = parts[i].split("=", 2);
+            String name = attribute[0].strip().toLowerCase(Locale.ROOT);
+            String value = attribute.length < 2 ? "" : attribute[1].strip();
+            if (name.equals("path")) {
+                path = value.startsWith("/") ? value : defaultPath;
+            } else if (name.equals("max-age") && value.matches("-?[0-9]+")) {
+                maxAge = OptionalLong.of((long) Double.parseDouble(value));
+            } else if (name.equals("expires")) {
+                untilExpires = parseDate(value).orElse(serverSeconds + untilExpires) - serverSeconds;
+            }
+        }
+        long seconds = Math.max(0, Math.min(maxAge.orElse(untilExpires), MAX_AGE_SECONDS));
+        String name = pair[0].strip();
+        cookies.put(
+                List.of(name, path), new Cookie(name, pair[1].strip(), path, nowNanos + seconds * NANOS_PER_SECOND));
+    }
+
+    /**
+     * The seconds since 1970. Like section 5.1.1, this accepts the parts of the date in any order and with any
+     * separators.
+     */
+    private static OptionalLong parseDate(String text) {
+        Matcher time = null;
+        int day = -1;
+        int month = -1;
+        int year = -1;
+        for (String token : text.toLowerCase(Locale.ROOT).split("[^a-z0-9:]+", -1)) {
+            Matcher asTime = TIME.matcher(token);
+            if (time == null && asTime.lookingAt()) {
+                time = asTime;
+            } else if (day < 0 && token.matches("[0-9]{1,2}")) {
+                day = Integer.parseInt(token);
+            } else if (month < 0 && token.length() >= 3 && MONTHS.contains(token.substring(0, 3))) {
+                month = MONTHS.indexOf(token.substring(0, 3)) + 1;
+            } else if (year < 0 && token.matches("[0-9]{2,4}")) {
+                year = Integer.parseInt(token);
+            }
+        }
+        if (time == null || year < 0) {
+            return OptionalLong.empty();
+        }
+        try {
+            return OptionalLong.of(LocalDateTime.of(
+                            year < 70 ? year + 2000 : year < 100 ? year + 1900 : year,
+                            month,
+                            day,
+                            Integer.parseInt(time.group(1)),
+                            Integer.parseInt(time.group(2)),
+                            Integer.parseInt(time.group(3)))
+                    .toEpochSecond(ZoneOffset.UTC));
+        } catch (DateTimeException e) {
+            return OptionalLong.empty();
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package dev.glomers.bench.client.http;
+
+import dev.glomers.bench.client.Schema;
+import dev.glomers.bench.client.http.ResponsePattern.Meaning;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * How a request is sent over HTTP, and what a response means for its op. docs/reference/http.md has the table.
+ *
+ * @param patterns the entries of {@code ok}, {@code refused} and {@code absent}, in the order in which they are tried
+ * @param fields what the JSON object of the response must have
+ * @param whole the schema of a body that is no object; empty if it has fields, or if the workload does not describe it
+ * @param pathVariables the names of the variables in the path, without those in the query
+ */
+public record HttpRequestSpec(
+        Duration timeout,
+        List<ResponsePattern> patterns,
+        Map<String, Schema> fields,
+        Optional<Schema> whole,
+        List<String> pathVariables) {
+    Outcome outcome(HttpMessage response) {
+        ResponseBody parsed = ResponseBody.of(response);
+        Meaning named = patterns.stream()
+                .filter(pattern -> pattern.matches(response, parsed))
+                .map(ResponsePattern::meaning)
+                .findFirst()
+                .orElse(null);
+        if (named == Meaning.REFUSED) {
+            return new Outcome.Refused();
+        }
+        if (named == Meaning.ABSENT) {
+            return new Outcome.Absent();
+        }
+        boolean isText = whole.filter(Schema.TEXT::equals).isPresent();
+        if (named == null) {
+            if (response.status() / 100 != 2 || patterns.stream().anyMatch(each -> each.meaning() == Meaning.OK)) {
+                return new Outcome.Unmatched();
+            }
+            // Flask and PHP send this content type with every body by default, so the body must look like HTML too.
+            if (!isText && response.hasType("html") && response.body().strip().startsWith("<")) {
+                return new Outcome.Page();
+            }
+        }
+        ResponseBody body = isText ? ResponseBody.asText(response) : parsed;
+        Optional<String> problem = problem(body);
+        return problem.isPresent() ? new Outcome.WrongBody(problem.get()) : new Outcome.Ok(body);
+    }
+
+    private Optional<String> problem(ResponseBody body) {
+        if (body.syntaxError().isPresent() && (whole.isPresent() || !fields.isEmpty())) {
+            return Optional.of("JSON that cannot be parsed");
+        }
+        for (Map.Entry<String, Schema> field : fields.entrySet()) {
+            JsonNode value = body.json().get(field.getKey());
+            if (value == null) {
+                return Optional.of("no field " + field.getKey());
+            }
+            if (!field.getValue().matches().test(value)) {
+                return Optional.of("a field " + field.getKey() + " that does not match reply");
+            }
+        }
+        return whole.filter(schema -> !schema.matches().test(body.json()))
+                .map(schema -> "a body that does not match reply");
+    }
+}

@@ -1,0 +1,122 @@
+package dev.glomers.bench.client.template;
+
+import dev.glomers.bench.random.Seed;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** A value with places to fill in, such as {@code {from: $a|b|c, amount: $1..9}}. */
+@FunctionalInterface
+public interface Template {
+    String UNIQUE = "unique";
+
+    /** Stands for parts of a value that any client can send. No text has it. */
+    String OTHER = "\0";
+
+    /** Names that stand for a number of the op's own. The client stays the same when its process is replaced. */
+    List<String> OF_OP = List.of("client", "process", UNIQUE);
+
+    /** The value as histories have it: a map has keywords as its keys. */
+    @Nullable
+    Object fill(Function<Reference, @Nullable Object> values);
+
+    /**
+     * Draws the value of an op. {@code unique} is its number among those of its request, and {@code client} that of its
+     * thread.
+     */
+    default @Nullable Object draw(Seed seed, long unique, int process, int client) {
+        Map<String, Object> sender = sender(unique, process, client);
+        int[] draws = {0};
+        return fill(reference -> {
+            Seed own = seed.fork("draw " + draws[0]++);
+            return reference instanceof Reference.Drawn drawn
+                    ? drawn.draw().apply(own)
+                    : ((Reference.Named) reference).in(sender);
+        });
+    }
+
+    /** Whether the template uses this variable, or a part of it. */
+    default boolean refersTo(String name) {
+        List<Reference> references = new ArrayList<>();
+        fill(references::add);
+        return references.stream()
+                .anyMatch(each ->
+                        each instanceof Reference.Named named && named.name().equals(name));
+    }
+
+    /** The value of a template that draws nothing, with null for a variable that does not resolve. */
+    default @Nullable Object with(Map<String, ? extends @Nullable Object> names) {
+        return fill(reference -> ((Reference.Named) reference).in(names));
+    }
+
+    /** The value of an op, if this client sends it: what names the client or its process changes, and nothing else. */
+    default @Nullable Object sentBy(int process, int client, @Nullable Object value) {
+        return changed(of(process, client), of(-1, -1), value);
+    }
+
+    /** The value with {@link #OTHER} for all that does not depend on the sender. */
+    private @Nullable Object of(int process, int client) {
+        Map<String, Object> sender = sender(0, process, client);
+        return fill(reference ->
+                reference instanceof Reference.Named named && !named.name().equals(UNIQUE) ? named.in(sender) : OTHER);
+    }
+
+    private static @Nullable Object changed(@Nullable Object own, @Nullable Object others, @Nullable Object value) {
+        if (own instanceof Map<?, ?> map && others instanceof Map<?, ?> other && value instanceof Map<?, ?> all) {
+            Map<Object, @Nullable Object> fields = new LinkedHashMap<>(all);
+            fields.replaceAll((name, field) -> changed(map.get(name), other.get(name), field));
+            return fields;
+        }
+        if (own instanceof List<?> list && others instanceof List<?> other && value instanceof List<?> all) {
+            List<@Nullable Object> items = new ArrayList<>(all);
+            for (int i = 0; i < Math.min(list.size(), all.size()); i++) {
+                items.set(i, changed(list.get(i), other.get(i), all.get(i)));
+            }
+            return items;
+        }
+        return Objects.equals(own, others) || String.valueOf(own).contains(OTHER) ? value : own;
+    }
+
+    /** What is known about an op before its reply, by the names of {@link #OF_OP}. */
+    static Map<String, Object> sender(long unique, int process, int client) {
+        Map<String, Object> variables = new LinkedHashMap<>();
+        variables.put("client", (long) client);
+        variables.put("process", (long) process);
+        variables.put(UNIQUE, unique);
+        return variables;
+    }
+
+    /** The part at the end of a {@link ValuePath}, or null if there is none. */
+    static @Nullable Object part(@Nullable Object whole, List<String> path) {
+        return ValuePath.find(whole, path) instanceof ValuePath.Found found ? found.value() : null;
+    }
+
+    /** A number if the text is one. */
+    static Object value(String text) {
+        return text.matches("-?[0-9]{1,18}") ? (Object) Long.valueOf(text) : text;
+    }
+
+    /** What a {@code $} in a {@link Template} stands for. */
+    sealed interface Reference {
+        /** A value that is drawn for each op. */
+        record Drawn(Function<Seed, Object> draw) implements Reference {}
+
+        /** {@code $value.from}: a part of what has this name. */
+        record Named(String name, List<String> path) implements Reference {
+            @Nullable
+            Object in(Map<String, ? extends @Nullable Object> names) {
+                return part(names.get(name), path);
+            }
+
+            /** The variable as a workload has it. */
+            public String written() {
+                return "$" + name + path.stream().map(step -> "." + step).collect(Collectors.joining());
+            }
+        }
+    }
+}
