@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Exchange {
     private static final Keyword ANSWERS = Keyword.of("answers");
 
-    private final Transport<?, ?> transport;
+    private final Client client;
     private final String node;
     private final @Nullable Object value;
     private final OnError onError;
@@ -41,13 +41,13 @@ public final class Exchange {
      * @param done takes the result, once
      */
     public Exchange(
-            Transport<?, ?> transport,
+            Client client,
             String node,
             @Nullable Object value,
             OnError onError,
             long timeoutNanos,
             Consumer<Completion> done) {
-        this.transport = transport;
+        this.client = client;
         this.node = node;
         this.value = value;
         this.onError = onError;
@@ -55,29 +55,9 @@ public final class Exchange {
         this.done = done;
     }
 
-    /** Begins an exchange of Maelstrom's messages. */
-    public Exchange(
-            RpcClient client,
-            String node,
-            @Nullable Object value,
-            OnError onError,
-            long timeoutNanos,
-            Consumer<Completion> done) {
-        this(new MessageTransport(client), node, value, onError, timeoutNanos, done);
-    }
-
-    /**
-     * Prepares a request for the client's transport. The test's plan guarantees that the transport has the type for
-     * which the workload is written.
-     */
-    public <Q, R> PreparedRequest<R> useTransport(Class<? extends Transport<Q, R>> type, Q request) {
-        Transport<Q, R> typed = transport.as(type);
-        return (destination, onReply) -> typed.call(destination, request, onReply);
-    }
-
     /** Prepares a message with these fields and the type of its {@link Rpc}. */
     public PreparedRequest<ObjectNode> message(Rpc rpc, ObjectNode fields) {
-        return useTransport(MessageTransport.class, new MessageTransport.Request(rpc, fields, timeoutNanos));
+        return (destination, onReply) -> client.messages().call(destination, rpc, fields, timeoutNanos, onReply);
     }
 
     /** Sends a message, and continues with the body of the reply if the request succeeds. */
@@ -150,6 +130,10 @@ public final class Exchange {
             end(new ErrorCompletions(value, onError)
                     .of(reply.problem().orElseThrow(), reply instanceof Reply.Failed<R>));
         }
+    }
+
+    public Client client() {
+        return client;
     }
 
     /** The node to which the client is assigned. */

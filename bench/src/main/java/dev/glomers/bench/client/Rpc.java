@@ -3,6 +3,8 @@ package dev.glomers.bench.client;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.edn.Symbol;
+import dev.glomers.wire.ErrorCode;
+import dev.glomers.wire.RpcError;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -40,6 +42,28 @@ public record Rpc(String type, String replyType, Map<String, Schema> reply, Set<
     /** A request whose reply has one field. */
     public static Rpc of(String type, String field, Schema schema) {
         return new Rpc(type, Map.of(field, schema));
+    }
+
+    /** What a node's reply means for the request. */
+    Reply<ObjectNode> outcome(String node, ObjectNode sent, ObjectNode body) {
+        if (body.path("type").asString("").equals("error")) {
+            Cause error = new Cause.ErrorMessage(body);
+            return isDefinite(body) ? new Reply.Failed<>(error) : new Reply.Indeterminate<>(error);
+        }
+        Optional<String> malformed = explainMalformed(node, sent, body);
+        if (malformed.isPresent()) {
+            return new Reply.Indeterminate<>(new Cause.MalformedMessage(malformed.get(), body));
+        }
+        return new Reply.Succeeded<>(body);
+    }
+
+    private boolean isDefinite(ObjectNode error) {
+        if (!error.path("code").isIntegralNumber()) {
+            return false;
+        }
+        long code = RpcError.of(error).code();
+        return definiteErrors.contains(code)
+                || ErrorCode.of(code).map(ErrorCode::definite).orElse(false);
     }
 
     /** Explains what is wrong with the body of a reply, in Maelstrom's words. Empty if it is correct. */

@@ -5,6 +5,7 @@ import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.NodeMistake;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.node.Timer;
+import dev.glomers.wire.Json;
 import dev.glomers.wire.Message;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -69,6 +70,25 @@ public final class RpcClient {
         network.setReading(id, true);
     }
 
+    /**
+     * Sends a request, and validates its reply.
+     *
+     * @param fields the body of the message without {@code type} and {@code msg_id}
+     */
+    public void call(String node, Rpc rpc, ObjectNode fields, long timeoutNanos, Consumer<Reply<ObjectNode>> done) {
+        ObjectNode sent = Json.object();
+        sent.setAll(fields);
+        sent.put("type", rpc.type());
+        call(
+                node,
+                sent,
+                timeoutNanos,
+                body -> done.accept(
+                        body.isEmpty()
+                                ? new Reply.Indeterminate<>(new Cause.Timeout())
+                                : rpc.outcome(node, sent, body.get())));
+    }
+
     private void receive(Packet packet) {
         Message message = packet.message();
         if (call != null
@@ -96,7 +116,7 @@ public final class RpcClient {
         done.callback.accept(answer);
     }
 
-    public void close() {
+    void close() {
         network.detach(id);
     }
 }

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -169,8 +170,20 @@ public record Schema(
         return new Schema(list.description, list.explanation, list.matches, list.error, selection, false);
     }
 
+    /** The value of the only field, or a map of several. If all fields are constants, the result is what was sent. */
+    public static @Nullable Object result(Map<String, Schema> fields, JsonNode body, @Nullable Object sent) {
+        if (fields.values().stream().allMatch(Schema::isConstant)) {
+            return sent;
+        }
+        if (!body.isObject()) {
+            return null;
+        }
+        ObjectNode selected = select(fields, body);
+        return selected.size() == 1 ? JsonEdn.value(selected.iterator().next()) : JsonEdn.body(selected);
+    }
+
     /** The fields of an object that belong to a result: those that have a schema, and are not constant. */
-    public static ObjectNode select(Map<String, Schema> fields, JsonNode object) {
+    private static ObjectNode select(Map<String, Schema> fields, JsonNode object) {
         ObjectNode selected = Json.object();
         for (Map.Entry<String, JsonNode> field : object.properties()) {
             Schema schema = fields.get(field.getKey());

@@ -17,6 +17,15 @@ public interface WorkloadClient {
         return Optional.empty();
     }
 
+    /**
+     * Says why no request can succeed, if the responses to all clients of this test have shown that.
+     *
+     * @param isConclusive whether the test has ended and had no faults, so that a single mistake is enough
+     */
+    default Optional<Advice> hopeless(boolean isConclusive) {
+        return Optional.empty();
+    }
+
     /** Probable mistakes in the workload that any client of this test has found. */
     default List<String> warnings() {
         return List.of();

@@ -1,6 +1,7 @@
 package dev.glomers.bench.definition;
 
 import dev.glomers.bench.check.LibraryChecker;
+import dev.glomers.bench.client.http.HttpProtocol;
 import dev.glomers.bench.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -89,7 +90,7 @@ final class CheckShorthands {
         Yaml.Place place = written.place();
         Yaml.Mapping defaults = entry("read-only", new Yaml.Scalar(place, "true", Yaml.Kind.BOOLEAN))
                 .over(entry("at-end", new Yaml.Scalar(place, "only", Yaml.Kind.TEXT)));
-        if (written.has(HttpReader.HTTP)) {
+        if (written.has(HttpProtocol.KEY)) {
             defaults = defaults.over(entry("reply", new Yaml.Scalar(place, "any", Yaml.Kind.TEXT)));
         }
         String label = LibraryChecker.NONE.label();

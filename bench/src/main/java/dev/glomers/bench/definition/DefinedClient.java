@@ -1,11 +1,14 @@
 package dev.glomers.bench.definition;
 
 import dev.glomers.bench.client.Cause;
+import dev.glomers.bench.client.Client;
 import dev.glomers.bench.client.Exchange;
+import dev.glomers.bench.client.Mistakes;
 import dev.glomers.bench.client.PreparedRequest;
 import dev.glomers.bench.client.Reply;
+import dev.glomers.bench.client.Response;
+import dev.glomers.bench.client.Transport;
 import dev.glomers.bench.client.WorkloadClient;
-import dev.glomers.bench.client.database.DatabaseMistakes;
 import dev.glomers.bench.client.http.mock.Mocks;
 import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.client.template.UnresolvedVariables;
@@ -21,20 +24,16 @@ import dev.glomers.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.JsonNode;
 
 /** Sends the requests of a {@link Definition} for one process. */
 final class DefinedClient implements WorkloadClient {
-    // The variables that a request can use, besides the results of other requests.
-    static final String VALUE = "value";
-    static final String KEY = "key";
-    static final String NODES = "nodes";
-    static final String TOPOLOGY = "topology";
-    static final String REPLY = "reply";
 
     private static final String LOGIN_FAILED = "the login failed: ";
 
@@ -43,17 +42,24 @@ final class DefinedClient implements WorkloadClient {
     /** The last successful result of each request. */
     private final Map<String, @Nullable Object> results = new TreeMap<>();
 
+    /** Those that this client has used, by the keys of their protocols. */
+    private final Map<String, Transport<Integer>> transports = new TreeMap<>();
+
     /**
      * The state that all clients of a test share.
      *
      * @param constants the variables that have one value during the whole test
+     * @param transports opens the transport of a client, by the key of its protocol
+     * @param singleValueReads the requests from which a check expects a single value, and not a list
      */
     record Shared(
             Map<String, Object> constants,
             ClientAssignment clients,
+            Map<String, Function<Client, Transport<Integer>>> transports,
+            List<String> singleValueReads,
             Mocks mocks,
             UnresolvedVariables variables,
-            DatabaseMistakes databaseMistakes) {}
+            Mistakes mistakes) {}
 
     DefinedClient(Definition definition, Shared shared) {
         this.definition = definition;
@@ -62,24 +68,29 @@ final class DefinedClient implements WorkloadClient {
 
     @Override
     public Optional<Advice> error() {
-        return shared.mocks.variables().error().or(shared.variables::error).or(shared.databaseMistakes::error);
+        return shared.mocks.variables().error().or(shared.variables::error).or(shared.mistakes::error);
+    }
+
+    @Override
+    public Optional<Advice> hopeless(boolean isConclusive) {
+        return shared.mistakes.hopeless(isConclusive);
     }
 
     @Override
     public List<String> warnings() {
-        List<String> warnings = new ArrayList<>(shared.variables.warnings());
+        List<String> warnings = new ArrayList<>(shared.mistakes.warnings());
+        warnings.addAll(shared.variables.warnings());
         warnings.addAll(shared.mocks.warnings());
-        warnings.addAll(shared.databaseMistakes.warnings());
         return warnings;
     }
 
     @Override
     public void setUp(Exchange exchange) {
         // The nodes share their database, so it is set up only once.
-        boolean isFirstNode = exchange.node().equals(Template.part(shared.constants.get(NODES), List.of("0")));
+        boolean isFirstNode = exchange.node().equals(Template.part(shared.constants.get(Template.NODES), List.of("0")));
         if (definition
                 .setUp()
-                .filter(setUp -> isFirstNode || !(setUp.form() instanceof RequestForm.ToDatabase))
+                .filter(setUp -> isFirstNode || sent(setUp).spec().service().isEmpty())
                 .isEmpty()) {
             exchange.ok(null);
             return;
@@ -111,22 +122,10 @@ final class DefinedClient implements WorkloadClient {
         }
     }
 
-    DatabaseMistakes databaseMistakes() {
-        return shared.databaseMistakes;
-    }
-
-    /** Whether a check expects a single value from this request, and not a list. */
-    boolean readsOneValue(Request request) {
-        return definition.checks().checks().stream()
-                .flatMap(check -> check.data().stream())
-                .anyMatch(data -> data.isReadBy(request.name())
-                        && data.type().readsOneValue(data.roles().getOrDefault(request.name(), "")));
-    }
-
     /** Each client logs in before its first request. */
     private void logIn(Request login, Op op, Exchange exchange, Runnable next) {
         Map<String, @Nullable Object> variables = variables(op, null, null);
-        Consumer<DefinedResponse> loggedIn = response -> {
+        Consumer<Response> loggedIn = response -> {
             Filled result = result(login, variables, response);
             if (result.problem().isPresent()) {
                 exchange.refuse(LOGIN_FAILED + result.problem().get());
@@ -139,7 +138,7 @@ final class DefinedClient implements WorkloadClient {
     }
 
     /** If a login does not succeed, for whatever reason, the op fails, because its own request is never sent. */
-    private static PreparedRequest<DefinedResponse> asLogin(PreparedRequest<DefinedResponse> call) {
+    private static PreparedRequest<Response> asLogin(PreparedRequest<Response> call) {
         return (node, done) -> call.send(node, reply -> {
             if (reply.problem().isEmpty()) {
                 done.accept(reply);
@@ -155,7 +154,7 @@ final class DefinedClient implements WorkloadClient {
         Object key = isKeyed ? RequestOrder.key(op.value()) : null;
         Object value = isKeyed ? Template.part(op.value(), List.of("1")) : op.value();
         Map<String, @Nullable Object> variables = variables(op, key, value);
-        Consumer<DefinedResponse> next = response -> {
+        Consumer<Response> next = response -> {
             Filled filled = result(request, variables, response);
             if (filled.problem().isPresent()) {
                 exchange.unusableReply(filled.problem().get());
@@ -176,7 +175,7 @@ final class DefinedClient implements WorkloadClient {
         prepare(request, variables, exchange, call -> {
             if (request.isTwice()) {
                 String other = shared.clients.secondNodeOfProcess(op.process());
-                exchange.callTwice(call, other, response -> response.defaultResult(value), next);
+                exchange.callTwice(call, other, response -> defaultResult(request, response, value), next);
             } else {
                 exchange.call(call, next);
             }
@@ -190,8 +189,8 @@ final class DefinedClient implements WorkloadClient {
         variables.putAll(shared.constants);
         // A request with the name topology has no result, and goes on sending $topology.
         results.forEach((name, result) -> variables.put(name, result == null ? shared.constants.get(name) : result));
-        variables.put(KEY, key);
-        variables.put(VALUE, value);
+        variables.put(Template.KEY, key);
+        variables.put(Template.VALUE, value);
         return variables;
     }
 
@@ -200,29 +199,43 @@ final class DefinedClient implements WorkloadClient {
             Request request,
             Map<String, ? extends @Nullable Object> variables,
             Exchange exchange,
-            Consumer<PreparedRequest<DefinedResponse>> next) {
-        if (request.form() instanceof RequestForm.OverHttp http) {
-            for (String name : http.spec().pathVariables()) {
-                boolean isResult = definition.requests().containsKey(name) && !name.equals(request.name());
-                if (isResult && variables.get(name) == null) {
-                    exchange.refuse("the path needs $" + name + ", but this client has no result of " + name);
-                    return;
-                }
+            Consumer<PreparedRequest<Response>> next) {
+        RequestForm.Sent sent = sent(request);
+        for (String name : sent.spec().pathVariables()) {
+            boolean isResult = definition.requests().containsKey(name) && !name.equals(request.name());
+            if (isResult && variables.get(name) == null) {
+                exchange.refuse("the path needs $" + name + ", but this client has no result of " + name);
+                return;
             }
         }
         Use use = new Use("the request " + request.name(), "the request was not sent", "correct the variable");
-        Filled fields = shared.variables.fill(request.send(), variables, use, Need.REQUIRED);
+        Filled fields = shared.variables.fill(sent.spec().template(), variables, use, Need.REQUIRED);
         if (fields.problem().isPresent()) {
             exchange.refuse(fields.problem().get());
-        } else {
-            next.accept(request.form().prepare(request, (ObjectNode) EdnJson.of(fields.value()), exchange, this));
+            return;
         }
+        Transport<Integer> transport = transports.computeIfAbsent(
+                sent.protocol().key(),
+                key -> Objects.requireNonNull(shared.transports.get(key)).apply(exchange.client()));
+        JsonNode values = EdnJson.of(fields.value());
+        next.accept((node, done) -> transport.send(node, sent.number(), values, done));
+    }
+
+    private static RequestForm.Sent sent(Request request) {
+        if (request.form() instanceof RequestForm.Sent sent) {
+            return sent;
+        }
+        throw new IllegalStateException("No client sends " + request.name());
+    }
+
+    private @Nullable Object defaultResult(Request request, Response response, @Nullable Object sent) {
+        return response.defaultResult(sent, shared.singleValueReads.contains(request.name()));
     }
 
     /** The value of an op that succeeded. */
-    private Filled result(Request request, Map<String, @Nullable Object> variables, DefinedResponse response) {
+    private Filled result(Request request, Map<String, @Nullable Object> variables, Response response) {
         if (request.result().isEmpty()) {
-            return new Filled(response.defaultResult(variables.get(VALUE)), Optional.empty());
+            return new Filled(defaultResult(request, response, variables.get(Template.VALUE)), Optional.empty());
         }
         Map<String, @Nullable Object> known = new TreeMap<>(variables);
         response.addVariables(known);
@@ -230,13 +243,14 @@ final class DefinedClient implements WorkloadClient {
             return new Filled(request.result().get().with(known), Optional.empty());
         }
         String fix = "correct the variable";
-        if (response instanceof DefinedResponse.OfHttp && request.isReadOnly()) {
+        if (request.isReadOnly() && sent(request).protocol().keys().has("absent")) {
             fix += ", or if such a response means that there is no value, match it with absent";
         }
         String consequence = request.isReadOnly() ? "the op failed" : "the outcome of the op is indeterminate";
         Use use = new Use("the result of " + request.name(), consequence, fix);
-        Need need =
-                shared.variables.isWritten(variables.get(KEY)) ? Need.REQUIRED_AFTER_WRITE : Need.REQUIRED_BUT_LISTS;
+        Need need = shared.variables.isWritten(variables.get(Template.KEY))
+                ? Need.REQUIRED_AFTER_WRITE
+                : Need.REQUIRED_BUT_LISTS;
         return shared.variables.fill(request.result().get(), known, use, need);
     }
 }

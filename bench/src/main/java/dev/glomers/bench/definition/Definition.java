@@ -1,9 +1,12 @@
 package dev.glomers.bench.definition;
 
+import dev.glomers.bench.client.Client;
 import dev.glomers.bench.client.JsonEdn;
-import dev.glomers.bench.client.database.DatabaseMistakes;
+import dev.glomers.bench.client.Mistakes;
+import dev.glomers.bench.client.Transport;
 import dev.glomers.bench.client.http.mock.Mock;
 import dev.glomers.bench.client.http.mock.Mocks;
+import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.client.template.UnresolvedVariables;
 import dev.glomers.bench.generator.Generator;
 import dev.glomers.bench.random.Seed;
@@ -18,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -27,7 +31,8 @@ import java.util.function.Predicate;
  * @param setUp what each node gets before the first op
  * @param login what each client sends first
  * @param requests by name, in the order of the file
- * @param http the servers and mocks of a workload that sends HTTP requests; empty if it sends messages
+ * @param protocols how the requests are sent, by the keys of their protocols
+ * @param servers empty if the workload sends messages
  */
 record Definition(
         Optional<Integer> keys,
@@ -35,9 +40,10 @@ record Definition(
         Optional<Request> login,
         Map<String, Request> requests,
         WorkloadChecks checks,
-        Optional<Http> http)
+        Map<String, ProtocolRequests<?>> protocols,
+        Optional<Servers> servers,
+        List<Mock> mocks)
         implements WorkloadDefinition {
-    record Http(Servers servers, List<Mock> mocks) {}
 
     Definition {
         requests = Collections.unmodifiableMap(new LinkedHashMap<>(requests));
@@ -46,26 +52,29 @@ record Definition(
     @Override
     public NamedWorkload named(String name, String flag, String text) {
         return new NamedWorkload(
-                name,
-                flag,
-                Optional.of(text),
-                this::workload,
-                options -> SelfTest.warnings(this, options),
-                http.map(Http::servers));
+                name, flag, Optional.of(text), this::workload, options -> SelfTest.warnings(this, options), servers);
     }
 
     Workload workload(WorkloadOptions options) {
         Map<String, Object> constants = new TreeMap<>();
-        constants.put(DefinedClient.NODES, options.nodes());
-        constants.put(DefinedClient.TOPOLOGY, JsonEdn.body(options.topology().toJson(options.nodes())));
-        Mocks mocks = new Mocks(
-                http.map(Http::mocks).orElse(List.of()), options.seed().fork("mocks"));
+        constants.put(Template.NODES, options.nodes());
+        constants.put(Template.TOPOLOGY, JsonEdn.body(options.topology().toJson(options.nodes())));
+        Mocks mocked = new Mocks(mocks, options.seed().fork("mocks"));
+        Mistakes mistakes = new Mistakes();
+        Map<String, Function<Client, Transport<Integer>>> transports = new TreeMap<>();
+        protocols.forEach((key, each) -> transports.put(key, each.start(mistakes)));
         DefinedClient.Shared shared = new DefinedClient.Shared(
-                constants, options.clients(), mocks, new UnresolvedVariables(), new DatabaseMistakes());
+                constants,
+                options.clients(),
+                transports,
+                names(this::readsOneValue),
+                mocked,
+                new UnresolvedVariables(),
+                mistakes);
         Workload workload = Workload.of(() -> new DefinedClient(this, shared), ops(options), checks.checker(options))
                 .withIdempotent(names(Request::isReadOnly).toArray(String[]::new))
                 .withRule(order())
-                .withMocks(mocks.handlers());
+                .withMocks(mocked.servers(mistakes));
         return finalOps(options).map(workload::withFinalGenerator).orElse(workload);
     }
 
@@ -98,7 +107,15 @@ record Definition(
     Definition withFinalRequest(String name) {
         Map<String, Request> changed = new LinkedHashMap<>(requests);
         changed.computeIfPresent(name, (same, request) -> request.alsoAtEnd());
-        return new Definition(keys, setUp, login, changed, checks, http);
+        return new Definition(keys, setUp, login, changed, checks, protocols, servers, mocks);
+    }
+
+    /** Whether a check expects a single value from this request, and not a list. */
+    private boolean readsOneValue(Request request) {
+        return checks.checks().stream()
+                .flatMap(check -> check.data().stream())
+                .anyMatch(data -> data.isReadBy(request.name())
+                        && data.type().readsOneValue(data.roles().getOrDefault(request.name(), "")));
     }
 
     private RequestOrder order() {

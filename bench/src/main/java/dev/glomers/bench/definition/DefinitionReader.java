@@ -1,10 +1,18 @@
 package dev.glomers.bench.definition;
 
+import dev.glomers.bench.client.ClientProtocol;
+import dev.glomers.bench.client.WorkloadKeys;
+import dev.glomers.bench.client.database.Database;
+import dev.glomers.bench.client.http.HttpProtocol;
+import dev.glomers.bench.client.http.mock.Mock;
+import dev.glomers.bench.client.http.mock.MockReader;
 import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.text.Nearest;
+import dev.glomers.bench.workload.Servers;
 import dev.glomers.bench.yaml.KeyTable;
 import dev.glomers.bench.yaml.Yaml;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -12,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 
 /**
  * Reads the map {@code workload} of a YAML file, and reports its mistakes.
@@ -38,9 +47,10 @@ record DefinitionReader(Path directory) {
         Optional<Yaml.Mapping> written = workload.required(
                         "requests", REQUESTS, "write requests: and below it the first one")
                 .flatMap(value -> value.asMap(REQUESTS));
-        boolean isHttp = written.isPresent() && hasHttpRequest(written.get());
-        workload.allowOnly((isHttp ? WorkloadKeys.HTTP_WORKLOAD : WorkloadKeys.WORKLOAD).names());
-        RequestReader reader = new RequestReader(isHttp ? Optional.of(HttpReader.of(workload)) : Optional.empty());
+        boolean hasServers = written.isPresent() && hasRequestForServer(written.get());
+        workload.allowOnly(
+                WorkloadKeys.table(hasServers ? "http-workload" : "workload").names());
+        RequestReader reader = new RequestReader(workload, hasServers);
 
         Optional<Request> login = readLogin(workload, reader);
         if (written.isPresent() && written.get().entries().size() > MAX_REQUESTS) {
@@ -55,12 +65,10 @@ record DefinitionReader(Path directory) {
             requests.putAll(readRequests(workload, written.get(), reader));
             checkOrder(written.get(), requests);
         }
-        Optional<Definition.Http> http = reader.http()
-                .map(each -> new Definition.Http(
-                        each.servers().withDatabases(each.databases().references()), each.mocks()));
-        if (http.isPresent()) {
-            http.get().mocks().forEach(mock -> requests.put(mock.name(), Request.ofMockEffects(mock)));
-        }
+        List<Mock> mocks = hasServers ? MockReader.read(workload) : List.of();
+        mocks.forEach(mock -> requests.put(mock.name(), Request.ofMockEffects(mock)));
+        Optional<Servers> servers =
+                hasServers ? Optional.of(readServers(workload, mocks, reader.databases())) : Optional.empty();
 
         Optional<Yaml> check = workload.required("check", "the name of a check, such as check: set-full", "");
         if (check.isEmpty() || written.isEmpty()) {
@@ -72,7 +80,26 @@ record DefinitionReader(Path directory) {
         if (checks.isEmpty() || requests.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new Definition(keys, setUp, login, requests, checks.get(), http));
+        return Optional.of(
+                new Definition(keys, setUp, login, requests, checks.get(), reader.protocols(), servers, mocks));
+    }
+
+    private static Servers readServers(Yaml.Mapping workload, List<Mock> mocks, List<Servers.DatabaseName> databases) {
+        Database.checkEntries(workload);
+        KeyTable keys = WorkloadKeys.table("ready");
+        Optional<Yaml> request = workload.get("ready");
+        Yaml.Mapping ready = new Yaml.Mapping(workload.place(), Map.of());
+        if (request.orElse(null) instanceof Yaml.Mapping full) {
+            full.allowOnly(keys.names());
+            ready = full;
+            request = full.get(HttpProtocol.KEY);
+        }
+        return new Servers(
+                HttpProtocol.port(workload),
+                request.flatMap(HttpProtocol::request).map(Matcher::group),
+                keys.valueIn(ready, "within").asDuration().orElse(Duration.ZERO),
+                mocks.stream().map(Mock::server).distinct().toList(),
+                databases);
     }
 
     /** The self-test fills in each variable thousands of times. */
@@ -91,19 +118,19 @@ record DefinitionReader(Path directory) {
                         .count();
     }
 
-    private static boolean hasHttpRequest(Yaml.Mapping requests) {
+    private static boolean hasRequestForServer(Yaml.Mapping requests) {
         return requests.entries().values().stream()
                 .anyMatch(entry -> entry.value() instanceof Yaml.Mapping map && RequestReader.isForServer(map));
     }
 
     private static Optional<Request> readLogin(Yaml.Mapping workload, RequestReader reader) {
         Optional<Yaml.Mapping> login =
-                workload.get(HttpReader.LOGIN).flatMap(value -> value.asMap("a map of http, send and reply"));
+                workload.get(HttpProtocol.LOGIN).flatMap(value -> value.asMap("a map of http, send and reply"));
         if (login.isEmpty()) {
             return Optional.empty();
         }
-        warnOfIgnoredKeys(login.get(), WorkloadKeys.LOGIN);
-        return reader.read(HttpReader.LOGIN, login.get(), variablesFor(Set.of(), false), Map.of());
+        warnOfIgnoredKeys(login.get(), WorkloadKeys.table("login"));
+        return reader.read(HttpProtocol.LOGIN, login.get(), variablesFor(Set.of(), false), Map.of());
     }
 
     private static Optional<Request> readSetUp(Yaml.Mapping workload, RequestReader reader) {
@@ -111,14 +138,11 @@ record DefinitionReader(Path directory) {
         if (setUp.isEmpty()) {
             return Optional.empty();
         }
-        Optional<KeyTable> ofDatabase = reader.http().flatMap(http -> DatabaseReader.keysOf(setUp.get()));
-        if (ofDatabase.isPresent()) {
-            setUp.get().allowOnly(ofDatabase.get().names());
-        } else if (reader.http().isPresent()) {
-            setUp.get().allowOnly(WorkloadKeys.HTTP_REQUEST.names());
-            warnOfIgnoredKeys(setUp.get().only(WorkloadKeys.HTTP_REQUEST::has), WorkloadKeys.HTTP_SETUP);
-        } else {
-            setUp.get().allowOnly(WorkloadKeys.SETUP.names());
+        ClientProtocol<?> protocol = reader.protocolOf(setUp.get());
+        KeyTable keys = protocol == ClientProtocols.MESSAGES ? WorkloadKeys.table("setup") : protocol.keys();
+        setUp.get().allowOnly(keys.names());
+        if (protocol instanceof HttpProtocol) {
+            warnOfIgnoredKeys(setUp.get().only(keys::has), WorkloadKeys.table("http-setup"));
         }
         return reader.read("setup", setUp.get(), RequestReader.CONSTANTS, Map.of());
     }
@@ -136,30 +160,39 @@ record DefinitionReader(Path directory) {
     /** Leaves out the requests that have mistakes. */
     private static Map<String, Request> readRequests(
             Yaml.Mapping workload, Yaml.Mapping written, RequestReader reader) {
-        List<String> allowed = (reader.http().isPresent() ? WorkloadKeys.HTTP_REQUEST : WorkloadKeys.REQUEST).names();
+        List<String> usualKeys = reader.usualProtocol().keys().names();
         Map<String, Yaml> withResults = new LinkedHashMap<>();
         written.entries().forEach((name, entry) -> withResults.put(name, entry.value()));
-        workload.get(HttpReader.LOGIN).ifPresent(login -> withResults.put(HttpReader.LOGIN, login));
+        workload.get(HttpProtocol.LOGIN).ifPresent(login -> withResults.put(HttpProtocol.LOGIN, login));
         Set<String> variables = variablesFor(withResults.keySet(), workload.has("keys"));
 
         Map<String, Request> requests = new LinkedHashMap<>();
         written.entries().forEach((name, entry) -> {
-            Optional<Yaml.Mapping> map = entry.value().asMap("a map of " + String.join(", ", allowed));
+            Optional<Yaml.Mapping> map = entry.value().asMap("a map of " + String.join(", ", usualKeys));
             if (map.isPresent()) {
-                DatabaseReader.keysOf(map.get())
-                        .ifPresentOrElse(
-                                keys -> map.get().allowOnly(keys.names()),
-                                () -> map.get().allowOnly(allowed, HttpReader::otherKey));
+                KeyTable keys = reader.protocolOf(map.get()).keys();
+                map.get().allowOnly(keys.names(), key -> keys.has("send") ? otherKey(key) : "");
                 reader.read(name, map.get(), variables, withResults).ifPresent(request -> requests.put(name, request));
             }
         });
         return requests;
     }
 
+    /** What to write instead of a key that other tools have for a request. */
+    private static String otherKey(String key) {
+        if (key.equals("definite-errors")) {
+            return "write refused, with the statuses after which the request had no effect";
+        }
+        if (List.of("body", "data", "json").contains(key)) {
+            return "write send instead of " + key;
+        }
+        return key.matches("(?i)get|head|post|put|patch|delete|url|path") ? "write http: " + HttpProtocol.EXAMPLE : "";
+    }
+
     private static Set<String> variablesFor(Set<String> requests, boolean isKeyed) {
-        Set<String> names = new LinkedHashSet<>(List.of(DefinedClient.VALUE));
+        Set<String> names = new LinkedHashSet<>(List.of(Template.VALUE));
         if (isKeyed) {
-            names.add(DefinedClient.KEY);
+            names.add(Template.KEY);
         }
         names.addAll(Template.OF_OP);
         names.addAll(RequestReader.CONSTANTS);
@@ -169,7 +202,7 @@ record DefinitionReader(Path directory) {
 
     /** Adds the requests that the mocks answer to those of clients, since checks can refer to both by name. */
     private static Yaml.Mapping withMocks(Yaml.Mapping requests, Yaml.Mapping workload) {
-        if (!(workload.get(HttpReader.MOCKS).orElse(null) instanceof Yaml.Mapping servers)) {
+        if (!(workload.get(MockReader.MOCKS).orElse(null) instanceof Yaml.Mapping servers)) {
             return requests;
         }
         Yaml.Mapping all = requests;

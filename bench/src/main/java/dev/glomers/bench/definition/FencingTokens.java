@@ -51,10 +51,10 @@ record FencingTokens(Map<String, Optional<List<String>>> paths, List<String> war
         Set<String> fields = request.form().responseFields().keySet();
         Object result = request.result().isPresent()
                 ? request.result().get().fill(reference -> reference)
-                : fields.size() == 1 ? new Reference.Named(DefinedClient.REPLY, List.copyOf(fields)) : fields;
+                : fields.size() == 1 ? new Reference.Named(Template.REPLY, List.copyOf(fields)) : fields;
         boolean isPart = result instanceof Map<?, ?> map && map.containsKey(Keyword.of(TOKEN))
                 || result instanceof Set<?> names && names.contains(TOKEN);
-        return new Reference.Named(DefinedClient.REPLY, List.of(TOKEN)).equals(result)
+        return new Reference.Named(Template.REPLY, List.of(TOKEN)).equals(result)
                 ? Optional.of(List.of())
                 : isPart ? Optional.of(List.of(TOKEN)) : Optional.empty();
     }

@@ -1,5 +1,7 @@
 package dev.glomers.bench.definition;
 
+import dev.glomers.bench.client.WorkloadKeys;
+import dev.glomers.bench.client.WorkloadValues;
 import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.generator.Generators;
 import dev.glomers.bench.workload.CheckScope;
@@ -8,6 +10,7 @@ import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.ScopedChecker;
 import dev.glomers.bench.workload.Workload;
 import dev.glomers.bench.workload.WorkloadOptions;
+import dev.glomers.bench.yaml.KeyTable;
 import dev.glomers.bench.yaml.Yaml;
 import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.ClientExitChecker;
@@ -28,6 +31,7 @@ import java.util.Optional;
 record ProgramDefinition(ClientProgram program, Optional<WorkloadChecks> checks) implements WorkloadDefinition {
     static final String CLIENT = "client";
 
+    private static final KeyTable KEYS = WorkloadKeys.table("client-workload");
     private static final String OPERATIONS = "operations";
     private static final String CHECK = "check";
     private static final String KEYED = "keyed";
@@ -35,15 +39,10 @@ record ProgramDefinition(ClientProgram program, Optional<WorkloadChecks> checks)
 
     /** Returns empty after a mistake, which it has reported. */
     static Optional<WorkloadDefinition> read(Yaml.Mapping workload, Path directory) {
-        workload.allowOnly(WorkloadKeys.CLIENT_WORKLOAD.names(), ProgramDefinition::keyOfRequests);
+        workload.allowOnly(KEYS.names(), ProgramDefinition::keyOfRequests);
         Optional<String> service = workload.text(CLIENT, "the name of a service");
-        Optional<Duration> within =
-                WorkloadKeys.CLIENT_WORKLOAD.valueIn(workload, "within").asDuration();
-        boolean isKeyed = WorkloadKeys.CLIENT_WORKLOAD
-                .valueIn(workload, KEYED)
-                .asParsed("true or false", text -> Optional.of(text).filter(List.of("true", "false")::contains))
-                .map(Boolean::valueOf)
-                .orElse(false);
+        Optional<Duration> within = KEYS.valueIn(workload, "within").asDuration();
+        boolean isKeyed = WorkloadValues.isTrue(workload, KEYED);
         Yaml.Mapping operations = operations(workload);
         boolean reports = workload.has(OPERATIONS) || workload.has(CHECK) || isKeyed;
         Optional<WorkloadChecks> checks = reports ? checks(workload, operations, isKeyed, directory) : Optional.empty();
@@ -91,7 +90,7 @@ record ProgramDefinition(ClientProgram program, Optional<WorkloadChecks> checks)
         Request.Usage usage = new Request.Usage(1, false, Optional.empty(), Request.AtEnd.NO, false);
         Map<String, Request> requests = new LinkedHashMap<>();
         for (String name : operations.entries().keySet()) {
-            requests.put(name, new Request(name, none, none, new RequestForm.Reported(), Optional.empty(), usage));
+            requests.put(name, new Request(name, none, new RequestForm.Reported(), Optional.empty(), usage));
         }
         Yaml.Mapping asRequests =
                 new Yaml.Mapping(workload.place(), Map.of("requests", new Yaml.Entry(workload.place(), operations)));

@@ -9,10 +9,9 @@ import java.util.Optional;
  *
  * @param name the function of its ops
  * @param value draws the value of an op
- * @param send the body of a message without its type, or the fields of an HTTP request
  * @param result the value of an op that succeeded; if it is empty, the value follows from the form of the response
  */
-record Request(String name, Template value, Template send, RequestForm form, Optional<Template> result, Usage usage) {
+record Request(String name, Template value, RequestForm form, Optional<Template> result, Usage usage) {
     /** Whether each client sends the request after the last fault. */
     enum AtEnd {
         NO,
@@ -36,7 +35,6 @@ record Request(String name, Template value, Template send, RequestForm form, Opt
         Template none = values -> null;
         return new Request(
                 mock.name(),
-                none,
                 none,
                 new RequestForm.MockEffects(mock.undoes().map(Mock.Undo::route)),
                 Optional.empty(),
@@ -68,22 +66,19 @@ record Request(String name, Template value, Template send, RequestForm form, Opt
      * before.
      */
     boolean resultDependsOnResponse() {
-        if (result.isPresent()) {
-            return HttpReader.OF_REPLY.stream().anyMatch(result.get()::refersTo);
-        }
-        if (form instanceof RequestForm.OverHttp http && http.spec().whole().isPresent()) {
+        if (!(form instanceof RequestForm.Sent sent)) {
             return true;
         }
-        return form instanceof RequestForm.MockEffects
-                || form instanceof RequestForm.ToDatabase
-                || form instanceof RequestForm.Reported
-                || !form.responseFields().isEmpty();
+        if (result.isPresent()) {
+            return sent.spec().responseVariables().keySet().stream().anyMatch(result.get()::refersTo);
+        }
+        return sent.spec().hasResult();
     }
 
     /** This request, which each client also sends at the end. */
     Request alsoAtEnd() {
         return new Request(
-                name, value, send, form, result, new Usage(weight(), isTwice(), after(), AtEnd.ALSO, isReadOnly()));
+                name, value, form, result, new Usage(weight(), isTwice(), after(), AtEnd.ALSO, isReadOnly()));
     }
 
     /** Whether it is sent at any time during the test. */

@@ -1,11 +1,18 @@
 package dev.glomers.bench.definition;
 
-import dev.glomers.bench.client.Rpc;
-import dev.glomers.bench.client.Schema;
+import dev.glomers.bench.client.ClientProtocol;
+import dev.glomers.bench.client.RequestSource;
+import dev.glomers.bench.client.RequestSpec;
+import dev.glomers.bench.client.WorkloadKeys;
+import dev.glomers.bench.client.WorkloadValues;
+import dev.glomers.bench.client.http.HttpProtocol;
 import dev.glomers.bench.client.template.Template;
+import dev.glomers.bench.client.template.TemplateReader;
 import dev.glomers.bench.client.template.ValuePath;
-import dev.glomers.bench.text.Nearest;
+import dev.glomers.bench.workload.Servers;
+import dev.glomers.bench.workload.Workload;
 import dev.glomers.bench.yaml.Yaml;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -14,25 +21,53 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads one request of a workload, and reports its mistakes.
- *
- * @param http empty if the workload sends messages
- */
-record RequestReader(Optional<HttpReader> http) {
+/** Reads the requests of one workload, and reports their mistakes. */
+final class RequestReader {
     /** The variables that have one value during the whole test. */
-    static final List<String> CONSTANTS = List.of(DefinedClient.NODES, DefinedClient.TOPOLOGY);
+    static final List<String> CONSTANTS = List.of(Template.NODES, Template.TOPOLOGY);
 
     private static final int MAX_WEIGHT = 100;
-    private static final String MESSAGE = "a map with the message's type, such as {type: add, element: $value}";
-    private static final String TYPE = "type";
+    private static final String TIMEOUT = "timeout";
 
-    /** What a request sends, and in which form. */
-    record Sent(Template message, RequestForm form) {}
+    private final Yaml.Mapping workload;
+    private final ClientProtocol<?> usualProtocol;
+    private final Duration usualTimeout;
+
+    /** By the keys of the protocols. */
+    private final Map<String, ProtocolRequests<?>> protocols = new LinkedHashMap<>();
+
+    private final List<Servers.DatabaseName> databases = new ArrayList<>();
+
+    /** @param hasServers whether some request is in the protocol of a server, so that none can be a message */
+    RequestReader(Yaml.Mapping workload, boolean hasServers) {
+        this.workload = workload;
+        this.usualProtocol = hasServers ? new HttpProtocol() : ClientProtocols.MESSAGES;
+        this.usualTimeout = hasServers ? timeout(workload).orElse(Workload.DEFAULT_TIMEOUT) : Workload.DEFAULT_TIMEOUT;
+    }
+
+    /** The requests that have been read, by the keys of their protocols. */
+    Map<String, ProtocolRequests<?>> protocols() {
+        return protocols;
+    }
+
+    /** The servers that these requests name. */
+    List<Servers.DatabaseName> databases() {
+        return databases;
+    }
+
+    /** The protocol of a request that selects none. */
+    ClientProtocol<?> usualProtocol() {
+        return usualProtocol;
+    }
+
+    ClientProtocol<?> protocolOf(Yaml.Mapping request) {
+        return usualProtocol == ClientProtocols.MESSAGES
+                ? usualProtocol
+                : ClientProtocols.selectedBy(request).orElse(usualProtocol);
+    }
 
     /**
      * Returns empty if the request has a mistake.
@@ -49,28 +84,41 @@ record RequestReader(Optional<HttpReader> http) {
             // The message must take the number from $value, since its own $unique would be a different one.
             known.remove(Template.UNIQUE);
         }
-        boolean isReadOnly = isTrue(map, "read-only");
+        boolean isReadOnly = WorkloadValues.isTrue(map, "read-only");
         TemplateReader reader = new TemplateReader(known, examples(map, value, requests), false);
-        Optional<Sent> read = http.isPresent() ? http.get().read(map, reader, isReadOnly) : message(map, reader);
-        if (read.isEmpty()) {
+        ClientProtocol<?> protocol = protocolOf(map);
+        Duration timeout = protocol.keys().has(TIMEOUT) ? timeout(map).orElse(usualTimeout) : usualTimeout;
+        Optional<RequestForm.Sent> sent = protocols
+                .computeIfAbsent(protocol.key(), key -> new ProtocolRequests<>(protocol))
+                .read(new RequestSource(name, map, workload, reader, isReadOnly, timeout));
+        if (sent.isEmpty()) {
             return Optional.empty();
         }
-        Sent sent = read.get();
-        Optional<Template> result = map.get("result").map(resultReader(reader, sent)::read);
-        return Optional.of(new Request(name, value, sent.message(), sent.form(), result, usage(map, isReadOnly)));
+        RequestSpec spec = sent.get().spec();
+        spec.service()
+                .ifPresent(service -> databases.add(new Servers.DatabaseName(
+                        service.text(), service.at(), service.place().path())));
+        Optional<Template> result = map.get("result").map(resultReader(reader, spec)::read);
+        return Optional.of(new Request(name, value, sent.get(), result, usage(map, isReadOnly)));
+    }
+
+    private static Optional<Duration> timeout(Yaml.Mapping map) {
+        Optional<Yaml> written = map.get(TIMEOUT);
+        Optional<Duration> timeout = written.flatMap(WorkloadValues::duration);
+        return timeout.filter(Duration::isZero).isPresent() ? written.get().refuse("a time above 0", "") : timeout;
     }
 
     /** Whether a request is written in the protocol of a server, and not as one of Maelstrom's messages. */
     static boolean isForServer(Yaml.Mapping request) {
-        return request.has(HttpReader.HTTP) || DatabaseReader.keysOf(request).isPresent();
+        return ClientProtocols.selectedBy(request).isPresent();
     }
 
     private static Request.Usage usage(Yaml.Mapping map, boolean isReadOnly) {
-        long weight = WorkloadKeys.REQUEST
+        long weight = WorkloadKeys.table("request")
                 .valueIn(map, "weight")
                 .asNumber(1, MAX_WEIGHT)
                 .orElse(1L);
-        boolean isTwice = isTrue(map, "twice");
+        boolean isTwice = WorkloadValues.isTrue(map, "twice");
         Optional<String> after = map.text("after", "the name of another request");
         return new Request.Usage((int) weight, isTwice, after, atEnd(map), isReadOnly);
     }
@@ -88,86 +136,32 @@ record RequestReader(Optional<HttpReader> http) {
     }
 
     /** The structure of the variables that a request has before it is sent. */
-    private static Map<String, @Nullable Object> examples(
-            Yaml.Mapping request, Template value, Map<String, Yaml> requests) {
+    private Map<String, @Nullable Object> examples(Yaml.Mapping request, Template value, Map<String, Yaml> requests) {
         Map<String, @Nullable Object> examples = new LinkedHashMap<>();
         Template.OF_OP.forEach(name -> examples.put(name, TemplateReader.NUMBER));
         // The result of a request hides a variable with its name.
         requests.forEach((name, written) -> {
             boolean hasValue = CONSTANTS.contains(name)
                     || !(written instanceof Yaml.Mapping map)
-                    || Stream.of("value", "reply", "result", DatabaseReader.SQL, DatabaseReader.REDIS)
-                            .anyMatch(map::has);
+                    || Stream.of("value", "reply", "result").anyMatch(map::has)
+                    // In a protocol without schemas, the whole response is the result.
+                    || !protocolOf(map).keys().has("reply");
             examples.put(name, hasValue ? ValuePath.Placeholder.UNKNOWN : ValuePath.Placeholder.NOTHING);
         });
-        examples.put(DefinedClient.KEY, TemplateReader.NUMBER);
+        examples.put(Template.KEY, TemplateReader.NUMBER);
         examples.put(
-                DefinedClient.VALUE,
+                Template.VALUE,
                 request.has("value") ? value.fill(reference -> TemplateReader.NUMBER) : ValuePath.Placeholder.NOTHING);
         return examples;
     }
 
-    private static Optional<Sent> message(Yaml.Mapping map, TemplateReader reader) {
-        Optional<Yaml.Mapping> send = map.required("send", MESSAGE, "").flatMap(message -> message.asMap(MESSAGE));
-        if (send.isEmpty()) {
-            return Optional.empty();
-        }
-        Optional<String> misspelled = Nearest.to(TYPE, send.get().entries().keySet());
-        String fix = misspelled.isPresent() ? "write type instead of " + misspelled.get() : "";
-        Optional<String> type =
-                send.get().required(TYPE, MESSAGE, fix).flatMap(text -> text.asText("the message's type, a string"));
-        if (type.isEmpty()) {
-            return Optional.empty();
-        }
-        Template message = reader.read(send.get().without(TYPE));
-        Rpc rpc = reply(type.get(), map.get("reply"), codes(map));
-        return Optional.of(new Sent(message, new RequestForm.AsMessage(rpc)));
-    }
-
-    private static TemplateReader resultReader(TemplateReader ofRequest, Sent sent) {
-        List<String> all = new ArrayList<>(List.of(DefinedClient.VALUE, DefinedClient.KEY));
+    private static TemplateReader resultReader(TemplateReader ofRequest, RequestSpec spec) {
+        List<String> all = new ArrayList<>(List.of(Template.VALUE, Template.KEY));
         all.addAll(Template.OF_OP);
         all.retainAll(ofRequest.names());
-        boolean isHttp = sent.form() instanceof RequestForm.OverHttp;
-        all.addAll(0, isHttp ? HttpReader.OF_REPLY : List.of(DefinedClient.REPLY));
+        all.addAll(0, spec.responseVariables().keySet());
         Map<String, @Nullable Object> examples = new LinkedHashMap<>(ofRequest.examples());
-        if (isHttp) {
-            examples.put(DefinedResponse.OfHttp.STATUS, TemplateReader.NUMBER);
-        } else if (sent.form() instanceof RequestForm.AsMessage) {
-            // Unlike the body of an HTTP response, a message can only have the fields of its schema.
-            Map<String, Object> fields = new LinkedHashMap<>();
-            sent.form().responseFields().keySet().forEach(name -> fields.put(name, ValuePath.Placeholder.UNKNOWN));
-            List.of(TYPE, "in_reply_to", "msg_id").forEach(name -> fields.put(name, ValuePath.Placeholder.UNKNOWN));
-            examples.put(DefinedClient.REPLY, fields);
-        }
+        examples.putAll(spec.responseVariables());
         return new TemplateReader(all, examples, false);
-    }
-
-    private static Set<Long> codes(Yaml.Mapping request) {
-        return request.get("definite-errors").stream()
-                .flatMap(list -> list.asList("a list of error codes, such as [1001]").stream())
-                .flatMap(code -> code.asNumber(0, Integer.MAX_VALUE).stream())
-                .collect(Collectors.toCollection(LinkedHashSet::new));
-    }
-
-    static boolean isTrue(Yaml.Mapping map, String key) {
-        return map.get(key)
-                .flatMap(it -> it.asParsed(
-                        "true or false", text -> Optional.of(text).filter(List.of("true", "false")::contains)))
-                .filter("true"::equals)
-                .isPresent();
-    }
-
-    /** @param form if it is empty, the reply has no fields, and the request's type with {@code _ok} at the end */
-    private static Rpc reply(String type, Optional<Yaml> form, Set<Long> definiteErrors) {
-        String replyType = type + "_ok";
-        Map<String, Schema> fields = new LinkedHashMap<>();
-        Optional<Yaml.Mapping> map =
-                form.flatMap(value -> value.asMap("a map of the response's fields, such as {value: int}"));
-        if (map.isPresent()) {
-            replyType = map.get().text("type", "the response's type, a string").orElse(replyType);
-            fields.putAll(SchemaReader.fields(map.get().without("type")));
-        }
-        return new Rpc(type, replyType, fields, definiteErrors);
     }
 }

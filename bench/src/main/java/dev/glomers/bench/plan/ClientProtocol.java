@@ -21,6 +21,6 @@ public sealed interface ClientProtocol {
             return new Messages();
         }
         Servers servers = workload.servers().get();
-        return new Http(servers.port(), servers.keepAlive());
+        return new Http(servers.port(), true);
     }
 }

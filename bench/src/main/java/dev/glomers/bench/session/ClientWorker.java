@@ -1,8 +1,9 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.client.Client;
+import dev.glomers.bench.client.Clients;
 import dev.glomers.bench.client.Exchange;
 import dev.glomers.bench.client.OnError;
-import dev.glomers.bench.client.Transport;
 import dev.glomers.bench.client.WorkloadClient;
 import dev.glomers.bench.interpreter.Interpreter.Worker;
 import dev.glomers.bench.workload.Workload;
@@ -12,21 +13,21 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the ops of one client on its node. A new process gets a new transport and a new {@link WorkloadClient}, unless
+ * Runs the ops of one client on its node. A new process gets a new {@link Client} and a new {@link WorkloadClient}, unless
  * the workload's clients are reusable.
  */
 final class ClientWorker implements Worker {
     private final String node;
     private final Workload workload;
-    private final Transports transports;
+    private final Clients clients;
     private @Nullable Connection connection;
 
-    private record Connection(int process, Transport<?, ?> transport, WorkloadClient client) {}
+    private record Connection(int process, Client client, WorkloadClient workloadClient) {}
 
-    ClientWorker(String node, Workload workload, Transports transports) {
+    ClientWorker(String node, Workload workload, Clients clients) {
         this.node = node;
         this.workload = workload;
-        this.transports = transports;
+        this.clients = clients;
     }
 
     @Override
@@ -34,14 +35,14 @@ final class ClientWorker implements Worker {
         Connection current = connection;
         if (current == null || current.process != op.process() && !workload.reusableClients()) {
             if (current != null) {
-                current.transport.close();
+                current.client.close();
             }
             current = new Connection(
-                    op.process(), transports.open(), workload.client().get());
+                    op.process(), clients.open(), workload.client().get());
             connection = current;
         }
         OnError onError = workload.onError().apply(op.f());
         long timeoutNanos = workload.timeout().toNanos();
-        current.client.invoke(op, new Exchange(current.transport, node, op.value(), onError, timeoutNanos, done));
+        current.workloadClient.invoke(op, new Exchange(current.client, node, op.value(), onError, timeoutNanos, done));
     }
 }

@@ -1,7 +1,7 @@
 package dev.glomers.bench.session;
 
-import dev.glomers.bench.client.MessageTransport;
-import dev.glomers.bench.client.RpcClient;
+import dev.glomers.bench.client.Client;
+import dev.glomers.bench.client.Clients;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.NodeControl;
 import dev.glomers.bench.plan.Readiness;
@@ -37,7 +37,7 @@ import tools.jackson.databind.node.ObjectNode;
 record Cluster(
         TestPlan plan,
         EventLoop loop,
-        Transports transports,
+        Clients clients,
         Map<String, TestNode> nodes,
         Optional<List<String>> initialMembers,
         NodeWarnings warnings)
@@ -172,10 +172,10 @@ record Cluster(
             done.accept(Keyword.of("started"));
             return;
         }
-        MessageTransport transport = new MessageTransport(transports.clients().open());
+        Client client = clients.open();
         Optional<RunningNode> life = node.running();
-        new SetupRequests(this).initialize(id, transport, problem -> {
-            transport.close();
+        new SetupRequests(this).initialize(id, client, problem -> {
+            client.close();
             if (!node.running().equals(life)) {
                 // A kill was aimed at this start.
                 done.accept(Keyword.of("killed"));
@@ -217,10 +217,10 @@ record Cluster(
 
     @Override
     public void ask(String id, ObjectNode request, Duration timeout, Consumer<Optional<ObjectNode>> done) {
-        RpcClient client = transports.clients().open();
+        Client client = clients.open();
         Timer giveUp = loop.schedule(timeout.toNanos(), () -> done.accept(Optional.empty()));
         long sentNanos = loop.nowNanos();
-        client.call(id, request, Long.MAX_VALUE / 2, answer -> {
+        client.messages().call(id, request, Long.MAX_VALUE / 2, answer -> {
             client.close();
             if (loop.nowNanos() - sentNanos < timeout.toNanos()) {
                 giveUp.cancel();

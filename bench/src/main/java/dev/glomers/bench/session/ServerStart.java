@@ -1,5 +1,6 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.client.Client;
 import dev.glomers.bench.client.http.HttpClient;
 import dev.glomers.bench.client.http.ReadinessProbe;
 import dev.glomers.bench.plan.Readiness;
@@ -38,7 +39,8 @@ final class ServerStart implements ReadinessProbe.Fixes {
         ReadinessProbe probe = new ReadinessProbe(port, request, this);
         for (String id : cluster.plan().nodesOf(role)) {
             unready.put(id, new Advice("it did not answer", ""));
-            probeUntilReady(probe, id, cluster.transports().clients().openHttp());
+            Client client = cluster.clients().open();
+            probeUntilReady(probe, id, client, new HttpClient(client));
         }
         awaitAll(timeout);
     }
@@ -86,11 +88,11 @@ final class ServerStart implements ReadinessProbe.Fixes {
         }
     }
 
-    private void probeUntilReady(ReadinessProbe probe, String id, HttpClient client) {
-        probe.probe(client, id, problem -> {
+    private void probeUntilReady(ReadinessProbe probe, String id, Client client, HttpClient http) {
+        probe.probe(http, id, problem -> {
             if (problem.isPresent()) {
                 unready.put(id, problem.get());
-                loop.schedule(PAUSE_NANOS, () -> probeUntilReady(probe, id, client));
+                loop.schedule(PAUSE_NANOS, () -> probeUntilReady(probe, id, client, http));
             } else {
                 unready.remove(id);
                 client.close();

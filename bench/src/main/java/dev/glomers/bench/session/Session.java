@@ -1,7 +1,5 @@
 package dev.glomers.bench.session;
 
-import dev.glomers.bench.client.Clients;
-import dev.glomers.bench.client.http.HttpDiagnostics;
 import dev.glomers.bench.plan.NetworkMode;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
@@ -60,7 +58,7 @@ public final class Session {
     private final Schedule schedule;
     private final Isolation isolation;
     private final NodeFactory nodes;
-    private final HttpDiagnostics diagnostics = new HttpDiagnostics();
+
     private final List<Warning> earlierWarnings = new ArrayList<>();
     private TestEvidence evidence = TestEvidence.NONE;
     private Map<String, TestNode> created = new LinkedHashMap<>();
@@ -167,7 +165,7 @@ public final class Session {
                 isolationWarnings(hasFailed).stream().map(Advice::text).toList());
         all.addAll(result.aboutTest());
         add(all, Warning.Kind.REMARK, workload.checker().warnings());
-        add(all, Warning.Kind.REMARK, diagnostics.warnings());
+
         add(all, Warning.Kind.REMARK, workload.client().get().warnings());
         add(all, Warning.Kind.REMARK, schedule.warnings());
         if (!schedule.isScripted()) {
@@ -303,12 +301,12 @@ public final class Session {
         nodes.checkPlan();
         NodeWarnings warnings = new NodeWarnings(recorder, this::elapsedNanos);
         earlierWarnings.forEach(warnings);
-        TestNetwork network = new TestNetwork(plan, loop, schedule, diagnostics);
+        TestNetwork network = new TestNetwork(plan, loop, schedule);
         Network wire = network.create(recorder, warnings, storm -> onStorm(storm, warnings));
         network.startMocks(wire, workload);
-        Transports transports = new Transports(plan, new Clients(loop, wire), diagnostics);
+
         created = nodes.create(wire, recorder, warnings);
-        Cluster cluster = new Cluster(plan, loop, transports, created, schedule.initialMembers(), warnings);
+        Cluster cluster = new Cluster(plan, loop, network.clients(wire), created, schedule.initialMembers(), warnings);
         WorkloadRun run = new WorkloadRun(workload, schedule, cluster, wire, recorder, nodes.mayRunAhead());
         Optional<MachineLoad> conditions = Optional.empty();
         History history;

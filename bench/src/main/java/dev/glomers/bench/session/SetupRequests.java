@@ -1,10 +1,9 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.client.Client;
 import dev.glomers.bench.client.Exchange;
-import dev.glomers.bench.client.MessageTransport;
 import dev.glomers.bench.client.OnError;
 import dev.glomers.bench.client.RpcClient;
-import dev.glomers.bench.client.Transport;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.sim.NodeProblem;
 import dev.glomers.bench.sim.Seconds;
@@ -22,28 +21,25 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Sends the requests that nodes must answer before a test can begin: Maelstrom's {@code init}, and a workload's setup.
  */
 record SetupRequests(Cluster cluster) {
-    private interface Request<T> {
+    private interface Request {
         /** @param done takes what is wrong with the response; empty if it is correct */
-        void send(String id, T transport, Consumer<Optional<NodeFailure>> done);
+        void send(String id, Client client, Consumer<Optional<NodeFailure>> done);
     }
 
     /** Sends {@code init} to all nodes of a role, and waits for their responses. */
     void initialize(Role role) throws NodeFailure, InterruptedException {
         long sentNanos = cluster.loop().nowNanos();
-        Supplier<MessageTransport> open =
-                () -> new MessageTransport(cluster.transports().clients().open());
+
         sendToEach(
                 cluster.plan().nodesOf(role),
-                open,
                 cluster.plan().startupTimeout(role),
-                (id, transport, done) -> initialize(id, transport, problem -> {
+                (id, client, done) -> initialize(id, client, problem -> {
                     if (problem.isEmpty()) {
                         reportInitTime(id, cluster.loop().nowNanos() - sentNanos);
                     }
@@ -52,7 +48,7 @@ record SetupRequests(Cluster cluster) {
     }
 
     /** Sends {@code init} to one node. The message lists the nodes of the same role. */
-    void initialize(String id, MessageTransport transport, Consumer<Optional<NodeFailure>> done) {
+    void initialize(String id, Client client, Consumer<Optional<NodeFailure>> done) {
         List<String> ofRole = cluster.plan().nodesOf(cluster.plan().roleOf(id));
         Duration timeout = initTimeout(id);
         ObjectNode body = Json.body("init").put("node_id", id);
@@ -62,13 +58,12 @@ record SetupRequests(Cluster cluster) {
                     .filter(ofRole::contains)
                     .forEach(body.putArray("initial_member_ids")::add);
         }
-        transport
-                .client()
+        client.messages()
                 .call(
                         id,
                         body,
                         timeout.toNanos(),
-                        response -> done.accept(failure(id, transport, timeout).problemOf(response)));
+                        response -> done.accept(failure(id, client, timeout).problemOf(response)));
     }
 
     private Duration initTimeout(String id) {
@@ -90,38 +85,33 @@ record SetupRequests(Cluster cluster) {
     /** Lets the workload prepare each node that serves clients. */
     void setUp(Workload workload) throws NodeFailure, InterruptedException {
         Duration timeout = workload.timeout();
-        Supplier<Transport<?, ?>> open = cluster.transports()::open;
-        sendToEach(cluster.plan().clients().nodes(), open, timeout, (id, transport, done) -> {
+
+        sendToEach(cluster.plan().clients().nodes(), timeout, (id, client, done) -> {
             Consumer<Completion> onEnd = completion -> {
-                SetupFailure failure = failure(id, transport, timeout);
+                SetupFailure failure = failure(id, client, timeout);
                 done.accept(
-                        transport instanceof MessageTransport
-                                ? failure.problemOf(completion)
-                                : failure.problemOfServer(completion));
+                        client.usesMessages() ? failure.problemOf(completion) : failure.problemOfServer(completion));
             };
-            workload.client()
-                    .get()
-                    .setUp(new Exchange(transport, id, null, OnError.TRUST_CODE, timeout.toNanos(), onEnd));
+            workload.client().get().setUp(new Exchange(client, id, null, OnError.TRUST_CODE, timeout.toNanos(), onEnd));
         });
     }
 
     /** Sends a request to these nodes at the same time, each from a new client, and waits for all responses. */
-    private <T extends Transport<?, ?>> void sendToEach(
-            List<String> ids, Supplier<T> open, Duration timeout, Request<T> request)
+    private void sendToEach(List<String> ids, Duration timeout, Request request)
             throws NodeFailure, InterruptedException {
         Map<String, Optional<NodeFailure>> problems = new TreeMap<>();
-        Map<String, T> opened = new LinkedHashMap<>();
+        Map<String, Client> opened = new LinkedHashMap<>();
         for (String id : ids) {
-            T transport = open.get();
-            opened.put(id, transport);
-            request.send(id, transport, problem -> problems.put(id, problem));
+            Client client = cluster.clients().open();
+            opened.put(id, client);
+            request.send(id, client, problem -> problems.put(id, problem));
         }
-        Predicate<Map.Entry<String, T>> isHopeless = each -> !problems.containsKey(each.getKey())
-                && cannotRespond(each.getKey(), each.getValue().clientId());
+        Predicate<Map.Entry<String, Client>> isHopeless = each -> !problems.containsKey(each.getKey())
+                && cannotRespond(each.getKey(), each.getValue().id());
         cluster.loop()
                 .runUntil(() -> problems.size() == ids.size()
                         || opened.entrySet().stream().anyMatch(isHopeless));
-        for (Map.Entry<String, T> each : opened.entrySet()) {
+        for (Map.Entry<String, Client> each : opened.entrySet()) {
             if (isHopeless.test(each)) {
                 SetupFailure silence = failure(each.getKey(), each.getValue(), timeout);
                 problems.put(each.getKey(), Optional.of(silence.describe()));
@@ -143,12 +133,12 @@ record SetupRequests(Cluster cluster) {
                 && node.lastSent().stream().noneMatch(message -> message.dest().equals(client));
     }
 
-    private SetupFailure failure(String id, Transport<?, ?> transport, Duration timeout) {
-        if (transport instanceof MessageTransport messages) {
-            RpcClient client = messages.client();
+    private SetupFailure failure(String id, Client client, Duration timeout) {
+        if (client.usesMessages()) {
+            RpcClient rpc = client.messages();
             return new SetupFailure(
-                    id, cluster.node(id), client.lastType(), client.id(), client.lastMsgId(), timeout.toNanos());
+                    id, cluster.node(id), rpc.lastType(), client.id(), rpc.lastMsgId(), timeout.toNanos());
         }
-        return new SetupFailure(id, cluster.node(id), "setup", transport.clientId(), 0, timeout.toNanos());
+        return new SetupFailure(id, cluster.node(id), "setup", client.id(), 0, timeout.toNanos());
     }
 }

@@ -1,10 +1,8 @@
 package dev.glomers.bench.session;
 
-import dev.glomers.bench.client.http.HttpDiagnostics;
-import dev.glomers.bench.client.http.HttpServer;
-import dev.glomers.bench.client.http.MockHandler;
-import dev.glomers.bench.client.http.mock.MockServer;
-import dev.glomers.bench.plan.ClientProtocol;
+import dev.glomers.bench.client.Clients;
+import dev.glomers.bench.client.ServiceNodes;
+import dev.glomers.bench.definition.ClientProtocols;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.random.Seed;
@@ -14,11 +12,14 @@ import dev.glomers.bench.sim.Network.HopDelay;
 import dev.glomers.bench.sim.NetworkLog;
 import dev.glomers.bench.sim.SegmentSplitter;
 import dev.glomers.bench.workload.Workload;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 
 /** Builds the simulated network of a test, with its latency, its addresses and its mocks. */
-record TestNetwork(TestPlan plan, EventLoop loop, Schedule schedule, HttpDiagnostics diagnostics) {
+record TestNetwork(TestPlan plan, EventLoop loop, Schedule schedule) {
     /** @param onStorm is called if the nodes send messages without end while no virtual time passes */
     Network create(SessionRecorder recorder, NodeWarnings warnings, Consumer<EndlessNodes> onStorm) {
         boolean isVirtual = plan.clock() == Clock.VIRTUAL;
@@ -30,6 +31,7 @@ record TestNetwork(TestPlan plan, EventLoop loop, Schedule schedule, HttpDiagnos
                 schedule.deliveryPolicy(),
                 isVirtual ? log.and(new StormWarning(plan.nodes(), loop, onStorm)) : log);
         network.connections().add(new Hosts(plan).addresses());
+        network.connections().labelWith(ClientProtocols::label);
         if (plan.settings().environment().splitsTcp()) {
             network.connections().changePieces(new SegmentSplitter(new Seed(plan.seed()).fork("pieces")));
         }
@@ -48,11 +50,16 @@ record TestNetwork(TestPlan plan, EventLoop loop, Schedule schedule, HttpDiagnos
     /** Starts a server for each mock role. The workload defines how the server responds. */
     void startMocks(Network network, Workload workload) {
         Hosts hosts = new Hosts(plan);
-        boolean keepAlive = plan.protocol() instanceof ClientProtocol.Http http && http.keepAlive();
+
         for (String name : hosts.mocks()) {
-            MockHandler routes = Objects.requireNonNull(workload.mocks().get(name), name);
-            MockServer server = new MockServer(name, routes, hosts.addresses(), diagnostics);
-            HttpServer.start(loop, network.connections(), name, hosts.addressOfMock(name), keepAlive, server);
+            Objects.requireNonNull(workload.mocks().get(name), name)
+                    .start(loop, network.connections(), hosts.addressOfMock(name), hosts.addresses());
         }
+    }
+
+    Clients clients(Network network) {
+        Map<String, List<String>> nodes = new LinkedHashMap<>();
+        plan.nodeRoles().forEach(role -> nodes.put(role.name(), plan.nodesOf(role)));
+        return new Clients(loop, network, new ServiceNodes(nodes, plan.clients().nodes()), new Seed(plan.seed()));
     }
 }

@@ -1,5 +1,6 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.client.WorkloadClient;
 import dev.glomers.bench.interpreter.Interpreter;
 import dev.glomers.bench.interpreter.Interpreter.Worker;
 import dev.glomers.bench.nemesis.Faults;
@@ -42,7 +43,7 @@ record WorkloadRun(
         List<Worker> workers = new ArrayList<>();
         ClientAssignment clients = cluster.plan().clients();
         for (int client = 0; client < clients.concurrency(); client++) {
-            Worker worker = new ClientWorker(clients.nodeOfClient(client), workload, cluster.transports());
+            Worker worker = new ClientWorker(clients.nodeOfClient(client), workload, cluster.clients());
             workers.add(schedule.clientWorker(worker, workload));
         }
         workers.add(schedule.nemesisWorker(faults));
@@ -89,10 +90,11 @@ record WorkloadRun(
         boolean areCrashesFinal = cluster.plan().hasProcesses() && !schedule.restartsNodes();
         List<TestNode> serving =
                 cluster.plan().clients().nodes().stream().map(cluster::node).toList();
+        WorkloadClient anyClient = workload.client().get();
         interpreter.run(() -> (areCrashesFinal && haveCrashed(serving))
-                || fatalConfigError(false).isPresent());
-        failOn(workload.client().get().error());
-        failOn(fatalConfigError(schedule.faults().isEmpty()).map(why -> why.after("No request succeeded: ")));
+                || hopeless(anyClient, false).isPresent());
+        failOn(anyClient.error());
+        failOn(hopeless(anyClient, schedule.faults().isEmpty()).map(why -> why.after("No request succeeded: ")));
         recorder.info("Run complete, writing");
         return interpreter.history();
     }
@@ -109,11 +111,9 @@ record WorkloadRun(
         return hasCrashed;
     }
 
-    private Optional<Advice> fatalConfigError(boolean isConclusive) {
+    private Optional<Advice> hopeless(WorkloadClient client, boolean isConclusive) {
         // The few requests of a scenario may all fail.
-        return schedule.isScripted()
-                ? Optional.empty()
-                : cluster.transports().diagnostics().fatalConfigError(isConclusive);
+        return schedule.isScripted() ? Optional.empty() : client.hopeless(isConclusive);
     }
 
     private static void failOn(Optional<Advice> mistake) throws NodeFailure {

@@ -4,17 +4,13 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The TCP connections of a client whose protocol only needs a stream of bytes. */
-public final class ClientSockets implements Connector {
-    private static final int FIRST_PORT = 60_000;
-    private static final int PORTS = 5_000;
-
+/** The machine of a client on the simulated network, and its TCP connections. */
+public final class ClientSockets implements Network.Receiver {
     private final Connections connections;
+    private final String id;
     private final String address;
     /** By their local endpoints. */
     private final Map<String, SimulatedSocket> open = new TreeMap<>();
-
-    private int opened;
 
     public interface Listener {
         void connected();
@@ -23,13 +19,25 @@ public final class ClientSockets implements Connector {
 
         /** @param why a clause such as {@code the connection was reset} */
         void lost(String why);
+
+        /** The server has closed its side of the connection. */
+        default void ended() {
+            lost("the connection was closed");
+        }
+
+        default void refused() {
+            lost("the connection was refused");
+        }
     }
 
-    /** One connection. Its listener hears nothing after {@link #close}. */
+    /** One connection. Its listener hears nothing after {@link #close} or {@link #reset}. */
     public interface Socket {
         void send(byte[] bytes);
 
         void close();
+
+        /** Closes the connection with an RST, so that the server stops sending. */
+        void reset();
     }
 
     private final class SimulatedSocket implements Socket {
@@ -51,28 +59,60 @@ public final class ClientSockets implements Connector {
 
         @Override
         public void close() {
+            end(Segment.Kind.END);
+        }
+
+        @Override
+        public void reset() {
+            end(Segment.Kind.RESET);
+        }
+
+        private void end(Segment.Kind kind) {
             if (open.remove(from, this)) {
-                connections.send(new Segment(from, to, Segment.Kind.END));
+                connections.send(new Segment(from, to, kind));
             }
         }
     }
 
-    /** @param address that of a machine which has joined the network, and passes its segments to {@link #receive} */
-    public ClientSockets(Connections connections, String address) {
+    /**
+     * Joins the network.
+     *
+     * @param id such as {@code c7}
+     */
+    public ClientSockets(Connections connections, String id) {
         this.connections = connections;
-        this.address = address;
+        this.id = id;
+        // The other half of the addresses belongs to nodes.
+        int number = (1 << 15) + Integer.parseInt(id.substring(1)) % (1 << 15);
+        this.address = "198.18." + (number >> 8) + "." + (number & 0xff);
+        connections.join(id, address, this);
+    }
+
+    /** Opens connections from this range of local ports, in turn. The ranges of a machine must not overlap. */
+    public Connector fromPorts(int first, int count) {
+        return new Connector() {
+            private int opened;
+
+            @Override
+            public Socket connect(String node, int port, Listener listener) {
+                String from = address + ":" + (first + opened++ % count);
+                SimulatedSocket socket = new SimulatedSocket(from, connections.addressOf(node) + ":" + port, listener);
+                open.put(from, socket);
+                connections.send(new Segment(from, socket.to, Segment.Kind.CONNECT));
+                return socket;
+            }
+        };
+    }
+
+    /** Leaves the network. The machine's kernel closes the connections that are still open. */
+    public void close() {
+        connections.end(id);
     }
 
     @Override
-    public Socket connect(String node, int port, Listener listener) {
-        String from = address + ":" + (FIRST_PORT + opened++ % PORTS);
-        SimulatedSocket socket = new SimulatedSocket(from, connections.addressOf(node) + ":" + port, listener);
-        open.put(from, socket);
-        connections.send(new Segment(from, socket.to, Segment.Kind.CONNECT));
-        return socket;
-    }
+    public void receive(Packet packet) {}
 
-    /** Ignores a segment that belongs to none of these connections. */
+    @Override
     public void receive(Segment segment) {
         SimulatedSocket socket = open.get(segment.to());
         if (socket == null) {
@@ -81,9 +121,9 @@ public final class ClientSockets implements Connector {
         switch (segment.kind()) {
             case ACCEPTED -> socket.listener.connected();
             case BYTES -> socket.listener.received(Base64.getDecoder().decode(segment.base64()));
-            case END -> socket.listener.lost("the connection was closed");
+            case END -> socket.listener.ended();
             case RESET -> socket.listener.lost("the connection was reset");
-            case REFUSED -> socket.listener.lost("the connection was refused");
+            case REFUSED -> socket.listener.refused();
             default -> {}
         }
     }

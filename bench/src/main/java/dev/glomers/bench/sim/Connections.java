@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,7 @@ public final class Connections {
 
     private final IcmpRateLimit icmpRateLimit = new IcmpRateLimit();
     private @Nullable SegmentSplitter splitter;
+    private UnaryOperator<String> payloadLabels = payload -> "";
 
     Connections(EventLoop loop, Network network) {
         this.loop = loop;
@@ -74,6 +76,19 @@ public final class Connections {
      */
     public void changePieces(SegmentSplitter splitter) {
         this.splitter = splitter;
+    }
+
+    /**
+     * Names TCP payloads in journals, pictures and scenarios.
+     *
+     * @param labels takes the first bytes of a payload, with one character for each, and returns an empty string if it does not know their protocol
+     */
+    public void labelWith(UnaryOperator<String> labels) {
+        this.payloadLabels = labels;
+    }
+
+    Packet packetOf(String src, String dest, Segment segment) {
+        return Packet.ofSegment(src, dest, segment, payloadLabels);
     }
 
     boolean changesPieces() {
@@ -160,7 +175,7 @@ public final class Connections {
     }
 
     private void sendDatagram(String src, String dest, Segment segment) {
-        Packet packet = Packet.ofSegment(src, dest, segment);
+        Packet packet = packetOf(src, dest, segment);
         for (long delay : network.transmit(packet, true)) {
             loop.schedule(delay, () -> {
                 if (network.isDropped(src, dest)) {

@@ -6,6 +6,7 @@ import dev.glomers.wire.Message;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,8 +44,8 @@ public final class Packet {
     }
 
     /** The packet that stands for a segment in journals and pictures. It has only the segment's label, as its type. */
-    public static Packet ofSegment(String src, String dest, Segment segment) {
-        Packet packet = of(new Message(src, dest, Json.body(segment.label())));
+    public static Packet ofSegment(String src, String dest, Segment segment, UnaryOperator<String> payloads) {
+        Packet packet = of(new Message(src, dest, Json.body(segment.label(payloads))));
         packet.segmentKind = segment.kind();
         return packet;
     }

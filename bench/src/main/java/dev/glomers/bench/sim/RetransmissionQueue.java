@@ -88,7 +88,7 @@ final class RetransmissionQueue {
     }
 
     private InFlight transmit(Segment segment, long rtoNanos, boolean isFirstTransmission) {
-        Packet packet = Packet.ofSegment(sender.machine(), sender.peerMachine(), segment);
+        Packet packet = network.connections().packetOf(sender.machine(), sender.peerMachine(), segment);
         List<Long> delays = network.transmit(packet, isFirstTransmission);
         long now = loop.nowNanos();
         // If the network duplicates the packet, TCP ignores the later copy.

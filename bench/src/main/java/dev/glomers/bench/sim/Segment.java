@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -101,15 +102,17 @@ public record Segment(String from, String to, Kind kind, String base64) {
     /**
      * Its name in pictures and scenarios: {@code PUT /items/7}, {@code 200 OK}, {@code SET x 5} for Redis, else
      * {@code tcp 120 bytes}.
+     *
+     * @param payloads as in {@link Connections#labelWith}
      */
-    String label() {
+    String label(UnaryOperator<String> payloads) {
         if (kind == Kind.DATAGRAM) {
             return "udp " + length() + " bytes";
         }
         if (kind != Kind.BYTES) {
             return "tcp " + kind.name().toLowerCase(Locale.ROOT);
         }
-        String line = PayloadSummary.of(new String(beginning(MAX_BYTES), StandardCharsets.ISO_8859_1));
+        String line = payloads.apply(new String(beginning(MAX_BYTES), StandardCharsets.ISO_8859_1));
         boolean isText = !line.isBlank() && line.chars().allMatch(letter -> letter >= ' ' && letter <= '~');
         // A label is a word in JSON and in scenarios, without escapes.
         return isText

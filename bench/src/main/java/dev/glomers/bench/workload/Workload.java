@@ -2,7 +2,7 @@ package dev.glomers.bench.workload;
 
 import dev.glomers.bench.client.OnError;
 import dev.glomers.bench.client.WorkloadClient;
-import dev.glomers.bench.client.http.MockHandler;
+import dev.glomers.bench.client.http.mock.MockServer;
 import dev.glomers.bench.generator.Generator;
 import dev.glomers.bench.generator.OpRule;
 import dev.glomers.checkers.Checker;
@@ -34,7 +34,7 @@ public record Workload(
         Optional<Generator> finalGenerator,
         OpRule rule,
         Checker checker,
-        Map<String, MockHandler> mocks) {
+        Map<String, MockServer> mocks) {
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
     /** A workload without mocks. */
@@ -105,8 +105,8 @@ public record Workload(
         return new Workload(client, reusableClients, onError, timeout, generator, finalGenerator, rule, other, mocks);
     }
 
-    public Workload withMocks(Map<String, MockHandler> handlers) {
+    public Workload withMocks(Map<String, MockServer> servers) {
         return new Workload(
-                client, reusableClients, onError, timeout, generator, finalGenerator, rule, checker, handlers);
+                client, reusableClients, onError, timeout, generator, finalGenerator, rule, checker, servers);
     }
 }

@@ -28,7 +28,7 @@ class ExchangeTest {
 
     private final VirtualEventLoop loop = new VirtualEventLoop();
     private final Network network = Networks.withLatency(0, loop);
-    private final RpcClient client = new Clients(loop, network).open();
+    private final Client client = TestClients.on(loop, network).open();
     private final List<Completion> endings = new ArrayList<>();
 
     /** Connects a node that answers every request with these bodies. */
@@ -154,7 +154,9 @@ class ExchangeTest {
         exchange.ok(1);
         assertThrows(IllegalStateException.class, () -> exchange.ok(2));
         node();
-        client.call("n0", Json.body("read"), TIMEOUT, answer -> {});
-        assertThrows(IllegalStateException.class, () -> client.call("n0", Json.body("read"), TIMEOUT, answer -> {}));
+        client.messages().call("n0", Json.body("read"), TIMEOUT, answer -> {});
+        assertThrows(
+                IllegalStateException.class,
+                () -> client.messages().call("n0", Json.body("read"), TIMEOUT, answer -> {}));
     }
 }

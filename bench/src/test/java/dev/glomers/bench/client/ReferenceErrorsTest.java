@@ -59,13 +59,13 @@ class ReferenceErrorsTest {
     private static Completion playedAgain(Op op, @Nullable Map<?, ?> data) throws InterruptedException {
         VirtualEventLoop loop = new VirtualEventLoop();
         Network network = Networks.withLatency(0, loop);
-        RpcClient client = new Clients(loop, network).open();
+        Client client = TestClients.on(loop, network).open();
         ObjectNode reply = data != null && data.get(Keyword.of("body")) instanceof Map<?, ?> body ? json(body) : null;
         network.attach("n0", packet -> answer(network, reply));
         long msgId = reply == null ? 1 : reply.path("in_reply_to").asLong();
         List<Completion> endings = new ArrayList<>();
         for (long i = 1; i < msgId; i++) {
-            client.call("n0", Json.body("earlier"), 1, answer -> {});
+            client.messages().call("n0", Json.body("earlier"), 1, answer -> {});
             long asked = i;
             loop.schedule(2, () -> endings.add(Completion.ok(asked)));
             loop.runUntil(() -> !endings.isEmpty());

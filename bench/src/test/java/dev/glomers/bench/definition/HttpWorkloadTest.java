@@ -3,19 +3,18 @@ package dev.glomers.bench.definition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.client.Client;
 import dev.glomers.bench.client.Clients;
 import dev.glomers.bench.client.Exchange;
 import dev.glomers.bench.client.OnError;
+import dev.glomers.bench.client.TestClients;
 import dev.glomers.bench.client.WorkloadClient;
 import dev.glomers.bench.client.http.HttpAnswer;
 import dev.glomers.bench.client.http.HttpClient;
-import dev.glomers.bench.client.http.HttpDiagnostics;
 import dev.glomers.bench.client.http.HttpMessage;
 import dev.glomers.bench.client.http.HttpServer;
 import dev.glomers.bench.client.http.HttpServer.Answer;
-import dev.glomers.bench.client.http.HttpTransport;
 import dev.glomers.bench.client.http.KeepAlive;
-import dev.glomers.bench.client.http.mock.MockServer;
 import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.Addresses;
 import dev.glomers.bench.sim.Network;
@@ -36,6 +35,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,30 +46,25 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HttpWorkloadTest {
     private final VirtualEventLoop loop = new VirtualEventLoop();
     private final Network network = Networks.withLatency(1, loop);
+    private final Clients clients = TestClients.on(loop, network);
     /** Stands in for a node that calls a mock. */
-    private final HttpClient node = new HttpClient(loop, network.connections(), "c999");
+    private final HttpClient node = new HttpClient(clients.open());
 
-    private final Clients clients = new Clients(loop, network);
-    private final KeepAlive keepAlive = new KeepAlive(true);
-    private final HttpDiagnostics diagnostics = new HttpDiagnostics();
     private final List<HttpMessage> requests = new ArrayList<>();
+    private Supplier<List<String>> warnings = List::of;
 
     @TempDir
     private Path folder = Path.of("");
-
-    private HttpTransport openTransport() {
-        return new HttpTransport(clients.openHttp(), 8080, keepAlive, diagnostics);
-    }
 
     private WorkloadClient client(String requests) throws Exception {
         Path file = folder.resolve("shop.yaml");
         Files.writeString(file, "workload:\n  check: unique-ids\n" + requests.indent(2));
         Workload workload = WorkloadLoader.find(file.toString(), folder)
                 .create(WorkloadOptions.defaults(List.of("n0"), new Seed(0)));
-        workload.mocks().forEach((name, routes) -> {
-            MockServer server = new MockServer(name, routes, new Addresses(List.of("n0"), false), diagnostics);
-            HttpServer.start(loop, network.connections(), name, "198.18.127.1", true, server);
-        });
+        workload.mocks()
+                .forEach((name, server) ->
+                        server.start(loop, network.connections(), "198.18.127.1", new Addresses(List.of("n0"), false)));
+        warnings = workload.client().get()::warnings;
         return workload.client().get();
     }
 
@@ -84,20 +79,20 @@ class HttpWorkloadTest {
     }
 
     /** How an op ends: {@code ok 7}. */
-    private Completion completion(WorkloadClient client, HttpTransport transport, String f, boolean isReadOnly)
+    private Completion completion(WorkloadClient client, Client machine, String f, boolean isReadOnly)
             throws Exception {
         List<Completion> ends = new ArrayList<>();
         Op op = new Op(0, 0, OpType.INVOKE, 0, f, 7L, Map.of());
         client.invoke(
                 op,
                 new Exchange(
-                        transport, "n0", 7L, isReadOnly ? OnError.FAIL : OnError.TRUST_CODE, 1_000_000_000, ends::add));
+                        machine, "n0", 7L, isReadOnly ? OnError.FAIL : OnError.TRUST_CODE, 1_000_000_000, ends::add));
         loop.runUntil(() -> !ends.isEmpty());
         return ends.get(0);
     }
 
-    private String end(WorkloadClient client, HttpTransport transport, String f, boolean isReadOnly) throws Exception {
-        Completion end = completion(client, transport, f, isReadOnly);
+    private String end(WorkloadClient client, Client machine, String f, boolean isReadOnly) throws Exception {
+        Completion end = completion(client, machine, f, isReadOnly);
         return end.type().name().toLowerCase(Locale.ROOT)
                 + (end.type() == OpType.OK ? " " + Edn.write(end.value()) : "");
     }
@@ -121,10 +116,10 @@ class HttpWorkloadTest {
                   write: {value: 7, http: PUT /items, send: {value: $value}, refused: 409}
                   read: {http: GET /items, read-only: true, reply: {value: int}, absent: 404}
                 """);
-        HttpTransport transport = openTransport();
+        Client machine = clients.open();
         assertEquals(
                 write + " / " + read,
-                end(client, transport, "write", false) + " / " + end(client, transport, "read", true));
+                end(client, machine, "write", false) + " / " + end(client, machine, "read", true));
     }
 
     @ParameterizedTest
@@ -132,7 +127,7 @@ class HttpWorkloadTest {
     void theStatusTellsWhyARequestWasRefused(String status, String error) throws Exception {
         answer(status, "text/plain", "no");
         WorkloadClient client = client("requests:\n  write: {http: PUT /items, refused: [409, 503]}\n");
-        Completion end = completion(client, openTransport(), "write", false);
+        Completion end = completion(client, clients.open(), "write", false);
         assertEquals(error, Edn.write(Edn.at(end.extra().get(Keyword.of("error")), 0)));
     }
 
@@ -144,9 +139,9 @@ class HttpWorkloadTest {
                   write: {http: PUT /items}
                   page: {http: GET /, reply: text}
                 """);
-        HttpTransport transport = openTransport();
-        assertEquals("info", end(client, transport, "write", false));
-        assertEquals("ok \"<html>\"", end(client, transport, "page", false));
+        Client machine = clients.open();
+        assertEquals("info", end(client, machine, "write", false));
+        assertEquals("ok \"<html>\"", end(client, machine, "page", false));
     }
 
     @Test
@@ -157,9 +152,9 @@ class HttpWorkloadTest {
                 requests:
                   buy: {value: 7, http: POST /ä/$value?x=1, headers: {Authorization: Bearer $login}, result: $headers.content-type}
                 """);
-        HttpTransport transport = openTransport();
-        assertEquals("ok \"application/json\"", end(client, transport, "buy", false));
-        assertEquals("ok \"application/json\"", end(client, transport, "buy", false));
+        Client machine = clients.open();
+        assertEquals("ok \"application/json\"", end(client, machine, "buy", false));
+        assertEquals("ok \"application/json\"", end(client, machine, "buy", false));
         assertEquals(
                 List.of("POST /login", "POST /%C3%A4/7?x=1", "POST /%C3%A4/7?x=1"),
                 requests.stream().map(HttpMessage::start).toList());
@@ -176,7 +171,7 @@ class HttpWorkloadTest {
                 requests:
                   buy: {http: POST /orders}
                 """);
-        assertEquals("fail", end(client, openTransport(), "buy", false));
+        assertEquals("fail", end(client, clients.open(), "buy", false));
         assertEquals(1, requests.size());
     }
 
@@ -199,15 +194,15 @@ class HttpWorkloadTest {
             String status, String type, @Nullable String body, String cause, String fix) throws Exception {
         answer(status, type, body == null ? "" : body);
         WorkloadClient client = client("requests:\n  write: {http: PUT /items, reply: {id: any}}\n");
-        assertEquals(Optional.empty(), diagnostics.fatalConfigError(true));
-        end(client, openTransport(), "write", false);
-        assertEquals(Optional.empty(), diagnostics.fatalConfigError(false));
-        Advice obstacle = diagnostics.fatalConfigError(true).orElseThrow();
+        assertEquals(Optional.empty(), client.hopeless(true));
+        end(client, clients.open(), "write", false);
+        assertEquals(Optional.empty(), client.hopeless(false));
+        Advice obstacle = client.hopeless(true).orElseThrow();
         assertEquals(cause + "\n" + fix, obstacle.cause() + "\n" + obstacle.fix());
     }
 
     private String end(WorkloadClient client, String f) throws Exception {
-        return end(client, openTransport(), f, f.equals("read"));
+        return end(client, clients.open(), f, f.equals("read"));
     }
 
     /** The keys of a write, the body of a response with status 200, and how the op ends. */
@@ -256,7 +251,8 @@ class HttpWorkloadTest {
 
     @Test
     void aVariableThatSometimesResolvesIsAWarningAndOneThatNeverDoesIsAnError() throws Exception {
-        WorkloadClient client = client("requests:\n  read: {http: GET /, read-only: true, result: $reply.value}");
+        WorkloadClient client =
+                client("keep-alive: false\nrequests:\n  read: {http: GET /, read-only: true, result: $reply.value}");
         answer("200 OK", "application/json", "{\"val\": 1}");
         assertEquals("fail", end(client, "read"));
         assertEquals(
@@ -327,7 +323,7 @@ class HttpWorkloadTest {
     }
 
     private String remarks() {
-        return String.join("\n", diagnostics.warnings());
+        return String.join("\n", warnings.get());
     }
 
     @Test

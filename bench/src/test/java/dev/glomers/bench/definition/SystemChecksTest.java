@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.client.http.HttpMessage;
+import dev.glomers.bench.client.http.mock.MockReader;
 import dev.glomers.bench.client.http.mock.Mocks;
 import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.yaml.Problems;
@@ -109,8 +110,7 @@ final class SystemChecksTest {
                 (Yaml.Mapping) new YamlReader(new Problems("w.yaml")).read(yaml).orElseThrow();
         Mocks mocks = new Mocks(MockReader.read(workload), new Seed(1));
         for (String path : paths) {
-            var unused = Objects.requireNonNull(mocks.handlers().get("bank"))
-                    .answer(new HttpMessage("POST " + path, Map.of(), ""));
+            var unused = mocks.answerAs("bank", new HttpMessage("POST " + path, Map.of(), ""));
         }
         return mocks;
     }

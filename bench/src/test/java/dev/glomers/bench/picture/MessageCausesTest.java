@@ -2,6 +2,7 @@ package dev.glomers.bench.picture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.glomers.bench.definition.ClientProtocols;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.sim.Segment;
@@ -154,7 +155,8 @@ final class MessageCausesTest {
         script.call(1000, 10, OpType.OK, 0, "add", 7L).call(20_000, 10, OpType.OK, 2, "read", List.of());
         now = 1_005_000_000;
         String command = "*3\r\n$4\r\nSADD\r\n$7\r\nnumbers\r\n$1\r\n7\r\n";
-        journal.sent(Packet.ofSegment("n0", "n2", Segment.of("198.18.0.1:6379", "198.18.0.3:10000", command)));
+        journal.sent(Packet.ofSegment(
+                "n0", "n2", Segment.of("198.18.0.1:6379", "198.18.0.3:10000", command), ClientProtocols::label));
         assertEquals("", cause(true));
     }
 

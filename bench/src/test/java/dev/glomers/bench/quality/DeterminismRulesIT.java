@@ -32,7 +32,7 @@ class DeterminismRulesIT {
             // A store is named after the time of day, and its pictures are drawn while the history is written.
             new Exemption("dev.glomers.bench.run", WALL_CLOCK, THREADS),
             // These have tables whose order never reaches a history, a verdict or a message.
-            new Exemption("dev.glomers.bench.definition.SchemaReader", HASH_ORDER),
+            new Exemption("dev.glomers.bench.client.SchemaReader", HASH_ORDER),
             new Exemption("dev.glomers.bench.plan.OptionType", HASH_ORDER),
             new Exemption("dev.glomers.bench.process.TestThreads", HASH_ORDER),
             new Exemption("dev.glomers.bench.replay.FlagParser", HASH_ORDER),

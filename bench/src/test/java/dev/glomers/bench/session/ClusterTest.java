@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.client.Clients;
-import dev.glomers.bench.client.http.HttpDiagnostics;
+import dev.glomers.bench.client.TestClients;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.TestPlan;
@@ -38,8 +38,8 @@ class ClusterTest {
     private final TestPlan plan = TestPlan.builder(Workloads.find("echo").orElseThrow())
             .equalNodes(new Launch.InThisJvm(List.of(), () -> node -> {}), List.of("n0"))
             .build();
-    private final Transports transports = new Transports(plan, new Clients(loop, network), new HttpDiagnostics());
-    private final Cluster cluster = new Cluster(plan, loop, transports, nodes, Optional.empty(), warnings);
+    private final Clients clients = TestClients.on(loop, network);
+    private final Cluster cluster = new Cluster(plan, loop, clients, nodes, Optional.empty(), warnings);
     private int lives;
     private boolean broken;
 

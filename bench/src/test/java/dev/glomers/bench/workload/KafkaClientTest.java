@@ -3,9 +3,9 @@ package dev.glomers.bench.workload;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.client.Clients;
+import dev.glomers.bench.client.Client;
 import dev.glomers.bench.client.Exchange;
-import dev.glomers.bench.client.RpcClient;
+import dev.glomers.bench.client.TestClients;
 import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.Networks;
@@ -36,7 +36,7 @@ class KafkaClientTest {
 
     private final VirtualEventLoop loop = new VirtualEventLoop();
     private final Network network = Networks.withLatency(0, loop);
-    private final RpcClient connection = new Clients(loop, network).open();
+    private final Client connection = TestClients.on(loop, network).open();
     private KafkaClient client = new KafkaClient(true);
     private final Deque<String> answers = new ArrayDeque<>();
     private final List<String> requests = new ArrayList<>();

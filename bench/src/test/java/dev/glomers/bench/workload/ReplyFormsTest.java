@@ -3,9 +3,9 @@ package dev.glomers.bench.workload;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.client.Clients;
+import dev.glomers.bench.client.Client;
 import dev.glomers.bench.client.Exchange;
-import dev.glomers.bench.client.RpcClient;
+import dev.glomers.bench.client.TestClients;
 import dev.glomers.bench.nodes.KafkaLogs;
 import dev.glomers.bench.nodes.KafkaNode;
 import dev.glomers.bench.nodes.Tampered;
@@ -43,7 +43,7 @@ import tools.jackson.databind.node.ObjectNode;
 class ReplyFormsTest {
     private final VirtualEventLoop loop = new VirtualEventLoop();
     private final Network network = Networks.withLatency(0, loop);
-    private final RpcClient connection = new Clients(loop, network).open();
+    private final Client connection = TestClients.on(loop, network).open();
 
     /** Answers everything with this body, which lacks only {@code in_reply_to}. */
     private void node(String answer) {

@@ -1,17 +1,29 @@
 package dev.glomers.runner.fuzz;
 
+import dev.glomers.bench.client.Client;
+import dev.glomers.bench.client.Clients;
 import dev.glomers.bench.client.JsonEdn;
+import dev.glomers.bench.client.Mistakes;
 import dev.glomers.bench.client.Reply;
+import dev.glomers.bench.client.ServiceNodes;
 import dev.glomers.bench.client.database.Database;
-import dev.glomers.bench.client.database.DatabaseMistakes;
+import dev.glomers.bench.client.database.DatabaseClient;
+import dev.glomers.bench.client.database.DatabaseConnection;
 import dev.glomers.bench.client.database.DatabaseRequest;
-import dev.glomers.bench.client.database.DatabaseTransport;
-import dev.glomers.bench.client.database.RedisCommands;
-import dev.glomers.bench.client.database.SqlDialect;
-import dev.glomers.bench.client.database.SqlTransaction;
+import dev.glomers.bench.client.database.DatabaseSession;
+import dev.glomers.bench.client.redis.RedisCommands;
+import dev.glomers.bench.client.redis.RedisProtocol;
+import dev.glomers.bench.client.sql.SqlDialect;
+import dev.glomers.bench.client.sql.SqlProtocol;
+import dev.glomers.bench.client.sql.SqlTransaction;
 import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.ClientSockets;
 import dev.glomers.bench.sim.Connector;
+import dev.glomers.bench.sim.Latency;
+import dev.glomers.bench.sim.Network;
+import dev.glomers.bench.sim.Network.DeliveryPolicy;
+import dev.glomers.bench.sim.Network.HopDelay;
+import dev.glomers.bench.sim.NetworkLog;
 import dev.glomers.bench.sim.VirtualEventLoop;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.wire.Json;
@@ -22,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -49,8 +62,7 @@ final class DatabaseAttack implements Connector, ClientSockets.Socket {
     }
 
     private void answer(char kind, String bytes) throws InterruptedException {
-        var services = new DatabaseTransport.Services(Map.of("db", List.of("db")), List.of("db"));
-        new DatabaseTransport("c1", loop, this, services, new Seed(1)).call("db", request(kind), replies::add);
+        send(kind);
         int sent = 0;
         for (runDueTasks(); replies.isEmpty() && sent < bytes.length(); runDueTasks()) {
             Objects.requireNonNull(listener).received(new byte[] {(byte) bytes.charAt(sent++)});
@@ -92,22 +104,33 @@ final class DatabaseAttack implements Connector, ClientSockets.Socket {
         };
     }
 
-    private static DatabaseRequest request(char kind) {
+    private void send(char kind) {
         boolean isTransaction = Character.isUpperCase(kind);
-        return switch (Character.toLowerCase(kind)) {
-            case 'p' -> request(sql(SqlDialect.POSTGRES, isTransaction), "[[1]]");
-            case 'm' -> request(sql(SqlDialect.MYSQL, isTransaction), "[[1]]");
+        switch (Character.toLowerCase(kind)) {
+            case 'p' -> send(SqlProtocol::session, sql(SqlDialect.POSTGRES, isTransaction), "[[1]]");
+            case 'm' -> send(SqlProtocol::session, sql(SqlDialect.MYSQL, isTransaction), "[[1]]");
             default ->
-                request(
+                send(
+                        RedisProtocol::session,
                         new RedisCommands(isTransaction, List.of()),
                         "[[\"LINSERT\", \"k\"], [\"ZSCORE\", \"k\", \"m\"]]");
-        };
+        }
     }
 
-    private static DatabaseRequest request(DatabaseRequest.Operation operation, String values) {
+    private <O> void send(BiFunction<DatabaseConnection, O, DatabaseSession<O>> sessions, O operation, String values) {
+        Network unused = new Network(
+                loop,
+                new Latency(Latency.Distribution.CONSTANT, 0),
+                HopDelay.NONE,
+                DeliveryPolicy.drawn(new Seed(1).stream()),
+                NetworkLog.NONE);
+        ServiceNodes services = new ServiceNodes(Map.of("db", List.of("db")), List.of("db"));
+        Client client = new Clients(loop, unused, services, new Seed(1)).open();
         Database database = new Database("db", 1, "app", "secret", "");
-        return new DatabaseRequest(
-                "request", database, Duration.ofSeconds(1), operation, Json.parse(values), new DatabaseMistakes());
+        var request = new DatabaseRequest<>(
+                "request", database, Optional.empty(), Duration.ofSeconds(1), operation, names -> null);
+        new DatabaseClient<>(client, this, new Mistakes(), sessions)
+                .call("db", request, Json.parse(values), replies::add);
     }
 
     /** The second statement of a transaction sends back a column, beside a list. */
@@ -141,6 +164,11 @@ final class DatabaseAttack implements Connector, ClientSockets.Socket {
     @Override
     public void send(byte[] bytes) {
         hasWritten |= new String(bytes, StandardCharsets.ISO_8859_1).contains(WRITE);
+    }
+
+    @Override
+    public void reset() {
+        close();
     }
 
     @Override

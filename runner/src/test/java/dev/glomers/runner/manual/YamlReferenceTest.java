@@ -4,8 +4,8 @@ import static dev.glomers.runner.manual.GeneratedSection.code;
 import static dev.glomers.runner.manual.GeneratedSection.described;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.glomers.bench.client.WorkloadKeys;
 import dev.glomers.bench.compose.ComposeSystem;
-import dev.glomers.bench.definition.WorkloadKeys;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.OptionDomain;
 import dev.glomers.bench.plan.TestOption;

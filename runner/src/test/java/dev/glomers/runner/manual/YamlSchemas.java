@@ -8,8 +8,11 @@ import static dev.glomers.runner.manual.SchemaNotation.listOf;
 import static dev.glomers.runner.manual.SchemaNotation.ofType;
 import static dev.glomers.runner.manual.SchemaNotation.parse;
 
+import dev.glomers.bench.client.ClientProtocol;
+import dev.glomers.bench.client.WorkloadKeys;
+import dev.glomers.bench.client.http.HttpProtocol;
 import dev.glomers.bench.compose.ComposeSystem;
-import dev.glomers.bench.definition.WorkloadKeys;
+import dev.glomers.bench.definition.ClientProtocols;
 import dev.glomers.bench.definition.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.system.ReadyMade;
@@ -99,7 +102,9 @@ final class YamlSchemas {
         definitions.put("workload-definition", workloadDefinition());
         definitions.put(
                 "names-a-protocol",
-                anyOf(Stream.of("http", "sql", "redis").map(YamlSchemas::having).toList()));
+                anyOf(ClientProtocols.OF_SERVERS.stream()
+                        .map(protocol -> having(protocol.key()))
+                        .toList()));
         definitions.put("server-request", byProtocol("http-request"));
         definitions.put("server-setup", byProtocol("http-setup"));
         definitions.put("isolation", enumOf(List.of("read-committed", "repeatable-read", "serializable")));
@@ -140,11 +145,13 @@ final class YamlSchemas {
     /** A request to a database if it names one, and otherwise this kind of HTTP request. */
     private static ObjectNode byProtocol(String ofHttp) {
         ObjectNode schema = parse(ofHttp);
-        for (String protocol : List.of("redis", "sql")) {
-            schema = Json.object()
-                    .set("if", having(protocol))
-                    .set("then", parse(protocol + "-request"))
-                    .set("else", schema);
+        for (ClientProtocol<?> protocol : ClientProtocols.OF_SERVERS) {
+            if (!(protocol instanceof HttpProtocol)) {
+                schema = Json.object()
+                        .set("if", having(protocol.key()))
+                        .set("then", parse(protocol.keys().name()))
+                        .set("else", schema);
+            }
         }
         return schema;
     }

@@ -1,6 +1,7 @@
 package dev.glomers.bench.client.database;
 
 import dev.glomers.bench.client.Cause;
+import dev.glomers.bench.client.Mistakes;
 import dev.glomers.bench.client.Reply;
 import dev.glomers.bench.sim.ClientSockets;
 import dev.glomers.bench.sim.Connector;
@@ -24,7 +25,7 @@ import tools.jackson.databind.JsonNode;
  * A connection that carries one request at a time, and stays open between requests. A protocol drives it with
  * {@link #send} and {@link #read}. It ends a request itself after a timeout or a lost connection, and never repeats one.
  */
-final class DatabaseConnection implements ClientSockets.Listener {
+public final class DatabaseConnection implements ClientSockets.Listener {
     private static final int MAX_RESPONSE_MIB = 64;
     /** A value of one byte in a response takes up to 200 bytes of memory. */
     private static final int MAX_RESPONSE_VALUES = 1_000_000;
@@ -34,6 +35,7 @@ final class DatabaseConnection implements ClientSockets.Listener {
     private final EventLoop loop;
     private final Supplier<ClientSockets.Socket> connect;
     private final String server;
+    private final Mistakes mistakes;
     private final List<Timer> timers = new ArrayList<>();
     private ClientSockets.Socket socket;
     private ByteBuffer input = ByteBuffer.allocate(0);
@@ -43,17 +45,17 @@ final class DatabaseConnection implements ClientSockets.Listener {
     private @Nullable Call call;
 
     /** The server does not speak the protocol. */
-    static final class MalformedException extends RuntimeException {
+    public static final class MalformedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        MalformedException(String message) {
+        public MalformedException(String message) {
             super(message);
         }
     }
 
     /** A request that has not ended yet. */
     private static final class Call {
-        private final DatabaseRequest request;
+        private final DatabaseRequest<?> request;
         private final Consumer<Reply<JsonNode>> done;
         private Runnable start;
         private boolean isSent;
@@ -62,22 +64,23 @@ final class DatabaseConnection implements ClientSockets.Listener {
         /** Decodes the next message, and returns what to do with it. */
         private @Nullable Function<ByteBuffer, Runnable> reader;
 
-        Call(DatabaseRequest request, Runnable start, Consumer<Reply<JsonNode>> done) {
+        Call(DatabaseRequest<?> request, Runnable start, Consumer<Reply<JsonNode>> done) {
             this.request = request;
             this.start = start;
             this.done = done;
         }
     }
 
-    DatabaseConnection(EventLoop loop, Connector sockets, String node, int port) {
+    DatabaseConnection(EventLoop loop, Connector sockets, String node, int port, Mistakes mistakes) {
         this.loop = loop;
+        this.mistakes = mistakes;
         this.server = node + ":" + port;
         this.connect = () -> sockets.connect(node, port, this);
         this.socket = connect.get();
     }
 
     /** Replaces the socket during the login, and runs {@code start} as soon as the new one is connected. */
-    void reconnect(Runnable start) {
+    public void reconnect(Runnable start) {
         socket.close();
         input = ByteBuffer.allocate(0);
         current().start = start;
@@ -85,7 +88,7 @@ final class DatabaseConnection implements ClientSockets.Listener {
     }
 
     /** Runs {@code start} as soon as the connection is established, and calls {@code done} once. */
-    void begin(DatabaseRequest request, Runnable start, Consumer<Reply<JsonNode>> done) {
+    void begin(DatabaseRequest<?> request, Runnable start, Consumer<Reply<JsonNode>> done) {
         cancelTimers();
         Call next = new Call(request, start, done);
         call = next;
@@ -115,12 +118,12 @@ final class DatabaseConnection implements ClientSockets.Listener {
         current().isSent = true;
     }
 
-    void send(byte[] bytes) {
+    public void send(byte[] bytes) {
         socket.send(bytes);
     }
 
     /** @param decoder throws a BufferUnderflowException if the message is incomplete */
-    <T> void read(Function<ByteBuffer, T> decoder, Consumer<T> next) {
+    public <T> void read(Function<ByteBuffer, T> decoder, Consumer<T> next) {
         current().reader = bytes -> {
             T message = decoder.apply(bytes);
             return () -> next.accept(message);
@@ -128,7 +131,7 @@ final class DatabaseConnection implements ClientSockets.Listener {
     }
 
     /** Counts values of the response before they are converted, and ends the request if there are too many. */
-    void countValues(int count) {
+    public void countValues(int count) {
         Call receiving = current();
         receiving.receivedValues += count;
         if (receiving.receivedValues > MAX_RESPONSE_VALUES) {
@@ -137,15 +140,17 @@ final class DatabaseConnection implements ClientSockets.Listener {
     }
 
     /** Runs a task later, unless the request ends first. */
-    void after(Duration delay, Runnable task) {
+    public void after(Duration delay, Runnable task) {
         timers.add(loop.schedule(delay.toNanos(), task));
     }
 
     /** Ends the request, and keeps the connection for the next one. */
-    void end(Reply<JsonNode> reply) {
+    public void end(Reply<JsonNode> reply) {
         Call ended = current();
         if (!isConnected) {
-            ended.request.mistakes().recordUnreached(ended.request.name(), server);
+            mistakes.recordUnreached(ended.request.name(), server);
+        } else if (reply instanceof Reply.Succeeded) {
+            mistakes.recordWorking(ended.request.name());
         }
         call = null;
         cancelTimers();
@@ -159,16 +164,20 @@ final class DatabaseConnection implements ClientSockets.Listener {
     }
 
     /** Ends the request and the connection. */
-    void abandon(Reply<JsonNode> reply) {
+    public void abandon(Reply<JsonNode> reply) {
         close();
         end(reply);
     }
 
     /** Ends a request that has had no effect, because of a mistake in the workload. */
-    void abandonForMistake(String error) {
-        DatabaseRequest request = current().request;
-        request.mistakes().record(request.name(), error);
+    public void abandonForMistake(String error) {
+        recordMistake(error);
         abandon(failed(ErrorCode.MALFORMED_REQUEST, error));
+    }
+
+    /** Records an error that points to a mistake in the current request. */
+    public void recordMistake(String error) {
+        mistakes.recordError(current().request.name(), error);
     }
 
     void close() {
@@ -177,11 +186,11 @@ final class DatabaseConnection implements ClientSockets.Listener {
         socket.close();
     }
 
-    static Reply<JsonNode> failed(ErrorCode code, String why) {
+    public static Reply<JsonNode> failed(ErrorCode code, String why) {
         return new Reply.Failed<>(new Cause.Described(code, why));
     }
 
-    static Reply<JsonNode> indeterminate(String why) {
+    public static Reply<JsonNode> indeterminate(String why) {
         return new Reply.Indeterminate<>(new Cause.Described(ErrorCode.CRASH, why));
     }
 
@@ -192,7 +201,7 @@ final class DatabaseConnection implements ClientSockets.Listener {
     @Override
     public void connected() {
         isConnected = true;
-        current().request.mistakes().recordReached(server);
+        mistakes.recordReached(server);
         current().start.run();
     }
 
@@ -213,7 +222,7 @@ final class DatabaseConnection implements ClientSockets.Listener {
             readMessages(receiving);
         } catch (MalformedException e) {
             String why = String.valueOf(e.getMessage());
-            receiving.request.mistakes().record(receiving.request.name(), server + ": " + why);
+            recordMistake(server + ": " + why);
             lost(why);
         }
     }

@@ -17,8 +17,8 @@ import tools.jackson.databind.node.DoubleNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
-/** Converts between the JSON values of a workload and the strings that all three kinds of databases exchange. */
-final class TextValues {
+/** Converts between the JSON values of a workload and the strings that databases exchange. */
+public final class TextValues {
     /** The only field of the object that stands for bytes that are not UTF-8. No string could be told from a text. */
     private static final String HEX_BYTES = "hex-bytes";
 
@@ -33,7 +33,7 @@ final class TextValues {
     private TextValues() {}
 
     /** What is sent for a value. */
-    static byte[] bytes(JsonNode value) {
+    public static byte[] bytes(JsonNode value) {
         JsonNode hex = value.path(HEX_BYTES);
         if (value.size() == 1 && hex.isString()) {
             String digits = hex.stringValue();
@@ -44,7 +44,7 @@ final class TextValues {
         return text(value).getBytes(StandardCharsets.UTF_8);
     }
 
-    static String text(JsonNode value) {
+    public static String text(JsonNode value) {
         String text = value.isString() ? value.stringValue() : Json.text(value);
         if (value.isNumber() && text.contains("E")) {
             BigDecimal number = new BigDecimal(text).stripTrailingZeros();
@@ -54,7 +54,7 @@ final class TextValues {
     }
 
     /** Empty if the bytes are not UTF-8. */
-    static Optional<String> utf8(byte[] bytes) {
+    public static Optional<String> utf8(byte[] bytes) {
         try {
             return Optional.of(StandardCharsets.UTF_8
                     .newDecoder()
@@ -66,23 +66,23 @@ final class TextValues {
     }
 
     /** @param ofText converts the bytes if they are UTF-8 */
-    static JsonNode ofBytes(byte[] bytes, Function<String, JsonNode> ofText) {
+    public static JsonNode ofBytes(byte[] bytes, Function<String, JsonNode> ofText) {
         return utf8(bytes)
                 .map(ofText)
                 .orElseGet(() -> Json.object().put(HEX_BYTES, HexFormat.of().formatHex(bytes)));
     }
 
     /** Whether {@link #bytes} may send something else for this value than its JSON. */
-    static boolean mayStandForBytes(JsonNode value) {
+    public static boolean mayStandForBytes(JsonNode value) {
         return value.size() == 1 && value.has(HEX_BYTES);
     }
 
-    static JsonNode ofString(String text) {
+    public static JsonNode ofString(String text) {
         return StringNode.valueOf(text);
     }
 
     /** A floating-point number. NaN and the infinities stay strings. */
-    static JsonNode ofFloat(String text) {
+    public static JsonNode ofFloat(String text) {
         return parse(text)
                 .map(json -> json.isBigDecimal()
                         ? DoubleNode.valueOf(json.decimalValue().doubleValue())
@@ -91,12 +91,12 @@ final class TextValues {
     }
 
     /** A JSON document or an exact number. Any other text stays a string. */
-    static JsonNode ofJson(String text) {
+    public static JsonNode ofJson(String text) {
         return parse(text).map(TextValues::withCanonicalNumbers).orElse(ofString(text));
     }
 
     /** An upper limit for the number of values in the JSON or in the array that the bytes may spell. */
-    static int maxValuesIn(byte[] bytes) {
+    public static int maxValuesIn(byte[] bytes) {
         int start = 0;
         while (start < bytes.length && Character.isWhitespace(bytes[start])) {
             start++;

@@ -1,4 +1,4 @@
-/** Clients of PostgreSQL, MySQL and Redis on the simulated network. Start at {@link dev.glomers.bench.client.database.DatabaseTransport}. */
+/** What the protocols of databases share: the entries of {@code databases}, and connections that carry one request at a time and stay open between requests. */
 @NullMarked
 package dev.glomers.bench.client.database;
 

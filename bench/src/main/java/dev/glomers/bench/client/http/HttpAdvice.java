@@ -70,7 +70,7 @@ final class HttpAdvice {
      * Explains a response that the client could not read. A lost connection shows no mistake, since a fault can end
      * one.
      */
-    static Optional<Advice> onFailure(HttpRequest request, String node, HttpAnswer answer) {
+    static Optional<Advice> onFailure(HttpRequestSpec request, String node, HttpAnswer answer) {
         String sent = "Node " + node + " answered " + request.name() + " with ";
         if (answer instanceof HttpAnswer.TooLarge) {
             return Optional.of(new Advice(
@@ -86,7 +86,7 @@ final class HttpAdvice {
         return Optional.empty();
     }
 
-    static Optional<Advice> onResponse(HttpRequest request, HttpMessage response, Outcome outcome) {
+    static Optional<Advice> onResponse(HttpRequestSpec request, HttpMessage response, Outcome outcome) {
         String name = request.name();
         String evidence = "The first response: " + response.quoted();
         if (outcome instanceof Outcome.Page) {
@@ -121,7 +121,7 @@ final class HttpAdvice {
         return Optional.of(new Advice(got, fixOfStatus(request, response.status()), evidence));
     }
 
-    private static String fixOfBody(HttpRequest request, HttpMessage response) {
+    private static String fixOfBody(HttpRequestSpec request, HttpMessage response) {
         if (request.isReadOnly() && NO_VALUE.contains(response.status())) {
             return fixOfStatus(request, response.status());
         }
@@ -131,7 +131,7 @@ final class HttpAdvice {
                         : ", or if the server guarantees that such a request has no effect, write refused: {body: ...}");
     }
 
-    private static String fixOfRedirect(HttpRequest request, HttpMessage response) {
+    private static String fixOfRedirect(HttpRequestSpec request, HttpMessage response) {
         if (response.header("location").startsWith("https:")) {
             return "turn off the redirect to HTTPS for the test";
         }
@@ -143,7 +143,7 @@ final class HttpAdvice {
                 : "write the path that it leads to, since clients do not follow it";
     }
 
-    private static String fixOfStatus(HttpRequest request, int status) {
+    private static String fixOfStatus(HttpRequestSpec request, int status) {
         String entry = status + " below " + request.name();
         if (request.isReadOnly() && NO_VALUE.contains(status)) {
             return "check the path; if it is right and this status means that there is no value, write absent: "

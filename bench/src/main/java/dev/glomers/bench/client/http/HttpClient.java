@@ -1,32 +1,29 @@
 package dev.glomers.bench.client.http;
 
+import dev.glomers.bench.client.Client;
 import dev.glomers.bench.sim.ClientSockets;
-import dev.glomers.bench.sim.Connections;
+import dev.glomers.bench.sim.Connector;
 import dev.glomers.bench.sim.EventLoop;
-import dev.glomers.bench.sim.Network.Receiver;
-import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.sim.Seconds;
-import dev.glomers.bench.sim.Segment;
-import dev.glomers.bench.sim.Segment.Kind;
 import dev.glomers.node.Timer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of the servers under test, on a machine of its own. It sends one request at a time, and follows no
+ * A client of the servers under test. It sends one request at a time, and follows no
  * redirects.
  *
  * <p>With keep-alive, a server may close an idle connection while a request is on its way. The client cannot tell this
  * from a server that executed the request and then crashed. So it repeats a read-only request on a new connection, and
  * reports any other request as indeterminate: repeating a write could apply it twice.
  */
-public final class HttpClient implements Receiver {
+public final class HttpClient {
     private static final int FIRST_PORT = 10_000;
     private static final int PORTS = 50_000;
     private static final int MAX_QUOTED_BYTES = 200;
@@ -42,12 +39,9 @@ public final class HttpClient implements Receiver {
     private static final long PROMPT_NANOS = 20 * NANOS_PER_MILLI;
 
     private final EventLoop loop;
-    private final Connections connections;
-    private final String id;
-    private final String address;
-    private final ClientSockets sockets;
+    private final Connector sockets;
     private final List<IdleConnection> idle = new ArrayList<>();
-    private int opened;
+
     private boolean isClosed;
     private @Nullable Call call;
 
@@ -58,8 +52,6 @@ public final class HttpClient implements Receiver {
             return new Options(port, timeoutNanos, new KeepAlive(false), false);
         }
     }
-
-    private record Connection(String node, String from, String to) {}
 
     private record IdleConnection(Connection connection, long sinceNanos, Timer expiry) {}
 
@@ -90,29 +82,11 @@ public final class HttpClient implements Receiver {
         }
     }
 
-    /** @param id {@code c7} */
-    public HttpClient(EventLoop loop, Connections connections, String id) {
-        this.loop = loop;
-        this.connections = connections;
-        this.id = id;
-        // The other half of the addresses belongs to nodes.
-        int number = (1 << 15) + Integer.parseInt(id.substring(1)) % (1 << 15);
-        this.address = "198.18." + (number >> 8) + "." + (number & 0xff);
-        this.sockets = new ClientSockets(connections, address);
-        connections.join(id, address, this);
-    }
-
-    public String id() {
-        return id;
-    }
-
-    /** The connections of this machine that speak other protocols. */
-    public ClientSockets sockets() {
-        return sockets;
-    }
-
-    public long nowNanos() {
-        return loop.nowNanos();
+    /** It is closed with its client, which must have no other HttpClient. */
+    public HttpClient(Client client) {
+        this.loop = client.loop();
+        this.sockets = client.machine().fromPorts(FIRST_PORT, PORTS);
+        client.onClose(this::close);
     }
 
     /** Sends a request, and calls {@code done} once. A request with an empty first line only connects. */
@@ -124,12 +98,12 @@ public final class HttpClient implements Receiver {
         }
         headers.putAll(request.headers());
         HttpMessage whole = new HttpMessage(request.start(), headers, request.body());
-        String to = connections.addressOf(node) + ":" + options.port;
+
         IdleConnection kept = idle.stream()
-                .filter(each -> each.connection.to.equals(to))
+                .filter(each -> each.connection.node.equals(node) && each.connection.port == options.port)
                 .findFirst()
                 .orElse(null);
-        Call next = new Call(whole, options, kept == null ? newConnection(node, to) : kept.connection, done);
+        Call next = new Call(whole, options, kept == null ? new Connection(node, options.port) : kept.connection, done);
         call = next;
         next.timers.add(loop.schedule(options.timeoutNanos, () -> timeOut(next)));
         if (kept == null) {
@@ -141,12 +115,9 @@ public final class HttpClient implements Receiver {
         }
     }
 
-    private Connection newConnection(String node, String to) {
-        return new Connection(node, address + ":" + (FIRST_PORT + opened++ % PORTS), to);
-    }
-
     private void connect(Call current) {
-        send(current.connection, Kind.CONNECT);
+        current.connection.socket =
+                sockets.connect(current.connection.node, current.connection.port, current.connection);
         KeepAlive keepAlive = current.options.keepAlive;
         if (keepAlive.isUsedAt(current.connection.node)) {
             current.timers.add(loop.schedule(Math.min(BLOCKED_NANOS, current.options.timeoutNanos / 2), () -> {
@@ -159,11 +130,7 @@ public final class HttpClient implements Receiver {
 
     private void transmit(Call current) {
         current.isSent = true;
-        connections.send(Segment.of(current.connection.from, current.connection.to, current.request.bytes()));
-    }
-
-    private void send(Connection connection, Kind kind) {
-        connections.send(new Segment(connection.from, connection.to, kind));
+        current.connection.socket().send(current.request.bytes().getBytes(StandardCharsets.ISO_8859_1));
     }
 
     private void timeOut(Call current) {
@@ -176,14 +143,13 @@ public final class HttpClient implements Receiver {
         }
     }
 
-    public void close() {
+    private void close() {
         if (call != null) {
             call.timers.forEach(Timer::cancel);
         }
         call = null;
         isClosed = true;
         List.copyOf(idle).forEach(this::forget);
-        connections.end(id);
     }
 
     boolean isClosed() {
@@ -212,7 +178,7 @@ public final class HttpClient implements Receiver {
         for (IdleConnection each : List.copyOf(idle)) {
             if (each.connection.equals(connection)) {
                 forget(each);
-                send(connection, Kind.END);
+                connection.socket().close();
             }
         }
     }
@@ -222,44 +188,63 @@ public final class HttpClient implements Receiver {
         idle.remove(kept);
     }
 
-    @Override
-    public void receive(Packet packet) {}
+    /** One connection. While it is idle, any event means that the server has closed it, or has sent bytes that answer no request. */
+    private final class Connection implements ClientSockets.Listener {
+        private final String node;
+        private final int port;
+        private ClientSockets.@Nullable Socket socket;
 
-    @Override
-    public void receive(Segment segment) {
-        if (call != null && segment.to().equals(call.connection.from)) {
-            receive(segment, call);
-            return;
+        Connection(String node, int port) {
+            this.node = node;
+            this.port = port;
         }
-        sockets.receive(segment);
-        // The server has closed an idle connection, or has sent bytes that answer no request.
-        for (IdleConnection each : List.copyOf(idle)) {
-            if (each.connection.from.equals(segment.to())) {
-                closeIdle(each.connection);
-            }
-        }
-    }
 
-    private void receive(Segment segment, Call current) {
-        switch (segment.kind()) {
-            case ACCEPTED -> {
+        ClientSockets.Socket socket() {
+            return Objects.requireNonNull(socket, "the connection was never opened");
+        }
+
+        @Override
+        public void connected() {
+            handle(current -> {
                 if (current.request.start().isEmpty()) {
                     endAndClose(current, new HttpAnswer.Lost("no request was sent", ""));
                 } else {
                     transmit(current);
                 }
-            }
-            case BYTES -> {
-                byte[] bytes = Base64.getDecoder().decode(segment.base64());
+            });
+        }
+
+        @Override
+        public void received(byte[] bytes) {
+            handle(current -> {
                 int quoted = Math.min(bytes.length, MAX_QUOTED_BYTES - current.received.length());
                 current.received += new String(bytes, 0, quoted, StandardCharsets.ISO_8859_1);
                 current.input.add(bytes);
                 parse(current, false);
+            });
+        }
+
+        @Override
+        public void ended() {
+            handle(current -> parse(current, true));
+        }
+
+        @Override
+        public void refused() {
+            handle(current -> endAndClose(current, new HttpAnswer.Unsent("the connection was refused")));
+        }
+
+        @Override
+        public void lost(String why) {
+            handle(current -> lose(current, why));
+        }
+
+        private void handle(Consumer<Call> event) {
+            if (call != null && call.connection == this) {
+                event.accept(call);
+            } else {
+                closeIdle(this);
             }
-            case END -> parse(current, true);
-            case REFUSED -> endAndClose(current, new HttpAnswer.Unsent("the connection was refused"));
-            case RESET -> lose(current, "the connection was reset");
-            default -> {}
         }
     }
 
@@ -271,7 +256,7 @@ public final class HttpClient implements Receiver {
             endAndClose(current, new HttpAnswer.Malformed(malformed.why(), current.received));
         } else if (result instanceof MessageParser.TooLarge) {
             // Only a reset stops the server from sending the rest.
-            send(current.connection, Kind.RESET);
+            current.connection.socket().reset();
             end(current, new HttpAnswer.TooLarge());
         } else if (isClosedByServer) {
             String when = current.received.isEmpty() ? "without a response" : "in the middle of the response";
@@ -295,7 +280,7 @@ public final class HttpClient implements Receiver {
             idle.add(new IdleConnection(connection, loop.nowNanos(), expiry));
             keepAlive.add(this);
         } else {
-            send(connection, Kind.END);
+            connection.socket().close();
         }
         end(current, new HttpAnswer.Reply(response.message()));
     }
@@ -307,8 +292,8 @@ public final class HttpClient implements Receiver {
             current.options.keepAlive.giveUpAt(current.connection.node);
         }
         if (mayHaveBeenStale && current.options.isReadOnly) {
-            send(current.connection, Kind.END);
-            current.connection = newConnection(current.connection.node, current.connection.to);
+            current.connection.socket().close();
+            current.connection = new Connection(current.connection.node, current.connection.port);
             current.idleSinceNanos = null;
             connect(current);
         } else {
@@ -321,7 +306,7 @@ public final class HttpClient implements Receiver {
     }
 
     private void endAndClose(Call current, HttpAnswer answer) {
-        send(current.connection, Kind.END);
+        current.connection.socket().close();
         end(current, answer);
     }
 

@@ -6,29 +6,17 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One request of a workload, with its variables filled in.
  *
- * @param name the name of the request in the workload, for messages to the user
  * @param fields the {@link #METHOD} and the {@link #PATH}, and optionally {@link #HEADERS} and a {@link #BODY}
  */
-public record HttpRequest(String name, Purpose purpose, HttpRequestSpec spec, ObjectNode fields) {
-    public static final String METHOD = "method";
-    public static final String PATH = "path";
-    public static final String HEADERS = "headers";
-    public static final String BODY = "body";
-
-    public enum Purpose {
-        /** The request has no effect, so a client may repeat it. */
-        READ,
-        WRITE
-    }
-
-    boolean isReadOnly() {
-        return purpose == Purpose.READ;
-    }
+record HttpRequest(JsonNode fields) {
+    static final String METHOD = "method";
+    static final String PATH = "path";
+    static final String HEADERS = "headers";
+    static final String BODY = "body";
 
     /** The message to send, with the cookies that the client has for its path. */
     HttpMessage message(CookieJar cookies, long nowNanos) {

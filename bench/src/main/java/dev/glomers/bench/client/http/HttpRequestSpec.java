@@ -1,8 +1,13 @@
 package dev.glomers.bench.client.http;
 
+import dev.glomers.bench.client.RequestSpec;
 import dev.glomers.bench.client.Schema;
 import dev.glomers.bench.client.http.ResponsePattern.Meaning;
+import dev.glomers.bench.client.template.Template;
+import dev.glomers.bench.client.template.TemplateReader;
+import dev.glomers.bench.client.template.ValuePath;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,17 +16,41 @@ import tools.jackson.databind.JsonNode;
 /**
  * How a request is sent over HTTP, and what a response means for its op. docs/reference/http.md has the table.
  *
- * @param patterns the entries of {@code ok}, {@code refused} and {@code absent}, in the order in which they are tried
- * @param fields what the JSON object of the response must have
- * @param whole the schema of a body that is no object; empty if it has fields, or if the workload does not describe it
+ * @param name the name of the request in the workload, for messages to the user
+ * @param isReadOnly whether the request has no effect, so that a client may repeat it
+ * @param template has the fields of an {@link HttpRequest}
  * @param pathVariables the names of the variables in the path, without those in the query
+ * @param patterns the entries of {@code ok}, {@code refused} and {@code absent}, in the order in which they are tried
+ * @param responseFields what the JSON object of the response must have
+ * @param whole the schema of a body that is no object; empty if it has fields, or if the workload does not describe it
  */
-public record HttpRequestSpec(
+record HttpRequestSpec(
+        String name,
+        boolean isReadOnly,
+        Template template,
+        List<String> pathVariables,
+        int port,
+        boolean keepsAlive,
         Duration timeout,
         List<ResponsePattern> patterns,
-        Map<String, Schema> fields,
-        Optional<Schema> whole,
-        List<String> pathVariables) {
+        Map<String, Schema> responseFields,
+        Optional<Schema> whole)
+        implements RequestSpec {
+
+    @Override
+    public boolean hasResult() {
+        return whole.isPresent() || !responseFields.isEmpty();
+    }
+
+    @Override
+    public Map<String, Object> responseVariables() {
+        Map<String, Object> examples = new LinkedHashMap<>();
+        examples.put(Template.REPLY, ValuePath.Placeholder.UNKNOWN);
+        examples.put(HttpResponse.STATUS, TemplateReader.NUMBER);
+        examples.put(Template.HEADERS, ValuePath.Placeholder.UNKNOWN);
+        return examples;
+    }
+
     Outcome outcome(HttpMessage response) {
         ResponseBody parsed = ResponseBody.of(response);
         Meaning named = patterns.stream()
@@ -51,10 +80,10 @@ public record HttpRequestSpec(
     }
 
     private Optional<String> problem(ResponseBody body) {
-        if (body.syntaxError().isPresent() && (whole.isPresent() || !fields.isEmpty())) {
+        if (body.syntaxError().isPresent() && hasResult()) {
             return Optional.of("JSON that cannot be parsed");
         }
-        for (Map.Entry<String, Schema> field : fields.entrySet()) {
+        for (Map.Entry<String, Schema> field : responseFields.entrySet()) {
             JsonNode value = body.json().get(field.getKey());
             if (value == null) {
                 return Optional.of("no field " + field.getKey());

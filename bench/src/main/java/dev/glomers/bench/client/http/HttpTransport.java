@@ -1,62 +1,76 @@
 package dev.glomers.bench.client.http;
 
 import dev.glomers.bench.client.Cause;
+import dev.glomers.bench.client.Client;
+import dev.glomers.bench.client.Mistakes;
 import dev.glomers.bench.client.Reply;
+import dev.glomers.bench.client.Response;
 import dev.glomers.bench.client.Transport;
+import dev.glomers.bench.sim.EventLoop;
+import dev.glomers.checkers.advice.Advice;
 import dev.glomers.wire.ErrorCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
 
 /** Sends the requests of one client over HTTP, and keeps the client's cookies. */
-public final class HttpTransport implements Transport<HttpRequest, HttpResponse> {
+final class HttpTransport implements Transport<HttpRequestSpec> {
     /** With these statuses, a service refuses a request because of its own state, and not because of the data. */
     private static final List<Integer> UNAVAILABLE = List.of(502, 503, 504);
 
+    private final EventLoop loop;
     private final HttpClient client;
-    private final int port;
     private final KeepAlive keepAlive;
-    private final HttpDiagnostics diagnostics;
+    private final Mistakes mistakes;
     private final CookieJar cookies = new CookieJar();
 
-    /** All transports of a test share one {@code keepAlive} and one {@code diagnostics}. */
-    public HttpTransport(HttpClient client, int port, KeepAlive keepAlive, HttpDiagnostics diagnostics) {
-        this.client = client;
-        this.port = port;
+    /** All transports of a test share one {@code keepAlive}. */
+    HttpTransport(Client client, KeepAlive keepAlive, Mistakes mistakes) {
+        this.loop = client.loop();
+        this.client = new HttpClient(client);
         this.keepAlive = keepAlive;
-        this.diagnostics = diagnostics;
+        this.mistakes = mistakes;
     }
 
     @Override
-    public String clientId() {
-        return client.id();
-    }
-
-    @Override
-    public void call(String node, HttpRequest request, Consumer<Reply<HttpResponse>> done) {
-        HttpMessage message = request.message(cookies, client.nowNanos());
-        HttpClient.Options options =
-                new HttpClient.Options(port, request.spec().timeout().toNanos(), keepAlive, request.isReadOnly());
+    public void send(String node, HttpRequestSpec request, JsonNode fields, Consumer<Reply<Response>> done) {
+        HttpMessage message = new HttpRequest(fields).message(cookies, loop.nowNanos());
+        long timeoutNanos = request.timeout().toNanos();
+        HttpClient.Options options = request.keepsAlive()
+                ? new HttpClient.Options(request.port(), timeoutNanos, keepAlive, request.isReadOnly())
+                : HttpClient.Options.withoutKeepAlive(request.port(), timeoutNanos);
         client.send(node, message, options, answer -> {
             if (answer instanceof HttpAnswer.Reply reply) {
-                cookies.store(message.path(), reply.message(), client.nowNanos());
-                Outcome outcome = request.spec().outcome(reply.message());
-                diagnostics.recordResponse(request, port, reply.message(), outcome);
-                done.accept(reply(reply.message(), outcome));
+                cookies.store(message.path(), reply.message(), loop.nowNanos());
+                Outcome outcome = request.outcome(reply.message());
+                recordResponse(request, reply, outcome);
+                done.accept(reply(request, reply.message(), outcome));
             } else {
-                diagnostics.recordFailure(request, node, port, answer);
+                HttpAdvice.protocolMismatch(request.port(), answer)
+                        .or(() -> HttpAdvice.onFailure(request, node, answer))
+                        .ifPresent(advice -> mistakes.count(advice.cause(), advice));
                 done.accept(withoutResponse(answer));
             }
         });
     }
 
-    private static Reply<HttpResponse> reply(HttpMessage response, Outcome outcome) {
+    private void recordResponse(HttpRequestSpec request, HttpAnswer.Reply reply, Outcome outcome) {
+        Optional<Advice> mistake = HttpAdvice.onResponse(request, reply.message(), outcome);
+        if (mistake.isPresent()) {
+            Advice advice = HttpAdvice.protocolMismatch(request.port(), reply).orElse(mistake.get());
+            mistakes.count(advice.cause(), advice);
+        } else if (!request.name().equals(HttpProtocol.LOGIN)) {
+            mistakes.recordValidResponse();
+        }
+    }
+
+    private static Reply<Response> reply(HttpRequestSpec request, HttpMessage response, Outcome outcome) {
         if (outcome instanceof Outcome.Ok ok) {
-            return new Reply.Succeeded<>(
-                    new HttpResponse(response.status(), response.headers(), Optional.of(ok.body())));
+            return new Reply.Succeeded<>(new HttpResponse(request, response, Optional.of(ok.body())));
         }
         if (outcome instanceof Outcome.Absent) {
-            return new Reply.Succeeded<>(new HttpResponse(response.status(), response.headers(), Optional.empty()));
+            return new Reply.Succeeded<>(new HttpResponse(request, response, Optional.empty()));
         }
         if (outcome instanceof Outcome.Refused) {
             ErrorCode code = UNAVAILABLE.contains(response.status())
@@ -68,7 +82,7 @@ public final class HttpTransport implements Transport<HttpRequest, HttpResponse>
         return new Reply.Indeterminate<>(new Cause.Described(ErrorCode.CRASH, problem + response.quoted()));
     }
 
-    private static Reply<HttpResponse> withoutResponse(HttpAnswer answer) {
+    private static Reply<Response> withoutResponse(HttpAnswer answer) {
         if (answer instanceof HttpAnswer.TimedOut) {
             return new Reply.Indeterminate<>(new Cause.Timeout());
         }
@@ -76,10 +90,5 @@ public final class HttpTransport implements Transport<HttpRequest, HttpResponse>
             return new Reply.Failed<>(new Cause.Described(ErrorCode.TEMPORARILY_UNAVAILABLE, unsent.why()));
         }
         return new Reply.Indeterminate<>(new Cause.Described(ErrorCode.CRASH, HttpAdvice.describe(answer)));
-    }
-
-    @Override
-    public void close() {
-        client.close();
     }
 }

@@ -12,7 +12,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * @param json null for an empty body, and a string for one that is not JSON
  * @param syntaxError why the body cannot be parsed although its content type says JSON
  */
-public record ResponseBody(JsonNode json, boolean isEmpty, Optional<String> syntaxError) {
+record ResponseBody(JsonNode json, boolean isEmpty, Optional<String> syntaxError) {
     static ResponseBody of(HttpMessage response) {
         if (response.body().isBlank()) {
             return new ResponseBody(JsonNodeFactory.instance.nullNode(), true, Optional.empty());

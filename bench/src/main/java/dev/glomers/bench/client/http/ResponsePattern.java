@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
  * @param body tests the parsed body
  * @param contains a string that the body must contain
  */
-public record ResponsePattern(
+record ResponsePattern(
         Meaning meaning, List<Long> statuses, Optional<Predicate<JsonNode>> body, Optional<String> contains) {
     /** If patterns with a body and of several meanings match a response, the first meaning in this order applies. */
     public enum Meaning {

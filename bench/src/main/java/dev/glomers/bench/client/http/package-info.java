@@ -1,7 +1,4 @@
-/**
- * HTTP/1.1 over the simulated network: a parser, a client that sends a workload's requests, and a server for mocks. The
- * code uses no sockets or threads, so it is deterministic.
- */
+/** HTTP/1.1 over the simulated network: the requests of a workload and what their responses mean, a parser, a client, and a server for mocks. Start at {@link dev.glomers.bench.client.http.HttpProtocol}. */
 @NullMarked
 package dev.glomers.bench.client.http;
 

@@ -13,7 +13,18 @@ import org.jspecify.annotations.Nullable;
 /** A value with places to fill in, such as {@code {from: $a|b|c, amount: $1..9}}. */
 @FunctionalInterface
 public interface Template {
+    // The variables that a request can use, besides the results of other requests.
+    String VALUE = "value";
+    String KEY = "key";
     String UNIQUE = "unique";
+    String NODES = "nodes";
+    String TOPOLOGY = "topology";
+
+    /** The body of a response, in {@code result}. */
+    String REPLY = "reply";
+
+    /** The headers of a message. Their names are in lower case. */
+    String HEADERS = "headers";
 
     /** Stands for parts of a value that any client can send. No text has it. */
     String OTHER = "\0";
@@ -38,6 +49,14 @@ public interface Template {
                     ? drawn.draw().apply(own)
                     : ((Reference.Named) reference).in(sender);
         });
+    }
+
+    static Template listOf(List<Template> items) {
+        return values -> {
+            List<@Nullable Object> list = new ArrayList<>();
+            items.forEach(item -> list.add(item.fill(values)));
+            return list;
+        };
     }
 
     /** Whether the template uses this variable, or a part of it. */

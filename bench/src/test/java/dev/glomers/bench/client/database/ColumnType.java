@@ -4,6 +4,7 @@ import static dev.glomers.bench.client.database.Requests.sql;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.glomers.bench.client.sql.SqlDialect;
 import dev.glomers.wire.Json;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.client.database.Requests.Request;
+import dev.glomers.bench.client.sql.SqlDialect;
 import dev.glomers.wire.Json;
 import java.util.ArrayList;
 import java.util.Collections;

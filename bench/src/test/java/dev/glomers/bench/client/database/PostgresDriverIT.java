@@ -3,6 +3,7 @@ package dev.glomers.bench.client.database;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.glomers.bench.client.database.Requests.Request;
+import dev.glomers.bench.client.sql.SqlDialect;
 import dev.glomers.wire.Json;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -1,5 +1,8 @@
 package dev.glomers.bench.client.database;
 
+import dev.glomers.bench.client.redis.RedisCommands;
+import dev.glomers.bench.client.sql.SqlDialect;
+import dev.glomers.bench.client.sql.SqlTransaction;
 import dev.glomers.wire.Json;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,13 +23,9 @@ final class Requests {
      *
      * @param statements empty for Redis
      */
-    record Request(DatabaseRequest.Operation operation, List<String> statements, JsonNode values) {
+    record Request(Object operation, List<String> statements, JsonNode values) {
         Request with(JsonNode value) {
             return new Request(operation, statements, Json.array().add(value));
-        }
-
-        DatabaseRequest to(Database database, DatabaseMistakes mistakes) {
-            return new DatabaseRequest("request", database, Duration.ofSeconds(1), operation, values, mistakes);
         }
     }
 

@@ -76,6 +76,11 @@ final class ScriptedServer implements TestClient.Network {
             }
 
             @Override
+            public void reset() {
+                close();
+            }
+
+            @Override
             public void close() {
                 events.clear();
             }

@@ -1,24 +1,35 @@
 package dev.glomers.bench.client.database;
 
 import dev.glomers.bench.client.Cause;
+import dev.glomers.bench.client.Client;
+import dev.glomers.bench.client.Mistakes;
 import dev.glomers.bench.client.Reply;
-import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.client.TestClients;
+import dev.glomers.bench.client.redis.RedisCommands;
+import dev.glomers.bench.client.redis.RedisProtocol;
+import dev.glomers.bench.client.sql.SqlProtocol;
+import dev.glomers.bench.client.sql.SqlTransaction;
 import dev.glomers.bench.sim.ClientSockets;
 import dev.glomers.bench.sim.Connector;
+import dev.glomers.bench.sim.Networks;
 import dev.glomers.bench.sim.VirtualEventLoop;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import tools.jackson.databind.JsonNode;
 
-/** A {@link DatabaseTransport} whose calls return their replies. */
+/** A client of SQL and Redis whose calls return their replies. */
 final class TestClient implements AutoCloseable {
     private final VirtualEventLoop loop = new VirtualEventLoop();
-    private final DatabaseMistakes mistakes = new DatabaseMistakes();
+    private final Mistakes mistakes = new Mistakes();
     private final Database database;
     private final Network network;
-    private final DatabaseTransport transport;
+    private final Client client =
+            TestClients.on(loop, Networks.withLatency(1, loop)).open();
+    private final DatabaseClient<SqlTransaction> sql;
+    private final DatabaseClient<RedisCommands> redis;
 
     interface Network extends Connector {
         /** Passes the next event to a {@link ClientSockets.Listener}. False if there will be none. */
@@ -28,14 +39,18 @@ final class TestClient implements AutoCloseable {
     TestClient(Network network, String user, String password, String name) {
         this.network = network;
         this.database = new Database("db", 1, user, password, name);
-        var services = new DatabaseTransport.Services(Map.of("db", List.of("db")), List.of("db"));
-        this.transport = new DatabaseTransport("c1", loop, network, services, new Seed(1));
+        this.sql = new DatabaseClient<>(client, network, mistakes, SqlProtocol::session);
+        this.redis = new DatabaseClient<>(client, network, mistakes, RedisProtocol::session);
     }
 
     /** Virtual time stands still as long as the network has events, so only a silent server causes a timeout. */
     Reply<JsonNode> call(Requests.Request request) {
         List<Reply<JsonNode>> replies = new ArrayList<>();
-        transport.call("db", request.to(database, mistakes), replies::add);
+        if (request.operation() instanceof SqlTransaction transaction) {
+            sql.call("db", toDatabase(transaction), request.values(), replies::add);
+        } else {
+            redis.call("db", toDatabase((RedisCommands) request.operation()), request.values(), replies::add);
+        }
         while (replies.isEmpty()) {
             if (network.deliver()) {
                 List<Boolean> isIdle = new ArrayList<>();
@@ -51,7 +66,12 @@ final class TestClient implements AutoCloseable {
         return replies.get(0);
     }
 
-    DatabaseMistakes mistakes() {
+    private <O> DatabaseRequest<O> toDatabase(O operation) {
+        return new DatabaseRequest<>(
+                "request", database, Optional.empty(), Duration.ofSeconds(1), operation, values -> null);
+    }
+
+    Mistakes mistakes() {
         return mistakes;
     }
 
@@ -88,6 +108,6 @@ final class TestClient implements AutoCloseable {
 
     @Override
     public void close() {
-        transport.close();
+        client.close();
     }
 }

@@ -74,6 +74,11 @@ final class UnixNetwork implements TestClient.Network {
         }
 
         @Override
+        public void reset() {
+            close();
+        }
+
+        @Override
         public void close() {
             try {
                 channel.close();

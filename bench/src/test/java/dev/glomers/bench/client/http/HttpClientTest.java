@@ -3,6 +3,7 @@ package dev.glomers.bench.client.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.glomers.bench.client.TestClients;
 import dev.glomers.bench.client.http.HttpServer.Answer;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.Network.Receiver;
@@ -28,7 +29,7 @@ class HttpClientTest {
 
     private HttpAnswer ask() throws InterruptedException {
         List<HttpAnswer> answers = new ArrayList<>();
-        new HttpClient(loop, network.connections(), "c0")
+        new HttpClient(TestClients.on(loop, network).open())
                 .send("n0", REQUEST, HttpClient.Options.withoutKeepAlive(80, 5 * SECOND), answers::add);
         boolean[] isLater = new boolean[1];
         loop.schedule(20 * SECOND, () -> isLater[0] = true);

@@ -3,6 +3,7 @@ package dev.glomers.bench.client.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.glomers.bench.client.TestClients;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.Network.Receiver;
 import dev.glomers.bench.sim.Networks;
@@ -22,7 +23,8 @@ class KeepAliveTest {
 
     private final VirtualEventLoop loop = new VirtualEventLoop();
     private final Network network = Networks.withLatency(1, loop);
-    private final HttpClient client = new HttpClient(loop, network.connections(), "c0");
+    private final HttpClient client =
+            new HttpClient(TestClients.on(loop, network).open());
     private final List<Segment> connects = new ArrayList<>();
     private KeepAlive keepAlive = new KeepAlive(true);
     private int requests;

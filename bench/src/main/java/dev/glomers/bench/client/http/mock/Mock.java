@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * What a mocked server does for one kind of request.
  *
  * @param server the host name by which nodes know the server
+ * @param keepsAlive whether that server keeps a connection open for later requests
  * @param name the name of the op that reads the effects
  * @param value the effect that a request has
  * @param sameFor requests for which this has the same value have one effect and get one response; if it is empty, each
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Mock(
         String server,
+        boolean keepsAlive,
         String name,
         MockRoute route,
         Template value,
@@ -29,7 +31,8 @@ public record Mock(
         Response response) {
     public static final String SILENT = "silent";
     public static final String LATE = "late";
-    public static final String QUERY = "query";
+    static final String QUERY = "query";
+    static final String BODY = "body";
 
     /** @param sometimes the faults of the mock: {@link #SILENT}, {@link #LATE}, or a status */
     public record Response(int status, Template body, Duration delay, List<String> sometimes) {}

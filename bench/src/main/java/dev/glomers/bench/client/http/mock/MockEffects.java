@@ -2,7 +2,6 @@ package dev.glomers.bench.client.http.mock;
 
 import dev.glomers.bench.client.JsonEdn;
 import dev.glomers.bench.client.http.HttpMessage;
-import dev.glomers.bench.client.http.HttpRequest;
 import dev.glomers.bench.client.http.HttpServer.Answer;
 import dev.glomers.bench.client.http.UrlEncoding;
 import dev.glomers.bench.client.template.Template;
@@ -134,9 +133,9 @@ final class MockEffects {
 
     private Map<String, @Nullable Object> names(HttpMessage request, Map<String, String> inRoute) {
         Map<String, @Nullable Object> names = new TreeMap<>();
-        names.put(HttpRequest.BODY, body(request));
+        names.put(Mock.BODY, body(request));
         names.put(Mock.QUERY, fields(request.query()));
-        names.put(HttpRequest.HEADERS, request.headers());
+        names.put(Template.HEADERS, request.headers());
         names.put(Template.UNIQUE, (long) standing.size() + undone.size());
         names.putAll(inRoute);
         return names;

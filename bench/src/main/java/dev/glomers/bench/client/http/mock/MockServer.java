@@ -1,44 +1,61 @@
 package dev.glomers.bench.client.http.mock;
 
-import dev.glomers.bench.client.http.HttpDiagnostics;
+import dev.glomers.bench.client.Mistakes;
 import dev.glomers.bench.client.http.HttpMessage;
 import dev.glomers.bench.client.http.HttpServer;
-import dev.glomers.bench.client.http.MockHandler;
 import dev.glomers.bench.sim.Addresses;
+import dev.glomers.bench.sim.Connections;
+import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.checkers.advice.Advice;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Serves the requests that nodes send to a mock role, and reports those that the mock does not understand. */
-public final class MockServer implements HttpServer.Handler {
+public final class MockServer {
     private final String name;
-    private final MockHandler routes;
-    private final Addresses nodes;
-    private final HttpDiagnostics diagnostics;
+    private final boolean keepsAlive;
+    private final Function<HttpMessage, Optional<HttpServer.Answer>> routes;
+    private final Mistakes mistakes;
 
-    public MockServer(String name, MockHandler routes, Addresses nodes, HttpDiagnostics diagnostics) {
+    /** @param routes returns empty if the mock has no route for a request */
+    MockServer(
+            String name,
+            boolean keepsAlive,
+            Function<HttpMessage, Optional<HttpServer.Answer>> routes,
+            Mistakes mistakes) {
         this.name = name;
+        this.keepsAlive = keepsAlive;
         this.routes = routes;
-        this.nodes = nodes;
-        this.diagnostics = diagnostics;
+        this.mistakes = mistakes;
     }
 
-    @Override
-    public HttpServer.Answer answer(HttpMessage request) {
-        Optional<HttpServer.Answer> answer = routes.answer(request);
+    /** Puts the server on the network at this address. */
+    public void start(EventLoop loop, Connections connections, String address, Addresses nodes) {
+        HttpServer.start(loop, connections, name, address, keepsAlive, new HttpServer.Handler() {
+            @Override
+            public HttpServer.Answer answer(HttpMessage request) {
+                return serve(request);
+            }
+
+            @Override
+            public void rejected(String senderAddress, String what) {
+                String sender = nodes.nodeAt(senderAddress).orElse(senderAddress);
+                mistakes.count(
+                        "rejected by " + name,
+                        new Advice("the mock " + name + " rejected what node " + sender + " sent: " + what, ""));
+            }
+        });
+    }
+
+    private HttpServer.Answer serve(HttpMessage request) {
+        Optional<HttpServer.Answer> answer = routes.apply(request);
         if (answer.isPresent()) {
             return answer.get();
         }
         // Requests that differ only in their ids get one warning.
         String route = request.start().split("\\?", 2)[0].replaceAll("/[^/]*[0-9][^/]*", "/*");
         String cause = "nodes sent " + request.quotedStart() + " to " + name + ", which does not know it";
-        diagnostics.recordMistake(name + " " + route, new Advice(cause, "add it below mocks"));
+        mistakes.count(name + " " + route, new Advice(cause, "add it below mocks"));
         return new HttpServer.Answer(0, Optional.of(Mock.response(404, null)));
-    }
-
-    @Override
-    public void rejected(String senderAddress, String what) {
-        String sender = nodes.nodeAt(senderAddress).orElse(senderAddress);
-        Advice advice = new Advice("the mock " + name + " rejected what node " + sender + " sent: " + what, "");
-        diagnostics.recordMistake("rejected by " + name, advice);
     }
 }

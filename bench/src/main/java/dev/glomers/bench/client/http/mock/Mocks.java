@@ -1,8 +1,8 @@
 package dev.glomers.bench.client.http.mock;
 
+import dev.glomers.bench.client.Mistakes;
 import dev.glomers.bench.client.http.HttpMessage;
 import dev.glomers.bench.client.http.HttpServer;
-import dev.glomers.bench.client.http.MockHandler;
 import dev.glomers.bench.client.template.UnresolvedVariables;
 import dev.glomers.bench.random.Seed;
 import dev.glomers.checkers.OpText;
@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The state of a workload's mocks during one test. Nodes cause effects through the handlers, and clients read them. */
+/** The state of a workload's mocks during one test. Nodes cause effects through the servers, and clients read them. */
 public final class Mocks {
     /** By the names of the mocked requests, in the order of the workload's file. */
     private final Map<String, MockEffects> effects = new LinkedHashMap<>();
@@ -34,14 +34,20 @@ public final class Mocks {
         mock.undoes().ifPresent(undo -> effectsOf(undo.route()).undo(undo, value));
     }
 
-    /** The handler of each mocked server, by its host name. */
-    public Map<String, MockHandler> handlers() {
-        Map<String, MockHandler> handlers = new LinkedHashMap<>();
-        mocks.forEach(mock -> handlers.put(mock.server(), request -> answerAs(mock.server(), request)));
-        return handlers;
+    /** The mocked servers, by their host names. */
+    public Map<String, MockServer> servers(Mistakes mistakes) {
+        Map<String, MockServer> servers = new LinkedHashMap<>();
+        for (Mock mock : mocks) {
+            servers.put(
+                    mock.server(),
+                    new MockServer(
+                            mock.server(), mock.keepsAlive(), request -> answerAs(mock.server(), request), mistakes));
+        }
+        return servers;
     }
 
-    private Optional<HttpServer.Answer> answerAs(String server, HttpMessage request) {
+    /** Answers a request of a node. Returns empty if the server has no route for it. */
+    public Optional<HttpServer.Answer> answerAs(String server, HttpMessage request) {
         for (Mock mock : mocks) {
             if (mock.server().equals(server)) {
                 Optional<HttpServer.Answer> answer = effectsOf(mock.name()).answer(request);

@@ -1,0 +1,89 @@
+package dev.glomers.bench.client;
+
+import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.sim.ClientSockets;
+import dev.glomers.bench.sim.Connector;
+import dev.glomers.bench.sim.EventLoop;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** One client of a test. It joins the network with its first request, and its owner must close it. */
+public final class Client {
+    /** The ports below these are left to HTTP, which may need one for each request. */
+    private static final int FIRST_PORT = 60_000;
+
+    private static final int PORTS = 5_000;
+
+    private final String id;
+    private final Clients test;
+    private final List<Runnable> closers = new ArrayList<>();
+    private @Nullable RpcClient messages;
+    private @Nullable ClientSockets machine;
+    private @Nullable Connector sockets;
+
+    Client(String id, Clients test) {
+        this.id = id;
+        this.test = test;
+    }
+
+    /** The client's id on the simulated network, such as {@code c7}. */
+    public String id() {
+        return id;
+    }
+
+    public EventLoop loop() {
+        return test.loop;
+    }
+
+    public ServiceNodes services() {
+        return test.services;
+    }
+
+    /** For the random bytes of a protocol, such as a nonce. */
+    public Seed seed() {
+        return test.seed.fork(id);
+    }
+
+    /** Sends Maelstrom's messages. */
+    public RpcClient messages() {
+        if (messages == null) {
+            messages = new RpcClient(id, test.loop, test.network);
+        }
+        return messages;
+    }
+
+    public boolean usesMessages() {
+        return messages != null;
+    }
+
+    /** Opens TCP connections. */
+    public Connector sockets() {
+        if (sockets == null) {
+            sockets = machine().fromPorts(FIRST_PORT, PORTS);
+        }
+        return sockets;
+    }
+
+    public ClientSockets machine() {
+        if (machine == null) {
+            machine = new ClientSockets(test.network.connections(), id);
+        }
+        return machine;
+    }
+
+    /** Runs a task when the client is closed, before it leaves the network. */
+    public void onClose(Runnable task) {
+        closers.add(task);
+    }
+
+    public void close() {
+        closers.forEach(Runnable::run);
+        if (messages != null) {
+            messages.close();
+        }
+        if (machine != null) {
+            machine.close();
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package dev.glomers.bench.client.http;
+
+import dev.glomers.bench.client.Client;
+import dev.glomers.bench.client.ClientProtocol;
+import dev.glomers.bench.client.Mistakes;
+import dev.glomers.bench.client.RequestSource;
+import dev.glomers.bench.client.SchemaReader;
+import dev.glomers.bench.client.Transport;
+import dev.glomers.bench.client.WorkloadKeys;
+import dev.glomers.bench.client.WorkloadValues;
+import dev.glomers.bench.client.template.Template;
+import dev.glomers.bench.client.template.TemplateReader;
+import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.checkers.edn.Keyword;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Requests over HTTP/1.1, which each client sends to its own node. */
+public final class HttpProtocol implements ClientProtocol<HttpRequestSpec> {
+    public static final String KEY = "http";
+    public static final String EXAMPLE = "GET /items/$key";
+    public static final String EXPECTED = "a method and a path, such as " + EXAMPLE;
+
+    /** A successful request of this name does not show that the workload's other requests are right. */
+    public static final String LOGIN = "login";
+
+    private static final String KEEP_ALIVE = "keep-alive";
+    private static final Pattern REQUEST = Pattern.compile("(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) (/\\S*)");
+    private static final Pattern WITH_SERVER = Pattern.compile("(?i)([A-Z]+ )?https?://[^/\\s]+(/.*)?");
+    private static final Pattern REQUEST_LINE = Pattern.compile("([A-Z]{3,10} \\S+) HTTP/1[.]\\d\r\n");
+    private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1[.]\\d (\\d{3}[^\r\n]*)\r\n");
+
+    @Override
+    public String key() {
+        return KEY;
+    }
+
+    /** The port at which the nodes of a workload listen. */
+    public static int port(Yaml.Mapping workload) {
+        return WorkloadValues.port(WorkloadKeys.table("http-workload").valueIn(workload, "port"))
+                .orElse(1);
+    }
+
+    /** Whether the clients and the mocks of a workload keep a connection open for later requests. */
+    public static boolean keepsAlive(Yaml.Mapping workload) {
+        return !workload.has(KEEP_ALIVE) || WorkloadValues.isTrue(workload, KEEP_ALIVE);
+    }
+
+    /** Reads a method and a path, which are the two groups of the match. */
+    public static Optional<Matcher> request(Yaml value) {
+        Optional<String> text = value.asText(EXPECTED);
+        Matcher request = REQUEST.matcher(text.orElse(""));
+        if (text.isPresent() && !request.matches()) {
+            value.refuse(EXPECTED, fix(text.get()));
+        }
+        return request.matches() ? Optional.of(request) : Optional.empty();
+    }
+
+    private static String fix(String text) {
+        Matcher whole = WITH_SERVER.matcher(text);
+        if (whole.matches()) {
+            return "leave out the server, since each client sends to its own node: "
+                    + Optional.ofNullable(whole.group(1)).orElse("GET ").toUpperCase(Locale.ROOT)
+                    + Optional.ofNullable(whole.group(2)).orElse("/");
+        }
+        return text.startsWith("/")
+                ? "write GET " + text
+                : "write the method in capitals, and a path that begins with /";
+    }
+
+    @Override
+    public Optional<HttpRequestSpec> read(RequestSource source) {
+        Yaml.Mapping map = source.keys();
+        TemplateReader reader = source.templates();
+        Optional<Yaml> written =
+                map.required(KEY, EXPECTED, "write http below every request, since this workload tests a service");
+        Optional<Matcher> request = written.flatMap(HttpProtocol::request);
+        if (request.isEmpty()) {
+            return Optional.empty();
+        }
+        Yaml.Place place = written.get().place();
+        Template url = reader.readEscaped(
+                new Yaml.Scalar(place, request.get().group(2), Yaml.Kind.TEXT),
+                UrlEncoding::ofLiteral,
+                UrlEncoding::ofValue);
+        Optional<Template> headers = map.get("headers")
+                .flatMap(value -> value.asMap("a map of headers"))
+                .map(reader::read);
+        Optional<Template> body = map.get("send").map(reader::read);
+        Optional<Yaml> reply = map.get("reply");
+        if (source.isReadOnly() && reply.isEmpty() && !map.has("result")) {
+            map.refuse("no reply", "what the request reads", "write, for example, reply: {value: any}");
+        }
+        Optional<Yaml.Mapping> object =
+                reply.filter(Yaml.Mapping.class::isInstance).map(Yaml.Mapping.class::cast);
+        String method = request.get().group(1);
+        Template message = values -> {
+            Map<Keyword, @Nullable Object> all = new LinkedHashMap<>();
+            all.put(Keyword.of(HttpRequest.METHOD), method);
+            all.put(Keyword.of(HttpRequest.PATH), url.fill(values));
+            headers.ifPresent(each -> all.put(Keyword.of(HttpRequest.HEADERS), each.fill(values)));
+            body.ifPresent(each -> all.put(Keyword.of(HttpRequest.BODY), each.fill(values)));
+            return all;
+        };
+        return Optional.of(new HttpRequestSpec(
+                source.name(),
+                source.isReadOnly(),
+                message,
+                pathVariables(url),
+                port(source.workload()),
+                keepsAlive(source.workload()),
+                source.timeout(),
+                ResponsePatternReader.readAll(map),
+                object.map(SchemaReader::fields).orElse(Map.of()),
+                object.isPresent() ? Optional.empty() : reply.map(SchemaReader::read)));
+    }
+
+    /** The names of the variables before the query. */
+    private static List<String> pathVariables(Template url) {
+        List<Template.Reference> references = new ArrayList<>();
+        // The question mark of a value is escaped, so the first one that remains begins the query.
+        String marked = String.valueOf(url.fill(reference -> {
+            references.add(reference);
+            return Template.OTHER;
+        }));
+        int count = marked.split("\\?", 2)[0].split(UrlEncoding.ofValue(Template.OTHER), -1).length - 1;
+        return references.stream()
+                .limit(count)
+                .flatMap(each ->
+                        each instanceof Template.Reference.Named named ? Stream.of(named.name()) : Stream.empty())
+                .toList();
+    }
+
+    @Override
+    public Function<Client, Transport<HttpRequestSpec>> start(Mistakes mistakes) {
+        KeepAlive keepAlive = new KeepAlive(true);
+        return client -> new HttpTransport(client, keepAlive, mistakes);
+    }
+
+    /** The first line without the version: {@code PUT /items/7} or {@code 200 OK}. */
+    @Override
+    public Optional<String> label(String payload) {
+        Matcher line = (payload.startsWith("HTTP/") ? STATUS_LINE : REQUEST_LINE).matcher(payload);
+        return line.lookingAt() ? Optional.of(line.group(1)) : Optional.empty();
+    }
+}

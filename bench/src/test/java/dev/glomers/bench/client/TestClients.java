@@ -1,0 +1,16 @@
+package dev.glomers.bench.client;
+
+import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.sim.EventLoop;
+import dev.glomers.bench.sim.Network;
+import java.util.List;
+import java.util.Map;
+
+/** Clients for tests without a plan. The only service that their requests can name is {@code db}. */
+public final class TestClients {
+    private TestClients() {}
+
+    public static Clients on(EventLoop loop, Network network) {
+        return new Clients(loop, network, new ServiceNodes(Map.of("db", List.of("db")), List.of("db")), new Seed(1));
+    }
+}
