@@ -118,7 +118,7 @@ class ConnectionsTest {
         send(SERVER, CLIENT, Kind.END);
         runUntil(100);
         assertEquals(
-                List.of("10 n1 connect", "20 n0 accepted", "60 n1 tcp 25 bytes HTTP/1.1\r\n\r\n", "60 n0 end"), news());
+                List.of("10 n1 connect", "20 n0 accepted", "60 n1 PUT /items/7 HTTP/1.1\r\n\r\n", "60 n0 end"), news());
         assertEquals(List.of("tcp connect", "tcp accepted", "tcp 25 bytes", "tcp end"), packets);
         assertEquals(new NetworkStats.Count(4, 4), network.stats().servers());
     }
