@@ -54,7 +54,7 @@ expect 'the states of processes' $'R\nS\n'"$undisturbed" \
 if [[ -x /bin/busybox ]] && ! is_emulated && ! ldd /bin/busybox &>/dev/null; then
   mkdir -p image/bin && cp /bin/busybox image/bin/sh && chmod -R a+rX image
   expect 'process 1 of a service that may restart' $'got it\nthen\n'"$undisturbed" \
-    "$(GLOMERS_RESTART=on-failure in_node -m scratch/machine -I image /run/glomers/start /bin/sh -c \
+    "$(in_node -m scratch/machine -I image /run/glomers/start --supervise -r on-failure /bin/sh -c \
       'trap "echo got it" WINCH; (kill -WINCH 1); echo then; (kill -WINCH -1 2>/dev/null); true')"
 else
   skip 'process 1 of a service' 'it needs a static busybox'

@@ -200,7 +200,7 @@ static void seal_machine(const struct options *options) {
 }
 
 int main(int argc, char **argv) {
-    if (argc > 1 && !strcmp(argv[0], SERVICE_STARTER)) return start_service(argv + 1);
+    if (argc > 1 && !strcmp(argv[1], "--supervise")) return start_service(argc - 1, argv + 1);
     struct options options = parse_options(argc, argv);
     if (options.compares) return compare_records(options.command, (argc - optind) / 2);
     create_shared_memory(seed, options.start);

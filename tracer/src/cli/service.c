@@ -1,4 +1,4 @@
-// Starts the command of a service inside an image. service.h describes the interface.
+// The supervisor, which prepares a service, starts its command, and restarts it.
 #include "cli/service.h"
 
 #include <errno.h>
@@ -15,8 +15,18 @@
 // These are the exit codes that a shell would give.
 enum { NOT_STARTED = 126, NOT_FOUND = 127, SIGNALED = 128 };
 
-// The entrypoints of databases first run a temporary server, which passes their health checks for a moment.
-enum { NEEDED_SUCCESSES = 3 };
+// The entrypoints of database images first run a temporary server, which passes their health checks for a moment.
+enum { SUCCESSES_IN_IMAGE = 3, MICROS_BETWEEN_CHECKS = 200000 };
+
+struct service {
+    char **command;
+    char *image_directory;  // The working directory, or null outside an image.
+    char **files;           // NAME=TEXT for each file, followed by null.
+    char *init;
+    char **check;      // The words of the readiness command, followed by null.
+    char *ready_text;  // Without a check, a service that has this text runs only once.
+    bool restarts_on_failure, restarts_always;
+};
 
 static const char *storage;
 
@@ -25,22 +35,35 @@ static _Noreturn void stop(const char *verb, const char *path) {
     exit(NOT_STARTED);
 }
 
-// Returns the value of a variable, or null. The command does not inherit it.
-static char *take(const char *name) {
-    char *value = getenv(name);
-    unsetenv(name);
-    return value;
+// Moves an argument out of the command line, where a readiness check such as `pgrep -f NAME` would find its own words.
+static char *take(char *argument) {
+    char *copy = strdup(argument);
+    if (!copy) stop("read", "the options");
+    memset(argument, 0, strlen(argument));
+    return copy;
 }
 
-// Returns the values of PREFIX_0, PREFIX_1 and so on, followed by null.
-static char **take_list(const char *prefix) {
-    char **values = NULL, name[64];
-    for (size_t i = 0; !i || values[i - 1]; i++) {
-        if (!(values = reallocarray(values, i + 1, sizeof *values))) stop("read", prefix);
-        snprintf(name, sizeof name, "%s_%zu", prefix, i);
-        values[i] = take(name);
+static void parse_service(int argc, char **argv, struct service *service) {
+    char **file = service->files = calloc((size_t) argc, sizeof(char *));
+    char **word = service->check = calloc((size_t) argc, sizeof(char *));
+    if (!file || !word) stop("read", "the options");
+    for (int option; (option = getopt(argc, argv, "+I:f:i:c:t:r:")) > 0;) {
+        switch (option) {
+        case 'I': service->image_directory = take(optarg); break;
+        case 'f': *file++ = take(optarg); break;
+        case 'i': service->init = take(optarg); break;
+        case 'c': *word++ = take(optarg); break;
+        case 't': service->ready_text = take(optarg); break;
+        case 'r':
+            service->restarts_always = !strcmp(optarg, "always");
+            service->restarts_on_failure = strcmp(optarg, "never") != 0;
+            break;
+        default: exit(NOT_STARTED);
+        }
     }
-    return values;
+    service->command = argv + optind;
+    errno = EINVAL;
+    if (!*service->command) stop("run", "an empty command");
 }
 
 static const char *in_storage(const char *name) {
@@ -78,11 +101,12 @@ static _Noreturn void execute(char **command, int error_fd) {
     const char *hint = "";
     if (error == ENOENT && !strchr(command[0], '/')) hint = ". It is not in the PATH, or its interpreter is missing";
     else if (error == ENOENT && !access(command[0], F_OK)) hint = ". The file exists, but its interpreter does not";
-    dprintf(error_fd, "Cannot run %s in the image: %s%s\n", command[0], strerror(error), hint);
+    dprintf(error_fd, "Cannot run %s: %s%s\n", command[0], strerror(error), hint);
     _exit(error == ENOENT ? NOT_FOUND : NOT_STARTED);
 }
 
-enum streams { INHERITED, LOGGED, DISCARDED };
+// With DISCARDED, the log still says if the command cannot start.
+enum streams { INHERITED, LOGGED, DISCARDED, SILENT };
 
 // Returns the exit code of a command.
 static int run(char **command, enum streams streams) {
@@ -91,63 +115,73 @@ static int run(char **command, enum streams streams) {
     if (!child) {
         int error_fd = fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 0), null = open("/dev/null", O_RDWR | O_CLOEXEC);
         if (streams != INHERITED) dup2(null, STDIN_FILENO);
-        if (streams == DISCARDED) dup2(null, STDERR_FILENO);
+        if (streams == DISCARDED || streams == SILENT) dup2(null, STDERR_FILENO);
         if (streams != INHERITED) dup2(STDERR_FILENO, STDOUT_FILENO);
-        execute(command, error_fd);
+        execute(command, streams == SILENT ? null : error_fd);
     }
     if (child < 0 || waitpid(child, &status, 0) < 0) stop("run", command[0]);
     return WIFEXITED(status) ? WEXITSTATUS(status) : SIGNALED + WTERMSIG(status);
 }
 
 // The checks run in an orphan, so that the service does not find a child that it has not started.
-static void check_in_background(char **check, const char *ready_text) {
+static void check_in_background(const struct service *service) {
     pid_t child = fork();
-    if (child < 0) stop("run", check[0]);
+    if (child < 0) stop("run", service->check[0]);
     if (child) {
         waitpid(child, NULL, 0);
         return;
     }
     if (fork()) _exit(0);
-    for (int successes = 0; successes < NEEDED_SUCCESSES;) {
-        sleep(1);
-        successes = run(check, DISCARDED) ? 0 : successes + 1;
+    if (service->image_directory) {
+        for (int successes = 0; successes < SUCCESSES_IN_IMAGE;) {
+            sleep(1);
+            successes = run(service->check, DISCARDED) ? 0 : successes + 1;
+        }
+    } else {
+        // A program that is missing is reported only once.
+        for (enum streams streams = DISCARDED; run(service->check, streams); streams = SILENT)
+            usleep(MICROS_BETWEEN_CHECKS);
     }
-    fprintf(stderr, "%s\n", ready_text);
+    fprintf(stderr, "%s\n", service->ready_text);
     _exit(0);
 }
 
-static int supervise(char **command, const char *restart) {
+// Returns the exit code of the command's last run.
+static int supervise(const struct service *service) {
     for (;; sleep(1)) {
-        int code = run(command, INHERITED);
-        if (!restart || (!code && strcmp(restart, "always"))) return code;
+        int code = run(service->command, INHERITED);
+        if (!(code ? service->restarts_on_failure : service->restarts_always)) return code;
     }
 }
 
-int start_service(char **command) {
-    char *directory = take("GLOMERS_DIRECTORY"), *init = take("GLOMERS_INIT"), *restart = take("GLOMERS_RESTART");
-    char *ready_text = take("GLOMERS_READY_TEXT"), **check = take_list("GLOMERS_READY");
-    char **names = take_list("GLOMERS_FILE_NAME"), **texts = take_list("GLOMERS_FILE");
-    storage = getenv("GLOMERS_STORAGE");
-    if (directory) enter_directory(directory);
-    for (size_t i = 0; names[i] && texts[i]; i++) write_file(names[i], texts[i]);
-    free(names);
-    free(texts);
-    if (init && !has_mark(".initialized")) {
-        int code = run((char *[]){"/bin/sh", "-ec", init, NULL}, LOGGED);
+static void prepare(const struct service *service) {
+    if (service->image_directory) enter_directory(service->image_directory);
+    for (char **file = service->files; *file; file++) {
+        char *text = *file;
+        const char *name = strsep(&text, "=");
+        write_file(name, text ? text : "");
+    }
+    if (service->init && !has_mark(".initialized")) {
+        int code = run((char *[]){"/bin/sh", "-ec", service->init, NULL}, LOGGED);
         if (code) exit(code);
         set_mark(".initialized");
     }
-    bool is_one_shot = ready_text && !*check;
-    if (ready_text && *check) check_in_background(check, ready_text);
-    free(check);
-    if (!is_one_shot && !restart) execute(command, STDERR_FILENO);
-    if (!is_one_shot) return supervise(command, restart);
+}
 
+int start_service(int argc, char **argv) {
+    static struct service service;
+    parse_service(argc, argv, &service);
+    storage = getenv("GLOMERS_STORAGE");
+    prepare(&service);
+    bool is_one_shot = service.ready_text && !*service.check;
+    if (service.ready_text && *service.check) check_in_background(&service);
+    if (!is_one_shot && !service.restarts_on_failure) execute(service.command, STDERR_FILENO);
+    if (!is_one_shot) return supervise(&service);
     if (!has_mark(".finished")) {
-        int code = supervise(command, restart);
+        int code = supervise(&service);
         if (code) return code;
         set_mark(".finished");
     }
-    fprintf(stderr, "%s\n", ready_text);
+    fprintf(stderr, "%s\n", service.ready_text);
     for (;;) pause();
 }

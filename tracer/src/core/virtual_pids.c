@@ -6,11 +6,11 @@
 #include "base/proc.h"
 #include "base/run.h"
 #include "core/threads.h"
-#include "shared/replaced_files.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 // This has the kernel's ids in the order of the virtual ones. If the kernel has reused an id, its last entry counts.
@@ -40,12 +40,18 @@ int to_virtual_pid(pid_t pid) {
     return first_vpid();
 }
 
-// To restart a service, the starter stays as the first process, and runs the service as its only child.
+static bool runs_supervisor(pid_t pid) {
+    char link[32];
+    struct stat program, own;
+    snprintf(link, sizeof link, "/proc/%d/exe", pid);
+    return !stat(link, &program) && !stat("/proc/self/exe", &own) && program.st_dev == own.st_dev
+           && program.st_ino == own.st_ino;
+}
+
+// To restart a service, the supervisor stays as the first process, and runs the service as its only child.
 static pid_t find_init(void) {
-    char link[32], program[sizeof SERVICE_STARTER + 1] = "";
-    snprintf(link, sizeof link, "/proc/%d/exe", processes[0].pid);
-    bool is_starter = readlink(link, program, sizeof program - 1) > 0 && !strcmp(program, SERVICE_STARTER);
-    for (struct process *p = processes; is_starter && p < processes + process_count; p++)
+    bool is_supervised = runs_supervisor(processes[0].pid);
+    for (struct process *p = processes; is_supervised && p < processes + process_count; p++)
         if (p->is_alive && p->ppid == processes[0].pid) return p->pid;
     return processes[0].pid;
 }

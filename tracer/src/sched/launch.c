@@ -13,6 +13,7 @@
 #include "sched/scheduler.h"
 #include "sched/stops.h"
 #include "sched/user.h"
+#include "shared/replaced_files.h"
 #include "shared/run_queue.h"
 #include "shared/state.h"
 #include "syscalls/table.h"
@@ -61,12 +62,14 @@ static void execute(char **command, int may_start) {
         reset_inherited_settings();
     }
     if (read(may_start, &byte, 1) != 1) _exit(NOT_STARTED);
+    // Only an image has a file with the supervisor's name.
+    bool is_own_program = !strcmp(command[0], SERVICE_STARTER) && access(SERVICE_STARTER, F_OK);
     switch_user(command);
     if (!install_observer_filter() || !install_seccomp_filter()) {
         perror("seccomp");
         _exit(NOT_STARTED);
     }
-    execvp(command[0], command);
+    execvp(is_own_program ? "/proc/self/exe" : command[0], command);
     fprintf(stderr, "%s: %s\n", command[0], strerror(errno));
     _exit(NOT_FOUND);
 }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A file with services runs as a system of roles. */
 class ServicesIT {
@@ -80,6 +81,24 @@ class ServicesIT {
                 Edn.write(run.history().nemesisOps().stream().map(Op::value).toList());
         assertTrue(faults.contains("\"cache\" :killed"), faults);
         assertFalse(faults.matches(".*\"app-.\" :killed.*"), faults);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"virtual", "real"})
+    void theSupervisorNeedsNoProgramOfThePathAndAddsNoVariable(String clock) throws IOException {
+        BenchRun run = test("""
+                  app:
+                    env: {PATH: /opt/store/bin}
+                    files: {note: hello}
+                    init: read -r text <$STORAGE/note || echo "$$text from init"
+                    restart: on-failure
+                    command: [sh, -c, '/usr/bin/env >&2; [ -e $STORAGE/again ] || { : >$STORAGE/again; exit 1; }; PATH=/usr/bin:/bin exec ./echo']
+                """, "--clock", clock, "--time-limit", "1");
+
+        assertEquals(Bench.VALID, run.exitCode(), run::toString);
+        String log = run.text("node-logs/app.log");
+        assertTrue(log.startsWith("hello from init\n"), log);
+        assertFalse(log.contains("GLOMERS_INIT") || log.contains("not found"), log);
     }
 
     @Test

@@ -37,6 +37,7 @@ public sealed interface Launch {
      * @param namedIn the directory in which the user wrote the command. Error messages look for files there
      * @param user the user that runs the process; if it is empty, the test's option {@code user} decides
      * @param container the image in which the process runs; see {@link Launch#inImage}
+     * @param supervision what happens around the command
      */
     record AsProcess(
             Path program,
@@ -45,11 +46,24 @@ public sealed interface Launch {
             SortedMap<String, String> environment,
             Path namedIn,
             Optional<String> user,
-            Optional<Container> container)
+            Optional<Container> container,
+            Supervision supervision)
             implements Launch {
         public AsProcess {
             arguments = List.copyOf(arguments);
             environment = Collections.unmodifiableSortedMap(new TreeMap<>(environment));
+        }
+
+        /** A launch of only the command. */
+        public AsProcess(
+                Path program,
+                List<String> arguments,
+                Optional<Path> directory,
+                SortedMap<String, String> environment,
+                Path namedIn,
+                Optional<String> user,
+                Optional<Container> container) {
+            this(program, arguments, directory, environment, namedIn, user, container, Supervision.NONE);
         }
 
         /** A launch of a program of this machine. */
@@ -85,7 +99,14 @@ public sealed interface Launch {
                         "Expected " + TestOption.USER.expected() + ", but found \"" + userAndGroup + "\".");
             }
             return new AsProcess(
-                    program, arguments, directory, environment, namedIn, Optional.of(userAndGroup), container);
+                    program,
+                    arguments,
+                    directory,
+                    environment,
+                    namedIn,
+                    Optional.of(userAndGroup),
+                    container,
+                    supervision);
         }
 
         /** The absolute path of the program; or its name, if it is looked up in the PATH. */
@@ -97,22 +118,34 @@ public sealed interface Launch {
 
         public AsProcess withDirectory(Path workingDirectory) {
             return new AsProcess(
-                    program, arguments, Optional.of(workingDirectory), environment, namedIn, user, container);
+                    program,
+                    arguments,
+                    Optional.of(workingDirectory),
+                    environment,
+                    namedIn,
+                    user,
+                    container,
+                    supervision);
         }
 
         /** Returns this launch with one more environment variable. */
         public AsProcess withVariable(String name, String value) {
             SortedMap<String, String> variables = new TreeMap<>(environment);
             variables.put(name, value);
-            return new AsProcess(program, arguments, directory, variables, namedIn, user, container);
+            return new AsProcess(program, arguments, directory, variables, namedIn, user, container, supervision);
         }
 
         public AsProcess withArguments(List<String> others) {
-            return new AsProcess(program, others, directory, environment, namedIn, user, container);
+            return new AsProcess(program, others, directory, environment, namedIn, user, container, supervision);
         }
 
         public AsProcess withNamedIn(Path usersDirectory) {
-            return new AsProcess(program, arguments, directory, environment, usersDirectory, user, container);
+            return new AsProcess(
+                    program, arguments, directory, environment, usersDirectory, user, container, supervision);
+        }
+
+        public AsProcess withSupervision(Supervision other) {
+            return new AsProcess(program, arguments, directory, environment, namedIn, user, container, other);
         }
     }
 
@@ -134,8 +167,8 @@ public sealed interface Launch {
     }
 
     /**
-     * A process in a container image, with only the variables that are added to the launch. Its user is looked up in
-     * the image. Its program is only a label, since the tracer starts the command.
+     * A process in a container image, with only the variables that are added to the launch. Its user and its
+     * directory are looked up in the image. Its program is only a label, since the tracer starts the command.
      */
     static AsProcess inImage(Container container, List<String> command) {
         return new AsProcess(

@@ -19,7 +19,6 @@ public final class PlanBuilder {
     private List<Role> roles = new ArrayList<>();
     private @Nullable List<String> nodeIds;
     private @Nullable Integer concurrency;
-    private @Nullable ClientProtocol protocol;
     private FaultPlan faults = FaultPlan.NONE;
     private TestSettings settings = TestSettings.DEFAULT;
     private long seed;
@@ -63,12 +62,6 @@ public final class PlanBuilder {
     /** Sets the number of clients. */
     public PlanBuilder concurrency(int clients) {
         concurrency = clients;
-        return this;
-    }
-
-    /** Replaces the port and the other settings that the workload's file gives to its clients. */
-    public PlanBuilder protocol(ClientProtocol other) {
-        protocol = other;
         return this;
     }
 
@@ -132,7 +125,6 @@ public final class PlanBuilder {
                         ? IntStream.range(0, nodeCount).mapToObj(i -> "n" + i).toList()
                         : nodeIds,
                 workload,
-                protocol == null ? ClientProtocol.of(workload) : protocol,
                 concurrency == null ? servingCount : concurrency,
                 faults,
                 settings,

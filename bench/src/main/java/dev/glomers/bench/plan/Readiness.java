@@ -1,15 +1,24 @@
 package dev.glomers.bench.plan;
 
+import dev.glomers.bench.json.Key;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.Servers;
 import java.time.Duration;
+import java.util.List;
 
-/** How a test finds out that a node is ready. The next role, and finally the workload, start only after that. */
+/** How a test finds out that a node is ready. The roles that depend on it, and the workload, start only after that. */
 public sealed interface Readiness {
     /** The node speaks Maelstrom's protocol, and is ready once it has answered {@code init}. */
-    record MaelstromInit() implements Readiness {}
+    @Key(name = "init")
+    record MaelstromInit() implements Readiness {
+        @Override
+        public Duration timeout() {
+            return TestPlan.MAELSTROM_INIT_TIMEOUT;
+        }
+    }
 
     /** The node is a server, and is ready once it accepts TCP connections at this port. */
+    @Key(name = "port")
     record OpenPort(int port, Duration timeout) implements Readiness {
         public OpenPort {
             checkPort(port);
@@ -21,6 +30,7 @@ public sealed interface Readiness {
      *
      * @param request the method and the path, such as {@code GET /healthz}
      */
+    @Key(name = "http")
     record HttpRequest(int port, String request, Duration timeout) implements Readiness {
         public HttpRequest {
             checkPort(port);
@@ -33,6 +43,7 @@ public sealed interface Readiness {
     }
 
     /** The node is ready once it has written a line that contains this text to its stdout or stderr. */
+    @Key(name = "log")
     record LogText(String text, Duration timeout) implements Readiness {
         /** A service logs this once its readiness command has succeeded. */
         public static final String COMMAND_SUCCEEDED = "The readiness command has succeeded.";
@@ -41,8 +52,33 @@ public sealed interface Readiness {
         public static final String COMMAND_EXITED = "The command has exited with 0.";
     }
 
+    /**
+     * The node is a process, and is ready once a command has succeeded in it. The command is repeated until then.
+     *
+     * @param command a program and its arguments
+     */
+    record Command(List<String> command, Duration timeout) implements Readiness {
+        public Command {
+            command = List.copyOf(command);
+            if (command.isEmpty()) {
+                throw new IllegalArgumentException("A readiness command needs a program.");
+            }
+        }
+    }
+
+    /** The node is a process that runs once, as a migration does. It is ready, and stays idle, once it has exited with 0. */
+    record Exit(Duration timeout) implements Readiness {}
+
     /** The node is ready as soon as it has been started. This suits mocks, and workers that listen at no port. */
-    record Immediate() implements Readiness {}
+    record Immediate() implements Readiness {
+        @Override
+        public Duration timeout() {
+            return TestPlan.MAELSTROM_INIT_TIMEOUT;
+        }
+    }
+
+    /** How long the node may take, unless the option {@code startup-timeout} is set. */
+    Duration timeout();
 
     private static void checkPort(int port) {
         if (port < 1 || port > 65_535) {

@@ -1,30 +1,40 @@
 package dev.glomers.bench.plan;
 
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * A group of equal nodes in the system under test, such as the instances of an application, or its database.
+ * A group of equal nodes in the system under test, such as the instances of an application, or its database. Each
+ * service of an experiment or a Compose file is a role.
  *
  * @param name the host name under which the nodes of other roles find this one
  * @param count the number of nodes
  * @param servesClients whether the workload's clients send their requests to these nodes, or run on them if the
  *     workload is a program
  * @param aliases further host names that resolve to all nodes of the role
+ * @param after the roles that must be ready before this one starts; if it is empty, all earlier roles of the plan
  */
 public record Role(
-        String name, int count, Launch launch, Readiness readiness, boolean servesClients, List<String> aliases) {
+        String name,
+        int count,
+        Launch launch,
+        Readiness readiness,
+        boolean servesClients,
+        List<String> aliases,
+        Optional<List<String>> after) {
     /** The name of the role in a test whose nodes are all equal. */
     public static final String DEFAULT_NAME = "node";
 
     /** The form of an alias. */
     public static final String ALIAS = "[A-Za-z0-9][A-Za-z0-9_.-]*";
 
-    private static final Pattern HOST_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]*");
+    /** The form of a name. */
+    public static final String NAME = "[A-Za-z0-9][A-Za-z0-9_-]*";
 
     public Role {
         aliases = List.copyOf(aliases);
+        after = after.map(List::copyOf);
         for (String alias : aliases) {
             if (!alias.matches(ALIAS)) {
                 throw new IllegalArgumentException("An alias is a host name, but \"" + alias + "\" is not.");
@@ -39,13 +49,19 @@ public record Role(
                         "The role " + name
                                 + " is a mock, so it is one server that is ready at once and serves no clients. Use Role.mock.");
             }
-        } else if (!HOST_NAME.matcher(name).matches()) {
+        } else if (!name.matches(NAME)) {
             throw new IllegalArgumentException("The name of a role is a host name of letters, digits, - and _, but \""
                     + name + "\" is not. Choose a name such as app or db.");
         }
     }
 
-    /** A role without aliases. */
+    /** A role that starts after all earlier ones. */
+    public Role(
+            String name, int count, Launch launch, Readiness readiness, boolean servesClients, List<String> aliases) {
+        this(name, count, launch, readiness, servesClients, aliases, Optional.empty());
+    }
+
+    /** The same without aliases. */
     public Role(String name, int count, Launch launch, Readiness readiness, boolean servesClients) {
         this(name, count, launch, readiness, servesClients, List.of());
     }
@@ -87,10 +103,14 @@ public record Role(
     }
 
     public Role withCount(int nodes) {
-        return new Role(name, nodes, launch, readiness, servesClients, aliases);
+        return new Role(name, nodes, launch, readiness, servesClients, aliases, after);
     }
 
     public Role withLaunch(Launch other) {
-        return new Role(name, count, other, readiness, servesClients, aliases);
+        return new Role(name, count, other, readiness, servesClients, aliases, after);
+    }
+
+    public Role withReadiness(Readiness other) {
+        return new Role(name, count, launch, other, servesClients, aliases, after);
     }
 }

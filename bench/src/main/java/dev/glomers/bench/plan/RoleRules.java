@@ -14,13 +14,7 @@ final class RoleRules {
     private RoleRules() {}
 
     /** Throws an IllegalArgumentException whose message names the first mistake and its fix. */
-    static void check(List<Role> roles, List<String> nodes, NamedWorkload workload, ClientProtocol protocol) {
-        boolean isHttp = protocol instanceof ClientProtocol.Http;
-        if (isHttp != workload.servers().isPresent()) {
-            throw new IllegalArgumentException("The workload " + workload.name() + " sends "
-                    + (isHttp ? "Maelstrom's messages" : "HTTP requests")
-                    + ", but the plan has another protocol. Leave out the protocol.");
-        }
+    static void check(List<Role> roles, List<String> nodes, NamedWorkload workload) {
         if (roles.stream().noneMatch(Role::servesClients)) {
             throw new IllegalArgumentException("No role serves clients. Create at least one with Role.serving.");
         }
@@ -28,6 +22,12 @@ final class RoleRules {
         Set<String> names = new TreeSet<>();
         int nodeCount = 0;
         for (Role role : roles) {
+            for (String other : role.after().orElse(List.of())) {
+                if (!names.contains(other)) {
+                    throw new IllegalArgumentException("The role " + role.name() + " starts after " + other
+                            + ", but no earlier role has this name. List " + other + " first.");
+                }
+            }
             if (!names.add(role.name())) {
                 throw new IllegalArgumentException("Two roles are called " + role.name() + ". Rename one of them.");
             }
@@ -36,7 +36,7 @@ final class RoleRules {
                         + " is a mock, but the workload does not define it. Add it below mocks in the workload.");
             }
             if (role.servesClients()
-                    && !isHttp
+                    && workload.servers().isEmpty()
                     && !role.speaksMaelstrom()
                     && workload.clientProgram().isEmpty()) {
                 throw new IllegalArgumentException("The role " + role.name() + " gets Maelstrom's messages from the"
@@ -106,6 +106,11 @@ final class RoleRules {
         List<String> known = named.stream().map(Role::name).toList();
         List<String> texts = new ArrayList<>(process.arguments());
         texts.addAll(process.environment().values());
+        texts.addAll(process.supervision().files().values());
+        process.supervision().init().ifPresent(texts::add);
+        if (role.readiness() instanceof Readiness.Command check) {
+            texts.addAll(check.command());
+        }
         for (String text : texts) {
             for (String name : NodeVariables.rolesNamedIn(text)) {
                 if (!known.contains(name)) {

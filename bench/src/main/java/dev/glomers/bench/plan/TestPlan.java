@@ -42,7 +42,6 @@ public record TestPlan(
         List<Role> roles,
         List<String> nodes,
         NamedWorkload workload,
-        ClientProtocol protocol,
         int concurrency,
         FaultPlan faults,
         TestSettings settings,
@@ -67,7 +66,7 @@ public record TestPlan(
     public TestPlan {
         roles = List.copyOf(roles);
         nodes = List.copyOf(nodes);
-        RoleRules.check(roles, nodes, workload, protocol);
+        RoleRules.check(roles, nodes, workload);
         if (workload.clientProgram().isPresent()) {
             concurrency = roles.stream()
                     .filter(Role::servesClients)
@@ -85,7 +84,6 @@ public record TestPlan(
         return builder(workload)
                 .roles(roles)
                 .nodeIds(nodes)
-                .protocol(protocol)
                 .concurrency(concurrency)
                 .faults(faults)
                 .settings(settings)
@@ -290,16 +288,9 @@ public record TestPlan(
     /** The time on the test's clock within which the nodes of a role must answer {@code init} or become ready. */
     public Duration startupTimeout(Role role) {
         OptionalInt seconds = settings.limits().startupSeconds();
-        if (seconds.isPresent()) {
-            return Duration.ofSeconds(seconds.getAsInt());
-        }
-        if (role.readiness() instanceof Readiness.OpenPort open) {
-            return open.timeout();
-        }
-        if (role.readiness() instanceof Readiness.LogText log) {
-            return log.timeout();
-        }
-        return role.readiness() instanceof Readiness.HttpRequest http ? http.timeout() : MAELSTROM_INIT_TIMEOUT;
+        return seconds.isPresent()
+                ? Duration.ofSeconds(seconds.getAsInt())
+                : role.readiness().timeout();
     }
 
     /** The CPU time that a process of a role may use while no virtual time passes. */

@@ -1,6 +1,5 @@
 package dev.glomers.bench.replay;
 
-import dev.glomers.bench.plan.ClientProtocol;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.PlanBuilder;
 import dev.glomers.bench.plan.Readiness;
@@ -19,19 +18,17 @@ final class PlanChanges {
     private final TestPlan before;
     private final List<Role> roles;
     private NamedWorkload workload;
-    private ClientProtocol protocol;
     private Optional<List<String>> nodeIds;
 
     PlanChanges(TestPlan before) {
         this.before = before;
         this.roles = new ArrayList<>(before.roles());
         this.workload = before.workload();
-        this.protocol = before.protocol();
         this.nodeIds = Optional.of(before.nodes());
     }
 
     /**
-     * Also replaces what the plan took from the earlier workload: its mocks, its port, and the readiness it expects.
+     * Also replaces what the plan took from the earlier workload: its mocks, and the readiness it expects.
      */
     PlanChanges workload(NamedWorkload other) {
         if (other.equals(workload)) {
@@ -40,11 +37,8 @@ final class PlanChanges {
         Readiness expected = Readiness.of(workload);
         roles.removeIf(Role::isMock);
         roles.replaceAll(role -> role.servesClients() && role.readiness().equals(expected)
-                ? new Role(role.name(), role.count(), role.launch(), Readiness.of(other), true, role.aliases())
+                ? role.withReadiness(Readiness.of(other))
                 : role);
-        if (protocol.equals(ClientProtocol.of(workload))) {
-            protocol = ClientProtocol.of(other);
-        }
         workload = other;
         return this;
     }
@@ -87,8 +81,7 @@ final class PlanChanges {
     }
 
     TestPlan apply() {
-        PlanBuilder plan =
-                before.toBuilder().workload(workload).protocol(protocol).roles(roles);
+        PlanBuilder plan = before.toBuilder().workload(workload).roles(roles);
         nodeIds.ifPresent(plan::nodeIds);
         try {
             return plan.build();

@@ -1,5 +1,8 @@
 package dev.glomers.bench.replay;
 
+import dev.glomers.bench.compat.PlanMigration;
+import dev.glomers.bench.json.JsonMistake;
+import dev.glomers.bench.json.RecordReader;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.history.TextFile;
@@ -11,12 +14,10 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads a plan from its own file, or from the text that a scenario file contains. */
 final class PlanFile {
-    /** The directory in which a store's plan was written. It finds the project if the store alone is moved. */
-    static final String WRITTEN_IN = "writtenIn";
-
     private PlanFile() {}
 
     /**
@@ -25,35 +26,40 @@ final class PlanFile {
      * @param name the file's name in messages
      */
     static PreparedTest read(String name, Path file, Path workingDirectory) {
-        PlanValue root = parse(name, text(name, file));
-        PreparedTest test = read(root, file, workingDirectory);
-        if (!root.get("scenario").isPresent()) {
+        ObjectNode json = parse(name, text(name, file));
+        PreparedTest test = read(name, json, file, workingDirectory);
+        if (!json.has("scenario")) {
             return test;
         }
-        String scenario = root.get("scenario").text();
+        String scenario = json.path("scenario").stringValue();
         Path named = file.resolveSibling(scenario);
         String shown = Path.of(name).resolveSibling(scenario).toString();
         return test.withScenario(Scenario.read(shown, text(shown, named)));
     }
 
     /** Reads a plan whose paths are relative to this file. */
-    static PreparedTest read(PlanValue root, Path file, Path workingDirectory) {
-        PathReader paths = new PathReader(root.file(), file, workingDirectory, origin(root));
+    static PreparedTest read(String name, ObjectNode json, Path file, Path workingDirectory) {
         try {
-            PlanPaths.makeAbsolute(root.json(), paths);
+            PathReader paths = new PathReader(name, file, workingDirectory, writtenIn(json));
+            PlanPaths.makeAbsolute(json, paths);
+            return RecordReader.read(json, SavedPlan.class)
+                    .restore(name, workingDirectory)
+                    .withNotes(paths.notes());
         } catch (InvalidPathException e) {
-            throw root.error("a path is not valid: " + e.getReason());
+            throw error(name, new JsonMistake("", "a path is not valid: " + e.getReason()));
+        } catch (JsonMistake e) {
+            throw error(name, e);
         }
-        return PlanJsonReader.read(root, workingDirectory).withNotes(paths.notes());
     }
 
-    static Optional<Path> origin(PlanValue root) {
-        PlanValue origin = root.get(WRITTEN_IN);
-        return origin.isPresent() ? Optional.of(Path.of(origin.text())) : Optional.empty();
+    /** The directory in which a store's plan was written. It finds the project if the store alone is moved. */
+    static Optional<Path> writtenIn(JsonNode plan) {
+        JsonNode directory = plan.path("writtenIn");
+        return directory.isString() ? Optional.of(Path.of(directory.stringValue())) : Optional.empty();
     }
 
-    /** Parses the JSON of a plan, and checks that this release knows its format. */
-    static PlanValue parse(String name, String text) {
+    /** Parses the JSON of a plan, and brings it into the current format. */
+    static ObjectNode parse(String name, String text) {
         JsonNode json;
         try {
             json = Json.parse(text);
@@ -61,9 +67,30 @@ final class PlanFile {
             throw new InvalidTestException(name + ": the plan is damaged: " + e.getMessage()
                     + ". Restore the file, or run the test again to write a new one.");
         }
-        PlanValue root = new PlanValue(name, "", json);
-        PlanJsonReader.checkSchema(root);
-        return root;
+        JsonNode schema = json.path("schema");
+        if (!(json instanceof ObjectNode plan) || schema.isMissingNode()) {
+            throw error(name, new JsonMistake("", "this is not a plan, since it has no key \"schema\""));
+        }
+        if (!Json.isNatural(schema, Integer.MAX_VALUE) || schema.intValue() == 0) {
+            throw error(name, JsonMistake.expected("schema", "a whole number from 1 to " + SavedPlan.SCHEMA, schema));
+        }
+        if (!plan.has("roles") && schema.intValue() <= SavedPlan.SCHEMA) {
+            throw error(name, new JsonMistake("", "this is not a plan, since it has no key \"roles\""));
+        }
+        if (schema.intValue() > SavedPlan.SCHEMA) {
+            throw new InvalidTestException(
+                    name + ": a newer release of Glomers wrote this plan. It has schema " + schema.intValue()
+                            + ", but this release reads schemas up to " + SavedPlan.SCHEMA + ". Upgrade Glomers.");
+        }
+        if (schema.intValue() == 1) {
+            PlanMigration.fromSchema1(plan);
+        }
+        return plan;
+    }
+
+    private static InvalidTestException error(String name, JsonMistake mistake) {
+        return new InvalidTestException(
+                name + ": " + mistake.getMessage() + " See docs/reference/plan.md for the format of a plan.");
     }
 
     /** Reads a file, or its packed form in an archive. */

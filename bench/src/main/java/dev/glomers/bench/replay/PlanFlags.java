@@ -1,6 +1,5 @@
 package dev.glomers.bench.replay;
 
-import dev.glomers.bench.plan.ClientProtocol;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.plan.Role;
@@ -31,8 +30,7 @@ public final class PlanFlags {
         if (roles.size() > 1
                 || WorkloadFiles.isOnlyText(plan.workload())
                 || !role.name().equals(Role.DEFAULT_NAME)
-                || !role.readiness().equals(Readiness.of(plan.workload()))
-                || !plan.protocol().equals(ClientProtocol.of(plan.workload()))) {
+                || !role.readiness().equals(Readiness.of(plan.workload()))) {
             return false;
         }
         if (role.launch() instanceof Launch.AsProcess process) {

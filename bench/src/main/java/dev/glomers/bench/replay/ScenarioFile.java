@@ -1,5 +1,7 @@
 package dev.glomers.bench.replay;
 
+import dev.glomers.bench.json.JsonLayout;
+import dev.glomers.bench.json.RecordWriter;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.scenario.Scenario;
@@ -77,7 +79,7 @@ public final class ScenarioFile {
                     .withFlags(flags.orElse(List.of()))
                     .text();
         }
-        ObjectNode json = PlanJsonWriter.forScenario(plan);
+        ObjectNode json = RecordWriter.write(SavedPlan.forScenario(plan));
         PlanPaths.makeRelative(json, paths);
         return scenario.withFlags(List.of())
                 .withPlan(Optional.of(JsonLayout.format(json)))
@@ -89,8 +91,8 @@ public final class ScenarioFile {
         if (scenario.plan().isEmpty()) {
             return Optional.empty();
         }
-        PreparedTest test =
-                PlanFile.read(PlanFile.parse(scenario.name(), scenario.plan().get()), file, workingDirectory);
+        PreparedTest test = PlanFile.read(
+                scenario.name(), PlanFile.parse(scenario.name(), scenario.plan().get()), file, workingDirectory);
         long seed = scenario.seed().orElse(test.plan().seed());
         return Optional.of(test.withPlan(test.plan().withSeed(seed)).withScenario(scenario));
     }

@@ -1,5 +1,7 @@
 package dev.glomers.bench.replay;
 
+import dev.glomers.bench.json.JsonLayout;
+import dev.glomers.bench.json.RecordWriter;
 import dev.glomers.bench.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +22,6 @@ public final class StoredPlan {
 
     /** Writes the plan, and the test's scenario if it has one. Call this before the test starts. */
     public static void write(PreparedTest test, Path store) throws IOException {
-        ObjectNode json = PlanJsonWriter.forStore(test.plan());
         if (test.scenario().isPresent()) {
             Scenario scenario = test.scenario()
                     .get()
@@ -28,9 +29,9 @@ public final class StoredPlan {
                     .withPlan(Optional.empty())
                     .withSeed(test.plan().seed());
             Files.writeString(store.resolve(SCENARIO), scenario.text());
-            json.put("scenario", SCENARIO);
         }
-        write(json, store.resolve(FILE));
+        SavedPlan saved = SavedPlan.forStore(test.plan(), test.scenario().map(copied -> SCENARIO));
+        write(RecordWriter.write(saved), store.resolve(FILE));
     }
 
     /**
@@ -43,9 +44,9 @@ public final class StoredPlan {
             return;
         }
         try {
-            PlanValue root = PlanFile.parse(FILE, Files.readString(file));
-            Optional<Path> origin = PlanFile.origin(root);
-            if (origin.isPresent() && root.json() instanceof ObjectNode json) {
+            ObjectNode json = PlanFile.parse(FILE, Files.readString(file));
+            Optional<Path> origin = PlanFile.writtenIn(json);
+            if (origin.isPresent()) {
                 PlanPaths.makeAbsolute(json, PathReader.exactly(origin.get()));
                 write(json, file);
             }
@@ -68,7 +69,7 @@ public final class StoredPlan {
     /** @param json with absolute paths */
     private static void write(ObjectNode json, Path file) throws IOException {
         PlanPaths.makeRelative(json, new PathWriter(file));
-        json.put(PlanFile.WRITTEN_IN, ProjectRoot.directoryOf(file).toString());
+        json.put("writtenIn", ProjectRoot.directoryOf(file).toString());
         Files.writeString(file, JsonLayout.format(json) + "\n");
     }
 }

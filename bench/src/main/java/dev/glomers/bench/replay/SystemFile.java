@@ -1,7 +1,6 @@
 package dev.glomers.bench.replay;
 
 import dev.glomers.bench.plan.Role;
-import dev.glomers.bench.system.Service;
 import dev.glomers.bench.system.SystemDescription;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.yaml.Location;
@@ -37,7 +36,7 @@ public final class SystemFile {
      */
     public static List<Role> roles(Path file, List<String> arguments, NamedWorkload workload) {
         Problems problems = new Problems(file.toString());
-        List<Service> services = new YamlReader(problems)
+        List<Role> services = new YamlReader(problems)
                 .read(text(file))
                 .flatMap(yaml -> yaml.asMap("a map with the key services"))
                 .flatMap(root -> SystemDescription.of(file, root)
@@ -52,7 +51,7 @@ public final class SystemFile {
             throw new InvalidTestException(
                     problems.inOrder().stream().map(Problem::toString).collect(Collectors.joining("\n")));
         }
-        return services.stream().map(service -> service.toRole(workload)).toList();
+        return services;
     }
 
     private static String text(Path file) {

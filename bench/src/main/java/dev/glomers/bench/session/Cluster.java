@@ -57,9 +57,7 @@ record Cluster(
         }
         for (Role role : servers) {
             for (String id : plan.nodesOf(role)) {
-                if (role.readiness() instanceof Readiness.LogText log) {
-                    node(id).awaitInLog(log.text());
-                }
+                Supervisor.readyText(role.readiness()).ifPresent(node(id)::awaitInLog);
                 node(id).start();
             }
             awaitReady(role);
@@ -74,8 +72,8 @@ record Cluster(
             new ServerStart(this, role).await(open.port(), Optional.empty(), plan.startupTimeout(role));
         } else if (readiness instanceof Readiness.HttpRequest http) {
             new ServerStart(this, role).await(http.port(), Optional.of(http.request()), plan.startupTimeout(role));
-        } else if (readiness instanceof Readiness.LogText log) {
-            new ServerStart(this, role).awaitLog(log.text(), plan.startupTimeout(role));
+        } else if (!(readiness instanceof Readiness.Immediate)) {
+            new ServerStart(this, role).awaitLog(plan.startupTimeout(role));
         }
     }
 

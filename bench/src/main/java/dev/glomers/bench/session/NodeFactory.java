@@ -2,14 +2,12 @@ package dev.glomers.bench.session;
 
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultScopes;
-import dev.glomers.bench.plan.ClientProtocol;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.NodeProcess;
 import dev.glomers.bench.process.RealTimeEventLoop;
-import dev.glomers.bench.process.image.Container;
 import dev.glomers.bench.process.image.ContainerFiles;
 import dev.glomers.bench.process.image.ImageException;
 import dev.glomers.bench.process.os.TemporaryDirectory;
@@ -22,6 +20,7 @@ import dev.glomers.bench.process.tracer.SocketUse;
 import dev.glomers.bench.process.tracer.TracedDisk;
 import dev.glomers.bench.process.tracer.TracedProgram;
 import dev.glomers.bench.process.tracer.TracerFailure;
+import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.races.NodeThreads;
 import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.EmbeddedProgram;
@@ -92,7 +91,7 @@ final class NodeFactory implements AutoCloseable {
         }
         if (plan.faults().scopes().namesClients()
                 && !roles.contains(FaultScopes.CLIENTS)
-                && !(plan.protocol() instanceof ClientProtocol.Http)) {
+                && plan.workload().servers().isEmpty()) {
             throw new NodeFailure(
                     "",
                     new Advice(
@@ -105,12 +104,21 @@ final class NodeFactory implements AutoCloseable {
                             .text());
         }
         for (Role role : plan.nodeRoles()) {
-            boolean servesHttp = role.servesClients() && plan.protocol() instanceof ClientProtocol.Http;
+            boolean servesHttp =
+                    role.servesClients() && plan.workload().servers().isPresent();
             boolean isTraced = plan.clock() == Clock.VIRTUAL && role.launch() instanceof Launch.AsProcess;
             if (role.launch() instanceof Launch.AsProcess process
                     && process.container().isPresent()
                     && !isTraced) {
                 throw new NodeFailure("", "To run nodes in an image, a test needs virtual time.");
+            }
+            if (role.launch() instanceof Launch.AsProcess process
+                    && Supervisor.isNeeded(process, role.readiness())
+                    && !isTraced
+                    && !Files.isExecutable(TracerProgram.ours().file())) {
+                throw new NodeFailure(
+                        "",
+                        "To give a service files, init or restart, a test needs the tracer's program. Leave out --clock real.");
             }
             if (plan.userOf(role).isPresent() && !isTraced) {
                 throw new NodeFailure("", "To run nodes as another user, a test needs virtual time.");
@@ -159,9 +167,7 @@ final class NodeFactory implements AutoCloseable {
             launch = launch.withVariable("GLOMERS_TIME_LIMIT", Long.toString(plan.timeLimitSeconds()));
         }
         Path assertionsFile = recorder.nodeAssertions(id);
-        Path program = launch.container().isPresent() ? Path.of(Container.STARTER) : launch.program();
-        NodeCommand command = new NodeCommand(program, launch.arguments(), launch.namedIn())
-                .in(launch.directory(), launch.environment())
+        NodeCommand command = Supervisor.command(launch, role.readiness(), plan.clock())
                 .withVariables(hosts.variablesOf(id))
                 .withAssertionsIn(assertionsFile);
         Path storage = recorder.nodeStorage(id);

@@ -46,17 +46,14 @@ final class ServerStart implements ReadinessProbe.Fixes {
     }
 
     /** The nodes must already be looking for the text. */
-    void awaitLog(String text, Duration timeout) throws NodeFailure, InterruptedException {
+    void awaitLog(Duration timeout) throws NodeFailure, InterruptedException {
+        String cause = role.readiness() instanceof Readiness.LogText log
+                ? "it did not log \"" + log.text() + "\""
+                : role.readiness() instanceof Readiness.Exit
+                        ? "its command did not exit with 0"
+                        : "its readiness command did not succeed";
         for (String id : cluster.plan().nodesOf(role)) {
-            unready.put(
-                    id,
-                    new Advice(
-                            switch (text) {
-                                case Readiness.LogText.COMMAND_SUCCEEDED -> "its readiness command did not succeed";
-                                case Readiness.LogText.COMMAND_EXITED -> "its command did not exit with 0";
-                                default -> "it did not log \"" + text + "\"";
-                            },
-                            "correct its readiness check, or raise startup-timeout"));
+            unready.put(id, new Advice(cause, "correct its readiness check, or raise startup-timeout"));
             watchUntilReady(id);
         }
         awaitAll(timeout);

@@ -2,7 +2,6 @@ package dev.glomers.bench.simulation;
 
 import dev.glomers.bench.compose.ComposeSystem;
 import dev.glomers.bench.plan.Role;
-import dev.glomers.bench.system.Service;
 import dev.glomers.bench.system.SystemDescription;
 import dev.glomers.bench.system.SystemReader;
 import dev.glomers.bench.workload.NamedWorkload;
@@ -64,13 +63,13 @@ final class ServiceTree {
         SystemDescription system = SystemDescription.of(Path.of(FILE), root).orElseThrow();
         described.forEach(service -> refuseJvmInImage(service, system));
         throwMistakes();
-        List<Service> services = system.read(Map.of(), Optional.of(workload));
+        List<Role> services = system.read(Map.of(), Optional.of(workload));
         throwMistakes();
         problems.warnings().stream()
                 .map(this::message)
                 .filter(PRINTED::add)
                 .forEach(warning -> System.err.println("Warning: " + warning));
-        return services.stream().map(service -> service.toRole(workload)).toList();
+        return services;
     }
 
     private void refuseJvmInImage(SimulatedService service, SystemDescription system) {

@@ -105,16 +105,15 @@ record ImageKeys(Image image, ImageConfig config, Path directory) {
         SortedMap<String, String> variables = new TreeMap<>();
         config.environment().forEach((name, value) -> variables.put(name, NodeVariables.literal(value)));
         variables.putAll(environment);
-        variables.put(
-                "GLOMERS_DIRECTORY",
-                service.get("cwd")
-                        .flatMap(cwd -> cwd.asParsed(
-                                "an absolute path in the image",
-                                text -> Optional.of(text).filter(path -> path.startsWith("/"))))
-                        .map(NodeVariables::ofService)
-                        .orElse(NodeVariables.literal(config.workingDirectory())));
+        String workingDirectory = service.get("cwd")
+                .flatMap(cwd -> cwd.asParsed(
+                        "an absolute path in the image",
+                        text -> Optional.of(text).filter(path -> path.matches("/[^\\x00]*"))))
+                .map(NodeVariables::ofService)
+                .orElse(NodeVariables.literal(config.workingDirectory()));
         Container container = new Container(image, volumes(service));
-        Launch.AsProcess launch = Launch.inImage(container, command).withNamedIn(directory);
+        Launch.AsProcess launch =
+                Launch.inImage(container, command).withNamedIn(directory).withDirectory(Path.of(workingDirectory));
         for (Map.Entry<String, String> variable : variables.entrySet()) {
             launch = launch.withVariable(variable.getKey(), variable.getValue());
         }

@@ -1,40 +1,36 @@
 package dev.glomers.bench.system;
 
 import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.plan.Supervision;
+import dev.glomers.bench.plan.Supervision.Restart;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.program.NodeVariables;
 import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.system.StartScript.Restart;
+import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.yaml.Yaml;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Reads one service, and reports its mistakes.
  *
  * @param directory the base of relative paths
+ * @param workload empty if it has mistakes, or does not matter to the caller
  */
-record ServiceReader(Path directory) {
+record ServiceReader(Path directory, Optional<NamedWorkload> workload) {
     static final int MAX_COUNT = 100;
     static final String VARIABLE = "[A-Za-z_][A-Za-z0-9_.]*";
 
-    private static final int MAX_PORT = 65_535;
-    private static final String REQUEST = "a method and a path, such as GET /healthz";
-    private static final String SCRIPT = "a shell script";
-
     /** The result is incomplete or empty after a mistake. */
-    Optional<Service> read(String name, Yaml.Mapping own, boolean isOnlyService) {
+    Optional<Role> read(String name, Yaml.Mapping own, boolean isOnlyService) {
         own.allowOnly(ServiceKeys.SERVICE.names(), ServiceReader::keyOfCompose);
         Optional<ReadyMade> used =
                 own.get("use").flatMap(ImageKeys.areIn(own) ? ReadyMade::readForImage : ReadyMade::read);
@@ -42,75 +38,58 @@ record ServiceReader(Path directory) {
             return Optional.empty();
         }
         Yaml.Mapping all = used.map(readyMade -> own.over(readyMade.keys())).orElse(own);
-        Optional<Yaml.Mapping> check = all.get("ready").flatMap(ServiceReader::readinessKeys);
         Optional<ImageKeys> image = ImageKeys.areIn(all) ? ImageKeys.read(all, directory) : Optional.empty();
-        StartScript script = script(all, check, image);
+        ReadinessReader readiness = new ReadinessReader(workload);
+        Optional<Readiness> check = readiness.ownCheck(all, image.map(ImageKeys::config));
+        Supervision supervision = supervision(all);
+        if (check.orElse(null) instanceof Readiness.Exit && supervision.restart() == Restart.ALWAYS) {
+            all.get("restart").orElseThrow().refuse("always, for a service that exits", "never or on-failure", "");
+        }
         int count = ServiceKeys.SERVICE
                 .valueIn(all, "count")
                 .asNumber(1, MAX_COUNT)
                 .orElse(1L)
                 .intValue();
-        List<String> after = all.get("after").stream()
-                .flatMap(list -> list.asList("a list of services").stream())
-                .flatMap(item -> item.asText("the name of a service").stream())
-                .toList();
-        boolean servesClients =
-                all.get("serves-clients").flatMap(ServiceReader::bool).orElse(isOnlyService);
-        Optional<Service.Ready> ready =
-                check.map(keys -> ready(keys, script)).or(() -> healthCheck(all, image, script));
+        boolean servesClients = servesClients(name, all, isOnlyService);
         List<String> aliases = aliases(all);
+        Optional<List<String>> after = after(all);
         Optional<Launch.AsProcess> launch = ImageKeys.areIn(all)
                 ? image.flatMap(keys -> keys.launch(all, environment(all, used), user(all)))
                 : launch(all, used);
-        return launch.map(
-                plain -> new Service(name, count, script.around(plain), after, ready, servesClients, aliases));
-    }
-
-    private static StartScript script(Yaml.Mapping all, Optional<Yaml.Mapping> check, Optional<ImageKeys> image) {
-        List<String> ofImage = image.map(keys -> keys.config().healthCheck()).orElse(List.of()).stream()
-                .map(NodeVariables::literal)
-                .toList();
-        List<String> readinessCommand = check.isEmpty()
-                ? ofImage
-                : check.get()
-                        .get("command")
-                        .map(ServiceReader::readinessCommand)
-                        .orElse(List.of());
-        boolean isOneShot = check.flatMap(keys -> keys.get("exits"))
-                .flatMap(ServiceReader::bool)
-                .orElse(false);
-        Restart restart = restart(all);
-        if (isOneShot && restart == Restart.ALWAYS) {
-            all.get("restart").orElseThrow().refuse("always, for a service that exits", "never or on-failure", "");
+        if (launch.isEmpty() || !name.matches(Role.NAME)) {
+            return Optional.empty();
         }
-        return new StartScript(
-                texts(all, "files", "[A-Za-z0-9_][A-Za-z0-9_.-]*", "a file name without a directory"),
-                all.text("init", SCRIPT).map(NodeVariables::ofService),
-                readinessCommand,
-                isOneShot,
-                restart);
+        return Optional.of(new Role(
+                name,
+                count,
+                launch.get().withSupervision(supervision),
+                readiness.choose(check, servesClients),
+                servesClients,
+                aliases,
+                after));
     }
 
-    private static List<String> readinessCommand(Yaml command) {
-        // shell: the user has written a script, which runs inside the node.
-        return command instanceof Yaml.Sequence
-                ? words(command)
-                : command.asText(SCRIPT)
-                        // shell: the text is the user's own script.
-                        .map(text -> List.of("/bin/sh", "-c", NodeVariables.ofService(text)))
-                        .orElse(List.of());
+    /** If the workload is a program, its clients run on the service that has the program, and on no other. */
+    private boolean servesClients(String name, Yaml.Mapping service, boolean isOnlyService) {
+        boolean isMarked =
+                service.get("serves-clients").flatMap(ServiceReader::bool).orElse(isOnlyService);
+        return workload.flatMap(NamedWorkload::clientProgram)
+                .map(program -> program.service().equals(name))
+                .orElse(isMarked);
     }
 
-    /** The readiness of a service that leaves it to the health check of its image. */
-    private static Optional<Service.Ready> healthCheck(
-            Yaml.Mapping all, Optional<ImageKeys> image, StartScript script) {
-        Service.Ready usual = ready(new Yaml.Mapping(all.place(), Map.of()), script);
-        return image.filter(keys -> usual.logText().isPresent())
-                .map(keys -> new Service.Ready(
-                        usual.port(),
-                        usual.request(),
-                        usual.logText(),
-                        usual.timeout().plus(keys.config().startPeriod())));
+    private static Optional<List<String>> after(Yaml.Mapping service) {
+        return service.get("after")
+                .map(list -> list.asList("a list of services").stream()
+                        .flatMap(item -> item.asText("the name of a service").stream())
+                        .toList());
+    }
+
+    private static Supervision supervision(Yaml.Mapping service) {
+        return new Supervision(
+                texts(service, "files", Supervision.FILE_NAME, "a file name without a directory"),
+                service.text("init", "a shell script").map(NodeVariables::ofService),
+                restart(service));
     }
 
     static List<String> words(Yaml list) {
@@ -245,6 +224,7 @@ record ServiceReader(Path directory) {
         map.entries(key, ServiceKeys.SERVICE.key(key).expected()).forEach((name, entry) -> {
             if (!name.matches(namePattern)) {
                 entry.key().refuse("\"" + name + "\"", nameExpected, "");
+                return;
             }
             entry.value()
                     .asValue("a single value")
@@ -264,45 +244,11 @@ record ServiceReader(Path directory) {
                 .orElse(Restart.NEVER);
     }
 
-    private static Optional<Boolean> bool(Yaml value) {
+    static Optional<Boolean> bool(Yaml value) {
         return value.asParsed(
                 "true or false",
                 text -> Optional.of(text)
                         .filter(List.of("true", "false")::contains)
                         .map(Boolean::valueOf));
-    }
-
-    /** Writes the short forms, a port and a request, as maps. */
-    private static Optional<Yaml.Mapping> readinessKeys(Yaml ready) {
-        if (ready instanceof Yaml.Scalar scalar) {
-            String key = scalar.kind() == Yaml.Kind.NUMBER ? "port" : "http";
-            return Optional.of(new Yaml.Mapping(ready.place(), Map.of(key, new Yaml.Entry(ready.place(), ready))));
-        }
-        Optional<Yaml.Mapping> map =
-                ready.asMap(ServiceKeys.SERVICE.key("ready").expected());
-        map.ifPresent(keys -> {
-            keys.allowOnly(ServiceKeys.READY.names());
-            List<String> kinds = new ArrayList<>(
-                    Stream.of("log", "command", "exits").filter(keys::has).toList());
-            Stream.of("port", "http").filter(keys::has).limit(1).forEach(kinds::add);
-            if (kinds.size() > 1) {
-                keys.place()
-                        .refuseWhole(
-                                "both " + kinds.get(0) + " and " + kinds.get(1),
-                                "one kind of check",
-                                "remove one of them");
-            }
-        });
-        return map;
-    }
-
-    private static Service.Ready ready(Yaml.Mapping keys, StartScript script) {
-        return new Service.Ready(
-                keys.get("port").flatMap(port -> port.asNumber(1, MAX_PORT)).map(Long::intValue),
-                keys.get("http")
-                        .flatMap(value -> value.asParsed(
-                                REQUEST, text -> Optional.of(text).filter(each -> each.matches("[A-Z]+ /\\S*")))),
-                script.readyText().or(() -> keys.text("log", "a text")),
-                ServiceKeys.READY.valueIn(keys, "within").asDuration().orElse(Duration.ZERO));
     }
 }

@@ -3,8 +3,8 @@ package dev.glomers.bench.system;
 import dev.glomers.bench.compose.ComposeSystem;
 import dev.glomers.bench.compose.PublishedPort;
 import dev.glomers.bench.definition.CaseWorkload;
+import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.text.Nearest;
-import dev.glomers.bench.workload.ClientProgram;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.Servers;
 import dev.glomers.bench.yaml.Problems;
@@ -59,7 +59,7 @@ public record SystemDescription(
      * Returns the services in the order in which they start, as {@link SystemReader#read} does. If none is said to serve
      * clients, the one that publishes the workload's port does.
      */
-    public List<Service> read(Map<String, Yaml.Scalar> settings, Optional<NamedWorkload> workload) {
+    public List<Role> read(Map<String, Yaml.Scalar> settings, Optional<NamedWorkload> workload) {
         if (!isComplete) {
             return List.of();
         }
@@ -70,18 +70,14 @@ public record SystemDescription(
                     .ifPresent(name -> all.put(
                             name + "." + SERVES_CLIENTS, new Yaml.Scalar(services.place(), "true", Yaml.Kind.BOOLEAN)));
         }
-        List<Service> read = new SystemReader(directory)
-                .read(
-                        services,
-                        all,
-                        workload.flatMap(NamedWorkload::clientProgram).map(ClientProgram::service));
+        List<Role> read = new SystemReader(directory).read(services, all, workload);
         workload.ifPresent(each -> checkDatabases(each, read));
         return read;
     }
 
-    private void checkDatabases(NamedWorkload workload, List<Service> read) {
+    private void checkDatabases(NamedWorkload workload, List<Role> read) {
         List<String> known = new ArrayList<>(names());
-        read.forEach(service -> known.addAll(service.toRole(workload).namedIds()));
+        read.forEach(service -> known.addAll(service.namedIds()));
         for (Servers.DatabaseName database :
                 workload.servers().map(Servers::databases).orElse(List.of())) {
             // A service with mistakes has no nodes, so one of its nodes would seem unknown.

@@ -51,7 +51,7 @@ public final class SystemInputs {
                 .map(system.get().directory()::resolve)
                 .toList();
         return own.and(NodeInputs.ofFiles(composeFiles))
-                .and(of(system.get().read(settings, Optional.empty()).stream().map(Service::launch)));
+                .and(of(system.get().read(settings, Optional.empty()).stream().map(Role::launch)));
     }
 
     private static Optional<SystemDescription> description(Path file) {

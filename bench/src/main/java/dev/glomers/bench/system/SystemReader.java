@@ -1,9 +1,12 @@
 package dev.glomers.bench.system;
 
 import dev.glomers.bench.compose.ComposeSystem;
+import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.service.Services;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.text.Nearest;
+import dev.glomers.bench.workload.ClientProgram;
+import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.yaml.Yaml;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,12 +31,7 @@ public record SystemReader(Path directory) {
      *
      * @param settings values that replace those of the file, by paths such as {@code app.count} and {@code app.env.FIXED}
      */
-    public List<Service> read(Yaml services, Map<String, Yaml.Scalar> settings) {
-        return read(services, settings, Optional.empty());
-    }
-
-    /** @param client the service whose program is the workload, if there is one */
-    public List<Service> read(Yaml services, Map<String, Yaml.Scalar> settings, Optional<String> client) {
+    List<Role> read(Yaml services, Map<String, Yaml.Scalar> settings, Optional<NamedWorkload> workload) {
         Map<String, Yaml.Mapping> written = new LinkedHashMap<>();
         services.asEntries(EXPECTED).forEach((name, entry) -> {
             checkName(name, entry.key());
@@ -43,13 +41,14 @@ public record SystemReader(Path directory) {
             return List.of();
         }
         settings.forEach((path, value) -> set(written, path, value));
-        Map<String, Service> all = new LinkedHashMap<>();
-        written.forEach((name, map) -> new ServiceReader(directory)
+        Map<String, Role> all = new LinkedHashMap<>();
+        written.forEach((name, map) -> new ServiceReader(directory, workload)
                 .read(name, map, written.size() == 1)
                 .ifPresent(service -> all.put(name, service)));
+        Optional<ClientProgram> client = workload.flatMap(NamedWorkload::clientProgram);
         if (client.isPresent()) {
-            checkClient(client.get(), services, all, written);
-        } else if (all.values().stream().noneMatch(Service::servesClients)) {
+            checkClient(client.get().service(), services, all, written);
+        } else if (all.values().stream().noneMatch(Role::servesClients)) {
             services.place()
                     .refuseAsConsequence(
                             "no service that serves clients",
@@ -60,7 +59,7 @@ public record SystemReader(Path directory) {
     }
 
     private static void checkClient(
-            String client, Yaml services, Map<String, Service> all, Map<String, Yaml.Mapping> written) {
+            String client, Yaml services, Map<String, Role> all, Map<String, Yaml.Mapping> written) {
         Yaml.Mapping keys = written.get(client);
         if (keys == null) {
             services.place()
@@ -83,8 +82,8 @@ public record SystemReader(Path directory) {
                             "no readiness check, since nothing waits for the client",
                             "remove ready");
         }
-        for (Service other : all.values()) {
-            if (other.after().contains(client)) {
+        for (Role other : all.values()) {
+            if (dependencies(other).contains(client)) {
                 afterOf(other, written)
                         .refuse(
                                 "the workload's client " + client,
@@ -125,9 +124,9 @@ public record SystemReader(Path directory) {
     }
 
     /** Repeatedly takes the first service of the file that waits for no other. */
-    private static List<Service> inStartOrder(Map<String, Service> all, Map<String, Yaml.Mapping> written) {
-        for (Service service : all.values()) {
-            service.after().stream()
+    private static List<Role> inStartOrder(Map<String, Role> all, Map<String, Yaml.Mapping> written) {
+        for (Role service : all.values()) {
+            dependencies(service).stream()
                     .filter(other -> !written.containsKey(other))
                     // All mistakes in the list have the same place, where only one is shown.
                     .limit(1)
@@ -137,11 +136,11 @@ public record SystemReader(Path directory) {
                                     "some of " + String.join(", ", written.keySet()),
                                     Nearest.hint(other, written.keySet())));
         }
-        List<Service> started = new ArrayList<>();
-        Map<String, Service> waiting = new LinkedHashMap<>(all);
+        List<Role> started = new ArrayList<>();
+        Map<String, Role> waiting = new LinkedHashMap<>(all);
         while (!waiting.isEmpty()) {
-            Optional<Service> next = waiting.values().stream()
-                    .filter(service -> service.after().stream().noneMatch(waiting::containsKey))
+            Optional<Role> next = waiting.values().stream()
+                    .filter(service -> dependencies(service).stream().noneMatch(waiting::containsKey))
                     .findFirst();
             if (next.isEmpty()) {
                 afterOf(waiting.values().iterator().next(), written)
@@ -157,7 +156,11 @@ public record SystemReader(Path directory) {
         return started;
     }
 
-    private static Yaml afterOf(Service service, Map<String, Yaml.Mapping> written) {
+    private static List<String> dependencies(Role service) {
+        return service.after().orElse(List.of());
+    }
+
+    private static Yaml afterOf(Role service, Map<String, Yaml.Mapping> written) {
         return Optional.ofNullable(written.get(service.name()))
                 .flatMap(map -> map.get("after"))
                 .orElseThrow();

@@ -47,7 +47,6 @@ final class TestPlanTest {
 
         Readiness ready = new Readiness.HttpRequest(3000, "GET /healthz", Duration.ofSeconds(30));
         assertEquals(List.of(Role.serving(Role.DEFAULT_NAME, 2, SERVER, ready), Role.mock("payments")), plan.roles());
-        assertEquals(new ClientProtocol.Http(3000, true), plan.protocol());
         assertEquals(List.of("a", "b"), plan.nodes());
     }
 

@@ -24,7 +24,7 @@ class ArchitectureIT {
     /** The layers, from the bottom to the top. */
     private enum Layer {
         /** Tools that know nothing about tests. The packages checker and history hold former names of public types. */
-        TOOLS("random", "text", "yaml", "nodelog", "store", "checker", "history"),
+        TOOLS("random", "text", "json", "yaml", "nodelog", "store", "checker", "history"),
         /** The event loop, the network, and the nodes on it. */
         SIMULATOR("sim", "process", "service", "picture", "races", "stacks"),
         /** What clients and faults do to the nodes, and how the history is checked. */
@@ -48,6 +48,7 @@ class ArchitectureIT {
                 "divergence",
                 "recording",
                 "replay",
+                "compat",
                 "shrink",
                 "regression",
                 "hunt",

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.plan.ClientProtocol;
 import dev.glomers.bench.plan.FaultPlan;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.plan.Supervision;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,7 +72,6 @@ final class SavedTestsTest {
                 .role(Role.backing("db", 1, database, new Readiness.OpenPort(6379, Duration.ofSeconds(3))))
                 .role(Role.serving(
                         "app", 2, application, new Readiness.HttpRequest(80, "GET /up", Duration.ofMillis(1500))))
-                .protocol(new ClientProtocol.Http(80, true))
                 .options(Map.of(
                         TestOption.NEMESIS, "kill,partition", TestOption.LATENCY, "5", TestOption.STRICT, "true"))
                 .concurrency(4)
@@ -197,11 +197,16 @@ final class SavedTestsTest {
             delimiter = '|',
             quoteCharacter = '\'',
             value = {
-                "\"schema\": 1 | \"schema\": 2, \"future\": 1 | schema 2",
-                "\"schema\": 1, | '' | \"schema\"",
+                "\"schema\": 2 | \"schema\": 3, \"future\": 1 | schema 3",
+                "\"schema\": 2, | '' | \"schema\"",
                 "\"roles\": [ | \"roles\": [[ | damaged",
                 "\"seed\": 7 | \"sead\": 7 | sead:",
                 "\"port\": 6379 | \"port\": \"6379\" | roles[0].readiness.port:",
+                "\"port\": 6379 | \"port\": 70000 | roles[0].readiness: A port is",
+                "\"port\": 6379, | '' | roles[0].readiness.port: expected",
+                "\"type\": \"port\" | \"type\": \"tcp\" | roles[0].readiness.type: expected one of init, port",
+                "\"never\" | \"no\" | roles[0].launch.restart: expected one of never, on-failure, always",
+                "\"directory\" | \"directroy\" | did you mean directory?",
                 "\"latency\": \"5\" | \"latency\": \"soon\" | settings.latency:",
                 "\"n2\" | \"../n2\" | roles[1].nodes[1]:",
                 "\"n2\" | \"n0\" | roles[1].nodes[1]:",
@@ -216,6 +221,33 @@ final class SavedTestsTest {
         String message = String.valueOf(assertThrows(InvalidTestException.class, () -> SavedTests.load(store, root))
                 .getMessage());
         assertTrue(message.contains(store.toString()) && message.contains(place), message);
+    }
+
+    @Test
+    void aServiceInAnImageKeepsWhatSchema1SavedInVariables() throws IOException {
+        Files.writeString(store.resolve("plan.json"), """
+                {"schema": 1, "workload": {"name": "g-set"}, "protocol": {"type": "messages"}, "roles": [
+                  {"name": "db", "nodes": ["db"], "servesClients": false,
+                   "launch": {"type": "image", "image": "db:1", "digest": "sha256:%s", "command": ["serve"],
+                     "volumes": [{"target": "/data", "name": "data"}, {"target": "/etc/db", "source": "/etc", "readOnly": true}],
+                     "environment": {"A": "1", "GLOMERS_DIRECTORY": "/srv", "GLOMERS_INIT": "prepare", "GLOMERS_RESTART": "on-failure",
+                       "GLOMERS_FILE_NAME_0": "db.conf", "GLOMERS_FILE_0": "port 1", "GLOMERS_READY_0": "ping", "GLOMERS_READY_1": "-q",
+                       "GLOMERS_READY_TEXT": "The readiness command has succeeded."}},
+                   "readiness": {"type": "log", "text": "The readiness command has succeeded.", "timeoutMs": 5000}},
+                  {"name": "app", "nodes": ["app"], "launch": {"type": "process", "executable": "/bin/cat"}}]}
+                """.formatted("0".repeat(64)));
+        Role db = SavedTests.readPlan(store, root).orElseThrow().plan().roleOf("db");
+        Launch.AsProcess launch = (Launch.AsProcess) db.launch();
+        assertEquals(Map.of("A", "1"), launch.environment());
+        assertEquals(Optional.of(Path.of("/srv")), launch.directory());
+        assertEquals(
+                new Supervision(
+                        new TreeMap<>(Map.of("db.conf", "port 1")),
+                        Optional.of("prepare"),
+                        Supervision.Restart.ON_FAILURE),
+                launch.supervision());
+        assertEquals(new Readiness.Command(List.of("ping", "-q"), Duration.ofSeconds(5)), db.readiness());
+        assertEquals(2, launch.container().orElseThrow().volumes().size());
     }
 
     @Test

@@ -2,8 +2,8 @@ package dev.glomers.runner.experiment;
 
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultScopes;
+import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.system.Service;
 import dev.glomers.bench.system.SystemDescription;
 import dev.glomers.bench.text.Nearest;
 import dev.glomers.bench.workload.NamedWorkload;
@@ -73,7 +73,7 @@ record SystemKeys(Path file, SystemDescription description, Map<List<Object>, In
         return Math.max(
                 1,
                 description.read(arguments, workload).stream()
-                        .mapToInt(Service::count)
+                        .mapToInt(Role::count)
                         .sum());
     }
 

@@ -6,32 +6,96 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import dev.glomers.bench.definition.WorkloadLoader;
+import dev.glomers.bench.json.JsonLayout;
+import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.plan.Origin;
+import dev.glomers.bench.plan.Readiness;
+import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.process.image.Container;
+import dev.glomers.bench.process.image.Image;
+import dev.glomers.bench.process.image.Volume;
 import dev.glomers.bench.replay.PreparedTest;
+import dev.glomers.bench.replay.SavedPlan;
 import dev.glomers.bench.replay.SavedTests;
 import dev.glomers.bench.replay.StoredPlan;
+import dev.glomers.bench.replay.SystemFile;
 import dev.glomers.bench.replay.TestDraft;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.workload.NamedWorkload;
+import dev.glomers.wire.Json;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
 
-/** The plans in stores, and the example in docs/reference/plan.md, conform to the published JSON schema. */
+/** The published schema is that of the records, and fits the plans in stores and the example in the manual. */
 final class PlanSchemaTest {
-    private static List<String> errors(String plan) throws IOException {
-        try (InputStream schema = Objects.requireNonNull(StoredPlan.class.getResourceAsStream("plan-1.schema.json"))) {
-            return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
-                    .getSchema(new String(schema.readAllBytes(), StandardCharsets.UTF_8), InputFormat.JSON)
-                    .validate(plan, InputFormat.JSON)
-                    .stream()
-                    .map(String::valueOf)
-                    .toList();
+    private static final Path PUBLISHED =
+            Path.of("../bench/src/main/resources/dev/glomers/bench/replay/plan-" + SavedPlan.SCHEMA + ".schema.json");
+
+    private static String generated() {
+        ObjectNode schema = Json.object()
+                .put("$schema", "https://json-schema.org/draft/2020-12/schema")
+                .put("$id", "urn:glomers:plan:" + SavedPlan.SCHEMA)
+                .put("title", "plan.json, schema " + SavedPlan.SCHEMA)
+                .setAll(RecordSchema.of(SavedPlan.class));
+        ((ObjectNode) schema.at("/properties/schema")).put("const", SavedPlan.SCHEMA);
+        return JsonLayout.format(schema) + "\n";
+    }
+
+    private static List<String> errors(String plan) {
+        return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+                .getSchema(generated(), InputFormat.JSON)
+                .validate(plan, InputFormat.JSON)
+                .stream()
+                .map(String::valueOf)
+                .toList();
+    }
+
+    @Test
+    void thePublishedSchemaIsThatOfTheRecords() throws IOException {
+        if ("write".equals(System.getProperty("golden"))) {
+            Files.writeString(PUBLISHED, generated());
         }
+        assertEquals(generated(), Files.readString(PUBLISHED), "Run this test with -Dgolden=write.");
+    }
+
+    @Test
+    void thePlanOfASystemConformsAndIsReadBackUnchanged(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("system.yaml"), """
+                services:
+                  worker: {command: [/bin/cat], ready: {log: up}, user: nobody, restart: always}
+                  migration: {command: [/bin/cat], ready: {exits: true}, files: {a.sql: select 1}}
+                  cache: {command: [/bin/cat], ready: {command: "true"}, after: [worker]}
+                  store: {command: [/bin/cat], aliases: [db], init: echo hello, serves-clients: true}
+                """);
+        NamedWorkload workload = WorkloadLoader.find("g-set", directory);
+        List<Role> roles = new ArrayList<>(SystemFile.roles(directory.resolve("system.yaml"), List.of(), workload));
+        Container container = new Container(
+                new Image("postgres:17", "sha256:" + "0".repeat(64), Optional.empty()),
+                List.of(Volume.Own.anonymous("/data")));
+        Launch image = Launch.inImage(container, List.of("postgres"))
+                .withDirectory(Path.of("/srv"))
+                .withNamedIn(directory);
+        roles.add(Role.backing("postgres", 1, image, new Readiness.Immediate()));
+        roles.add(Role.backing(
+                "script", 1, Launch.inDirectory(directory, Path.of("./run"), List.of()), new Readiness.Immediate()));
+        Origin origin = new Origin(directory.resolve("system.yaml"), "a=1", true, List.of("--store.count", "1"), "");
+        TestPlan plan = TestPlan.builder(workload).roles(roles).build().withOrigin(origin);
+
+        StoredPlan.write(PreparedTest.of(plan), directory);
+
+        assertEquals(List.of(), errors(Files.readString(directory.resolve(StoredPlan.FILE))));
+        TestPlan read = SavedTests.readPlan(directory, directory).orElseThrow().plan();
+        assertEquals(plan.roles(), read.roles());
+        assertEquals(plan.origin(), read.origin());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.glomers.bench.process.image;
 
+import dev.glomers.bench.json.Key;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -10,7 +11,7 @@ import java.util.Optional;
  * @param digest {@code sha256:} and 64 digits: the id in the Docker engine, or the digest of an archive's configuration
  * @param archive the file that has the image; empty if the Docker engine has it
  */
-public record Image(String name, String digest, Optional<Path> archive) {
+public record Image(@Key(name = "image") String name, String digest, Optional<Path> archive) {
     public static final String DIGEST = "sha256:[0-9a-f]{64}";
 
     /** The name of a built image begins with this text. No name in Docker has a space. */

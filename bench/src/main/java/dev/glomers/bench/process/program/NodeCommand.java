@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
  * The command of a node that is a process.
  *
  * @param program a path, which may start in the working directory, or a name in the PATH
+ * @param starter the words of a program that starts the command; empty if the command starts directly
  * @param namedIn the user's working directory
  * @param directory the working directory of the node
  * @param environment variables in addition to those of this JVM
@@ -28,6 +30,7 @@ import java.util.stream.Stream;
 public record NodeCommand(
         Path program,
         List<String> arguments,
+        List<String> starter,
         Path namedIn,
         Path directory,
         SortedMap<String, String> environment,
@@ -47,21 +50,36 @@ public record NodeCommand(
     }
 
     public NodeCommand(Path program, List<String> arguments, Path namedIn) {
-        this(program, arguments, namedIn, DEFAULT_DIRECTORY, new TreeMap<>(), Optional.empty(), Optional.empty());
+        this(
+                program,
+                arguments,
+                List.of(),
+                namedIn,
+                DEFAULT_DIRECTORY,
+                new TreeMap<>(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Returns this command with these environment variables, and with another working directory if one is given. */
     public NodeCommand in(Optional<Path> otherDirectory, SortedMap<String, String> otherEnvironment) {
         Path resolved = otherDirectory.map(namedIn::resolve).orElse(directory);
-        return new NodeCommand(program, arguments, namedIn, resolved, otherEnvironment, variables, assertions);
+        return new NodeCommand(program, arguments, starter, namedIn, resolved, otherEnvironment, variables, assertions);
+    }
+
+    public NodeCommand startedBy(List<String> words) {
+        return new NodeCommand(
+                program, arguments, List.copyOf(words), namedIn, directory, environment, variables, assertions);
     }
 
     public NodeCommand withAssertionsIn(Path file) {
-        return new NodeCommand(program, arguments, namedIn, directory, environment, variables, Optional.of(file));
+        return new NodeCommand(
+                program, arguments, starter, namedIn, directory, environment, variables, Optional.of(file));
     }
 
     public NodeCommand withVariables(NodeVariables ofNode) {
-        return new NodeCommand(program, arguments, namedIn, directory, environment, Optional.of(ofNode), assertions);
+        return new NodeCommand(
+                program, arguments, starter, namedIn, directory, environment, Optional.of(ofNode), assertions);
     }
 
     /** The command of one node in a system of equal nodes. */
@@ -84,8 +102,11 @@ public record NodeCommand(
 
     /** @param storage as the node sees it */
     public List<String> words(Path storage) {
-        return Stream.concat(Stream.of(program.toString()), arguments.stream().map(word -> filled(word, storage)))
-                .toList();
+        List<String> words = new ArrayList<>();
+        starter.forEach(word -> words.add(filled(word, storage)));
+        words.add(program.toString());
+        arguments.forEach(word -> words.add(filled(word, storage)));
+        return words;
     }
 
     private String filled(String text, Path storage) {

@@ -1,4 +1,4 @@
-package dev.glomers.bench.replay;
+package dev.glomers.bench.json;
 
 import dev.glomers.wire.Json;
 import java.util.ArrayList;
@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
 
 /** Formats JSON for people and for diffs: one key on each line, except in short objects and arrays. */
-final class JsonLayout {
+public final class JsonLayout {
     private static final int MAX_ONE_LINE = 90;
     private static final String INDENT = "  ";
 
@@ -19,7 +19,7 @@ final class JsonLayout {
     private JsonLayout() {}
 
     /** Returns the text without a final line break. Only its last line begins with a brace. */
-    static String format(JsonNode root) {
+    public static String format(JsonNode root) {
         return UNUSUAL_BLANK
                 .matcher(format(root, ""))
                 .replaceAll(blank -> String.format(

@@ -1,0 +1,46 @@
+package dev.glomers.bench.plan;
+
+import dev.glomers.bench.json.Key;
+import dev.glomers.bench.json.Property;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What happens in a node around its command. All of it takes place in virtual time, on the node's own disk, and again
+ * in each replay. The variables of the command, such as {@code $ADDRESS}, are also replaced in these texts.
+ *
+ * @param files the texts of files in the node's storage, by their names
+ * @param init a shell script that runs before the first start
+ * @param restart when the command starts again after it has exited
+ */
+public record Supervision(
+        SortedMap<String, String> files,
+        Optional<String> init,
+        @Key(absent = "never") Restart restart) {
+    public static final Supervision NONE = new Supervision(new TreeMap<>(), Optional.empty(), Restart.NEVER);
+
+    /** The form of a name in {@link #files}. */
+    public static final String FILE_NAME = "[A-Za-z0-9_][A-Za-z0-9_.-]*";
+
+    public enum Restart {
+        NEVER,
+        ON_FAILURE,
+        ALWAYS;
+
+        public String label() {
+            return Property.label(this);
+        }
+    }
+
+    public Supervision {
+        files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
+        for (String name : files.keySet()) {
+            if (!name.matches(FILE_NAME)) {
+                throw new IllegalArgumentException(
+                        "Expected a file name without a directory, but found \"" + name + "\".");
+            }
+        }
+    }
+}
