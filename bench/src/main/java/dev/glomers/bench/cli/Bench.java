@@ -5,6 +5,7 @@ import dev.glomers.bench.commandline.UsageErrors;
 import dev.glomers.bench.commandline.Version;
 import dev.glomers.bench.definition.WorkloadLoader;
 import dev.glomers.bench.process.program.Launchers;
+import dev.glomers.bench.process.tracer.Handover;
 import dev.glomers.bench.screen.Abort;
 import dev.glomers.bench.screen.ConsoleOutput;
 import dev.glomers.bench.screen.ExitCodes;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -61,8 +61,7 @@ public final class Bench {
             ofStore.ifPresent(
                     flags -> out.println("The test of this store: " + Launchers.shell(flags.subList(1, flags.size()))));
             List<String> whole = ScenarioFlags.withFlagsOfTheFile(ofStore.orElse(argv), directory);
-            OptionalInt exitCode = ContainedCommand.run(whole, directory, out);
-            return exitCode.isPresent() ? exitCode.getAsInt() : runCommand(whole, directory, out);
+            return runCommand(whole, directory, out);
         });
     }
 
@@ -74,6 +73,8 @@ public final class Bench {
     private static int report(Path workingDirectory, PrintStream out, Action action) {
         try {
             return action.run(workingDirectory.toAbsolutePath());
+        } catch (Handover.Finished finished) {
+            return finished.exitCode();
         } catch (IOException | InterruptedException | RuntimeException | Error e) {
             // An uncaught OutOfMemoryError would end the JVM with 1, which means that the test is invalid.
             Optional<Abort> abort = abort(e, workingDirectory);

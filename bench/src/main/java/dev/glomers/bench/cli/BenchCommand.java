@@ -1,6 +1,9 @@
 package dev.glomers.bench.cli;
 
 import dev.glomers.bench.plan.TestOption;
+import dev.glomers.bench.process.tracer.Handover;
+import dev.glomers.bench.process.tracer.LinuxContainer;
+import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.text.ShellWords;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -25,6 +28,14 @@ interface BenchCommand {
                 .versionHelp(true)
                 .description("Print version information and exit.")
                 .build());
+    }
+
+    /** Returns the test if it has to run on this machine. See {@link PreparedTest#handOver}. */
+    static PreparedTest handOver(PreparedTest test, CommandSpec command, Path directory, PrintStream out) {
+        List<String> line = command.root().commandLine().getParseResult().originalArgs();
+        test.handOver(new Handover(Main.class, line, LinuxContainer.IMAGE), directory)
+                .ifPresent(out::println);
+        return test;
     }
 
     /** By default, the command has the flags of a test. */

@@ -16,7 +16,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 @Command(
         name = "orders",
@@ -40,6 +42,9 @@ final class OrdersCommand implements BenchCommand {
     @Mixin
     private final TestFlags flags = new TestFlags();
 
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
     @Mixin
     private final SearchFlags search = new SearchFlags();
 
@@ -58,7 +63,7 @@ final class OrdersCommand implements BenchCommand {
                 .isEmpty()) {
             throw new BadArguments("Expected a scenario with ops, as in bench orders shrunk.txt");
         }
-        PreparedTest test = flags.test(directory);
+        PreparedTest test = BenchCommand.handOver(flags.test(directory), spec, directory, out);
         if (test.plan().clock() == Clock.REAL) {
             throw new BadArguments("bench orders needs virtual time, in which it can decide when each message arrives"
                     + TracerProgram.ourProblem().map(problem -> ": " + problem).orElse("; leave out --clock real"));

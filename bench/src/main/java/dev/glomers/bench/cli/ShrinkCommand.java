@@ -16,6 +16,8 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
 
 @Command(
         name = "shrink",
@@ -38,12 +40,15 @@ final class ShrinkCommand implements BenchCommand {
     @Mixin
     private final TestFlags flags = new TestFlags();
 
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
     @Mixin
     private final ShrinkFlags shrinking = new ShrinkFlags();
 
     @Override
     public int run(Path directory, PrintStream out) throws IOException {
-        PreparedTest test = flags.test(directory);
+        PreparedTest test = BenchCommand.handOver(flags.test(directory), spec, directory, out);
         TestPlan plan = test.plan();
         if (flags.isStored()) {
             out.println(StoredTest.HEADING + StoredTest.describe(test));

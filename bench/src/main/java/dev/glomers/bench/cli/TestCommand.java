@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
 
 @Command(
         name = "test",
@@ -30,6 +32,9 @@ final class TestCommand implements BenchCommand {
     @Mixin
     final TestFlags flags = new TestFlags();
 
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
     private ArgumentWarnings.Found words = ArgumentWarnings.Found.nothing(List.of());
 
     void warn(ArgumentWarnings.Found found) {
@@ -38,7 +43,7 @@ final class TestCommand implements BenchCommand {
 
     @Override
     public int run(Path directory, PrintStream out) throws IOException, InterruptedException {
-        PreparedTest read = flags.test(directory);
+        PreparedTest read = BenchCommand.handOver(flags.test(directory), spec, directory, out);
         if (read.scenarioOut().isPresent() && read.plan().clock() == Clock.REAL) {
             throw new BadArguments("--scenario-out needs virtual time, in which a test is deterministic. Leave out"
                     + " --clock real, or pass --clock virtual to see why virtual time is not available.");

@@ -1,7 +1,11 @@
 package dev.glomers.bench.replay;
 
 import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.process.tracer.Handover;
+import dev.glomers.bench.process.tracer.LinuxContainer;
+import dev.glomers.bench.process.tracer.NodeInputs;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.system.SystemInputs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +69,25 @@ public record PreparedTest(
     /** The same test on the wall clock, where no scenario can be recorded. */
     public PreparedTest onRealClock() {
         return new PreparedTest(plan.onRealClock(), scenario, Optional.empty(), false, notes, recordsSyscalls);
+    }
+
+    /**
+     * Runs the whole command in a Linux container, if this test needs one for virtual time. If the test has to fall back
+     * to the real clock here, this returns a message that says why.
+     *
+     * @param results the directory into which the command writes
+     * @throws Handover.Finished if the command has run in the container
+     */
+    public Optional<String> handOver(Handover handover, Path results) {
+        boolean wantsVirtualTime = isClockAutomatic || plan.clock() == TestPlan.Clock.VIRTUAL;
+        if (!LinuxContainer.isNeeded() || !plan.hasProcesses() || !wantsVirtualTime) {
+            return Optional.empty();
+        }
+        Optional<String> problem = handover.attempt(SystemInputs.of(plan).and(NodeInputs.ofFiles(List.of(results))));
+        if (problem.isPresent() && !isClockAutomatic) {
+            throw InvalidTestException.ofFlag("--clock", "virtual", problem.get());
+        }
+        return problem.map(why -> "This runs on the real clock, because " + why);
     }
 
     /** Adds notes after the existing ones. */

@@ -345,6 +345,10 @@ public final class TestDraft {
         if (!wanted.equals(AUTO_CLOCK) && !wanted.equals("virtual")) {
             throw InvalidTestException.ofFlag("--clock", wanted, "Must be virtual, real or auto");
         }
+        if (wanted.equals("virtual") && LinuxContainer.isNeeded()) {
+            // The command moves to a container before the test starts.
+            return Clock.VIRTUAL;
+        }
         Optional<String> problem = hasProcesses ? TracerProgram.ourProblem() : Optional.empty();
         if (problem.isEmpty()) {
             return Clock.VIRTUAL;

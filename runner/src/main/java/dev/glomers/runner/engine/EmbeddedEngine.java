@@ -1,10 +1,7 @@
 package dev.glomers.runner.engine;
 
 import dev.glomers.bench.plan.Launch;
-import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.bench.process.os.OrphanedProcesses;
-import dev.glomers.bench.process.tracer.LinuxContainer;
-import dev.glomers.bench.process.tracer.NodeInputs;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.replay.BuiltInPrograms;
 import dev.glomers.bench.replay.PreparedTest;
@@ -12,11 +9,9 @@ import dev.glomers.bench.replay.SavedTests;
 import dev.glomers.bench.replay.TestDraft;
 import dev.glomers.bench.run.StoreDetail;
 import dev.glomers.bench.session.Session;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Runs tests on the bench in this JVM, in virtual time where that works. After its limit, a test is interrupted with
@@ -26,9 +21,6 @@ public final class EmbeddedEngine implements Engine {
     private final StoreDetail detail;
     private Optional<Path> nodeLauncher = Optional.empty();
     private String clock = "auto";
-    private String image = LinuxContainer.IMAGE;
-    private Supplier<NodeInputs> inputs = () -> NodeInputs.NONE;
-    private Optional<ContainedBench> contained = Optional.empty();
 
     /** Also kills processes that killed runs left behind. The detail says which files tests leave. */
     public EmbeddedEngine(StoreDetail detail) {
@@ -45,40 +37,6 @@ public final class EmbeddedEngine implements Engine {
         nodeLauncher = launcher;
     }
 
-    /** Says what a container for the user's nodes needs: the programs, and the files that tests read and write. */
-    public void needs(String itsImage, Supplier<NodeInputs> itsInputs) {
-        image = itsImage;
-        inputs = itsInputs;
-    }
-
-    /**
-     * Why the user's nodes can't run in virtual time, with the fix; empty if they can. On macOS, this starts a
-     * container for them.
-     */
-    public Optional<String> problemOfNodes() {
-        if (!LinuxContainer.isNeeded()) {
-            return TracerProgram.ourProblem();
-        }
-        if (DryRun.isActive()) {
-            // Starting the container would save the images of the services for it.
-            return LinuxContainer.of(image).isPresent()
-                    ? Optional.empty()
-                    : Optional.of("virtual time " + LinuxContainer.whyNot(image));
-        }
-        try {
-            contained = Optional.of(ContainedBench.start(image, inputs.get()));
-            return Optional.empty();
-        } catch (IOException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
-        }
-    }
-
-    @Override
-    public void close() {
-        contained.ifPresent(ContainedBench::close);
-        contained = Optional.empty();
-    }
-
     @Override
     public String name() {
         return "embedded";
@@ -93,7 +51,6 @@ public final class EmbeddedEngine implements Engine {
     public boolean isVirtual(NodeUnderTest node) {
         return nodeLauncher.isEmpty()
                 && (node instanceof NodeUnderTest.Program
-                        || contained.isPresent()
                         || TracerProgram.ourProblem().isEmpty());
     }
 
@@ -133,9 +90,6 @@ public final class EmbeddedEngine implements Engine {
     @Override
     public HarnessOutcome run(HarnessTask task, Attempt attempt) throws InterruptedException {
         StoreDetail stored = attempt.isReplay() ? StoreDetail.FOR_HUNT : detail;
-        if (contained.isPresent() && task.node() instanceof NodeUnderTest.Executable) {
-            return contained.get().run(argv(task), stored, attempt);
-        }
         StoreDetail kept = attempt.isForFailures() ? StoreDetail.ONLY_FAILURES : stored;
         return new EmbeddedTest(() -> prepare(task, attempt.directory().toAbsolutePath()), kept, attempt).run();
     }

@@ -1,7 +1,6 @@
 package dev.glomers.runner.hunt;
 
 import dev.glomers.bench.process.SearchBudget;
-import dev.glomers.bench.process.tracer.LinuxContainer;
 import dev.glomers.bench.process.tracer.TracerFailure;
 import dev.glomers.bench.recording.RecordedRun;
 import dev.glomers.bench.recording.TestScene;
@@ -53,11 +52,6 @@ public final class FailureShrinker {
 
     public void stop() {
         isStopped = true;
-    }
-
-    /** Whether its test ran in a container, while this class plays tests in this JVM. */
-    public static boolean isContained(HuntFailure find) {
-        return LinuxContainer.isNeeded() && find.isVirtual() && find.argv().contains("--bin");
     }
 
     /**

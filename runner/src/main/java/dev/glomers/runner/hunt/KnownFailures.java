@@ -1,6 +1,5 @@
 package dev.glomers.runner.hunt;
 
-import dev.glomers.bench.process.tracer.LinuxContainer;
 import dev.glomers.bench.recording.Recording;
 import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.replay.SavedTests;
@@ -14,7 +13,6 @@ import dev.glomers.runner.archive.HuntManifest.KnownFailure.Standing;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.KnownFailuresReader.KnownEntry;
-import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.run.CellTask;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,9 +51,8 @@ public final class KnownFailures {
         if (entry.kind().isPresent()) {
             // Older versions printed them with the apostrophe for spreadsheets.
             all.add(new Meant(entry, cell.id(), entry.kind().map(CsvText::unguarded)));
-        } else if (CellTask.isVirtual(cell, engine)
-                && !(LinuxContainer.isNeeded() && cell.node() instanceof NodeSpec.Command)) {
-            // On the wall clock, a test can't be repeated. Nor can it here, if its node needs a container.
+        } else if (CellTask.isVirtual(cell, engine)) {
+            // On the wall clock, a test can't be repeated.
             try {
                 Optional<String> failure = entry.scenario()
                         .map(file -> played(cell, List.of("test", "--scenario", file.toString())))

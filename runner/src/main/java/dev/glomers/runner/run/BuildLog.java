@@ -1,5 +1,6 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.bench.process.os.HostCommands;
 import dev.glomers.bench.process.os.ProcessFamily;
 import java.io.File;
 import java.io.IOException;
@@ -45,7 +46,7 @@ final class BuildLog {
     Optional<String> run(ProcessBuilder process, String name, Duration limit, StopSwitch stopSwitch)
             throws InterruptedException, IOException {
         process.redirectErrorStream(true).redirectInput(NOTHING);
-        ProcessFamily family = ProcessFamily.start(process);
+        ProcessFamily family = ProcessFamily.start(HostCommands.onHost(process));
         Thread reader = new Thread(() -> read(family.root()), "build");
         reader.setDaemon(true);
         reader.start();

@@ -1,5 +1,6 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.bench.process.os.HostCommands;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.process.program.ProgramFile;
 import dev.glomers.runner.archive.ArchiveException;
@@ -164,7 +165,9 @@ public final class NodeBuilds implements AutoCloseable {
 
     private Path scratch() throws IOException {
         if (scratch == null) {
-            scratch = ScratchDirectory.create();
+            Optional<Path> shared = HostCommands.sharedDirectory();
+            scratch =
+                    shared.isPresent() ? Files.createTempDirectory(shared.get(), "builds-") : ScratchDirectory.create();
             // The user in a container needs access.
             Files.setPosixFilePermissions(scratch, PosixFilePermissions.fromString("rwxr-xr-x"));
         }

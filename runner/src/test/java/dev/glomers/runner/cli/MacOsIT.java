@@ -21,7 +21,7 @@ final class MacOsIT {
             .normalize()
             .toString();
     private static final String REASON =
-            "irtual time needs Linux: start Docker, and build the image glomers once, with "
+            "the real clock, because virtual time needs Linux: start Docker, and build the image glomers once, with "
                     + Path.of(RunnerProcess.LAUNCHER) + " image build --languages";
 
     @TempDir
@@ -56,7 +56,7 @@ final class MacOsIT {
         String plan = run(0, glomers, "run", suite, "--dry-run");
         String real = run(0, glomers, "run", suite, "--dry-run", "--clock", "real");
 
-        assertTrue(plan.contains(", on the real clock, because v" + REASON), plan);
+        assertTrue(plan.contains(REASON), plan);
         assertTrue(real.contains(", on the real clock. "), real);
     }
 
@@ -66,7 +66,7 @@ final class MacOsIT {
 
         String test = run(0, bench, "test", "-w", "echo", "--bin", NODE, "--node-count", "1", "--time-limit", "1");
 
-        assertTrue(test.contains("V" + REASON + "\nSo this runs on the real clock.\n"), test);
+        assertTrue(test.contains("This runs on " + REASON + "\n"), test);
         assertTrue(test.contains("real clock, seed"), test);
     }
 
@@ -76,6 +76,6 @@ final class MacOsIT {
 
         String test = run(0, glomers, "test", "echo", "--node", NODE, "--node-count", "1", "--time-limit", "1");
 
-        assertTrue(test.contains("V" + REASON + "\nSo this runs on the real clock.\n"), test);
+        assertTrue(test.contains("This runs on " + REASON + "\n"), test);
     }
 }

@@ -18,6 +18,9 @@ public final class Launchers {
     /** The directory of the checkout; empty if it is the working directory. */
     private static final String CHECKOUT = System.getProperty("glomers.checkout", "");
 
+    /** This property names a tracer for a JVM whose own installation was built for another system. */
+    public static final String TRACER_PROPERTY = "glomers.tracer";
+
     public static final String GLOMERS =
             BIN.isEmpty() ? (CHECKOUT.isEmpty() ? "." : CHECKOUT) + "/glomers" : command("glomers");
 
@@ -106,6 +109,10 @@ public final class Launchers {
 
     /** The program that runs others in virtual time. It may not be there. */
     public static Path tracer() {
+        String named = System.getProperty(TRACER_PROPERTY);
+        if (named != null) {
+            return Path.of(named);
+        }
         // A program that uses this library finds it in an installation.
         Path home = home().or(() -> SearchPath.ours().find("glomers").flatMap(Launchers::installation))
                 .orElse(Path.of("").toAbsolutePath());

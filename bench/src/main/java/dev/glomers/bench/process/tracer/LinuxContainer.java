@@ -5,8 +5,8 @@ import dev.glomers.bench.process.os.OwnedDirectories;
 import dev.glomers.bench.process.os.ProcessOwner;
 import dev.glomers.bench.process.program.ForeignProgram;
 import dev.glomers.bench.process.program.Launchers;
-import dev.glomers.bench.process.program.ProgramFile;
 import dev.glomers.bench.process.program.SearchPath;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -17,18 +17,28 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
- * Runs a program of ours in a container, for nodes in virtual time on macOS, since the tracer needs Linux. The
+ * The container to which a {@link Handover} moves a command on macOS, since the tracer needs Linux. The
  * container has the user's directories at the same paths, and writes into them as the user. The image only provides the
  * tracer, Java and interpreters: this version of Glomers runs, whichever the image has.
  */
 public record LinuxContainer(String image, String id) {
     public static final String IMAGE = "glomers";
+    /** The tracer of the image. */
+    public static final String TRACER = "/opt/glomers/tracer/build/virtual-time";
+
+    /** The variables that describe the programs and directories of one machine. */
+    private static final Pattern OF_THE_MACHINE = Pattern.compile("HOME|HOSTNAME|SHELL|TMPDIR|LANG|.*PATH|.*_HOME"
+            + "|GOROOT|VIRTUAL_ENV|(LC|LD|DYLD|_JAVA|JAVA|JDK|DOCKER|XDG|CONDA)_.*|.*[^A-Za-z0-9_].*");
+
     private static final Path HOME = Path.of(System.getProperty("user.home"));
     private static final String BUILD = Launchers.shell(List.of(Launchers.GLOMERS)) + " image build --languages";
 
@@ -63,18 +73,28 @@ public record LinuxContainer(String image, String id) {
     }
 
     /**
-     * Prepares a program of ours. The inputs are what it needs besides the user's home, the current directory and the
-     * temporary one.
+     * Prepares a program of ours. The inputs are what it needs besides Glomers, the user's home, the current directory
+     * and the temporary one.
      */
-    public ProcessBuilder java(NodeInputs inputs, Class<?> main, List<String> arguments) throws IOException {
+    ProcessBuilder java(NodeInputs inputs, String javaOption, Class<?> main, List<String> arguments)
+            throws IOException {
         Path here = Path.of("").toAbsolutePath();
         List<String> command = new ArrayList<>(List.of("docker", "run", "--rm", "--interactive", "--init"));
+        if (System.console() != null) {
+            command.add("--tty");
+        }
         command.addAll(List.of("--label", ProcessOwner.LABEL + "=" + ProcessOwner.self(), "--entrypoint", "java"));
         command.addAll(List.of("--security-opt", "seccomp=" + seccompProfile()));
-        // The image has its own archive, which would disappear with the container.
-        command.add("--env=GLOMERS_RESULTS=" + System.getenv().getOrDefault("GLOMERS_RESULTS", "results"));
+        command.addAll(environment(System.getenv()));
         command.addAll(List.of("--user", owner(HOME), "--workdir", here.toString()));
+
+        List<Path> classPath = new ArrayList<>();
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            classPath.add(Path.of(entry).toAbsolutePath());
+        }
         List<Path> all = new ArrayList<>(List.of(HOME, here, Path.of(System.getProperty("java.io.tmpdir"))));
+        Launchers.home().ifPresent(all::add);
+        all.addAll(classPath);
         inputs.programs().forEach(file -> all.add(Path.of(nameOf(file))));
         all.addAll(inputs.files());
         boolean hasImages = !inputs.images().isEmpty();
@@ -83,23 +103,32 @@ public record LinuxContainer(String image, String id) {
             command.addAll(volumesForImages(folders(all)));
         }
         folders(all).forEach(directory -> command.add(mount(directory, directory.toString())));
-        Optional<Path> jar = Launchers.jar();
-        boolean isBench = jar.filter(file -> file.endsWith("bench.jar")).isPresent();
-        String inImage = "/opt/glomers/" + (isBench ? "bench/target/bench" : "runner/target/glomers");
-        jar.ifPresent(file -> command.add(mount(file, inImage + ".jar") + ",readonly"));
+
         command.add(id);
-        command.addAll(
-                List.of("-XX:TieredStopAtLevel=1", "-XX:+UseParallelGC", "-XX:MaxRAMPercentage=50", "-Xlog:disable"));
-        command.add("-XX:SharedArchiveFile=" + inImage + ".jsa");
+        command.addAll(List.of("-XX:+UseParallelGC", "-XX:MaxRAMPercentage=50", "-Xlog:disable", javaOption));
         command.add("-D" + SearchPath.INSTALL_ADVICE_PROPERTY + "=add it to the image " + image
                 + ", as docs/guides/docker.md shows; for Python, Ruby, Node.js, Elixir and Erlang, run " + BUILD);
         command.addAll(Launchers.properties());
+        command.add("-D" + Launchers.TRACER_PROPERTY + "=" + TRACER);
         if (hasImages) {
             command.add(ImageHandover.javaOption());
         }
-        command.addAll(List.of("-cp", inImage + ".jar", main.getName()));
+        String joined = classPath.stream().map(Path::toString).collect(Collectors.joining(":"));
+        command.addAll(List.of("-cp", joined, main.getName()));
         command.addAll(arguments);
         return new ProcessBuilder(command);
+    }
+
+    /** Passes the user's variables, which Compose files and nodes may read. Docker looks up their values itself. */
+    static List<String> environment(Map<String, String> variables) {
+        // The image has its own archive, which would disappear with the container.
+        List<String> options = new ArrayList<>(List.of("--env=GLOMERS_RESULTS=results"));
+        for (String name : new TreeSet<>(variables.keySet())) {
+            if (!OF_THE_MACHINE.matcher(name).matches()) {
+                options.add("--env=" + name);
+            }
+        }
+        return options;
     }
 
     /**
@@ -166,37 +195,5 @@ public record LinuxContainer(String image, String id) {
     public static String nameOf(Path program) {
         boolean isOfSystem = !program.startsWith(HOME) && SearchPath.ours().contains(program);
         return (isOfSystem ? program.getFileName() : program).toString();
-    }
-
-    /** The command line of a test in the container. */
-    public static List<String> argv(List<String> argv) {
-        List<String> changed = new ArrayList<>(argv);
-        int bin = argv.indexOf("--bin") + 1;
-        if (bin > 0) {
-            changed.set(bin, nameOf(Path.of(argv.get(bin))));
-        }
-        return changed;
-    }
-
-    /** In the container: why one of these programs can't run in virtual time, with the fix. Empty if all can. */
-    public static Optional<String> problemOf(List<String> programs) {
-        return programs.stream()
-                .flatMap(name ->
-                        problemOf(name)
-                                .map(why -> Path.of(name).getFileName() + " can't run in virtual time: " + why)
-                                .stream())
-                .findFirst()
-                .or(TracerProgram::ourProblem);
-    }
-
-    /** Nothing about a missing file: the test itself says that. */
-    private static Optional<String> problemOf(String program) {
-        if (Files.isRegularFile(Path.of(program))) {
-            ProgramFile file = new ProgramFile(Path.of(program));
-            return file.problem().or(file::foreign);
-        }
-        boolean isMissing =
-                !program.contains("/") && SearchPath.ours().find(program).isEmpty();
-        return isMissing ? Optional.of("it is missing; " + SearchPath.installAdvice()) : Optional.empty();
     }
 }

@@ -31,7 +31,7 @@ public record NodeInputs(List<Path> programs, List<Path> files, List<Image> imag
     }
 
     /** The names by which a {@link LinuxContainer} finds the programs. */
-    public List<String> programsInContainer() {
+    List<String> programsInContainer() {
         return programs.stream().map(LinuxContainer::nameOf).toList();
     }
 }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,10 +34,19 @@ class LinuxContainerTest {
 
     @Test
     void anInterpreterIsFoundByItsNameAndAProgramByItsPath() {
-        List<String> script = List.of("test", "--bin", SHELL.toString(), "--", "/my/node.sh");
-        List<String> program = List.of("test", "--bin", "/my/node", "--seed", "1");
+        NodeInputs inputs = NodeInputs.ofProgram(SHELL).and(NodeInputs.ofProgram(Path.of("/my/node")));
+        List<String> line = List.of("test", "--bin", SHELL.toString(), "--", "/my/node");
 
-        assertEquals(List.of("test", "--bin", "sh", "--", "/my/node.sh"), LinuxContainer.argv(script));
-        assertEquals(program, LinuxContainer.argv(program));
+        assertEquals(
+                List.of("java.lang.String", "test", "--bin", "sh", "--", "/my/node"),
+                new Handover(String.class, line, "glomers").words(inputs));
+    }
+
+    @Test
+    void aContainerGetsTheVariablesOfTheUserButNotThoseOfTheMachine() {
+        Map<String, String> variables = Map.of("DB_PASSWORD", "secret", "PATH", "/opt/homebrew/bin", "JAVA_HOME", "/j");
+
+        assertEquals(
+                List.of("--env=GLOMERS_RESULTS=results", "--env=DB_PASSWORD"), LinuxContainer.environment(variables));
     }
 }

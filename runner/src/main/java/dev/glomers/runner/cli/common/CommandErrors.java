@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.common;
 
+import dev.glomers.bench.process.tracer.Handover;
 import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.text.UserError;
 import java.io.PrintWriter;
@@ -11,6 +12,9 @@ public final class CommandErrors {
 
     /** Prints the message of a failure, and a stack trace only if it is a bug in Glomers. */
     public static ExitCode print(Exception failure, PrintWriter err) {
+        if (failure instanceof Handover.Finished finished) {
+            return ExitCode.of(finished.exitCode());
+        }
         if (failure instanceof UserError error) {
             err.println(Terminal.multiline(error.text()));
             return error.isInput() ? ExitCode.BAD_INPUT : ExitCode.ENGINE_FAILED;

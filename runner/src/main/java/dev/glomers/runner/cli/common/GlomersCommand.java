@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.common;
 
+import dev.glomers.bench.process.tracer.Handover;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +50,12 @@ public abstract class GlomersCommand implements Callable<Integer> {
             }
         }
         return words;
+    }
+
+    /** Starts a command again in a container of this image. */
+    public static Handover handover(CommandSpec command, String image) {
+        List<String> line = command.commandLine().getParseResult().originalArgs();
+        return new Handover(command.root().userObject().getClass(), line, image);
     }
 
     public final PrintWriter out() {

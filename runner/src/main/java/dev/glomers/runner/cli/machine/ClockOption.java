@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.machine;
 
+import dev.glomers.bench.process.tracer.LinuxContainer;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.runner.archive.RunClock;
 import dev.glomers.runner.engine.DockerEngine;
@@ -12,12 +13,11 @@ import dev.glomers.runner.text.UserError;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
 /** {@code --clock}: whether tests run in virtual time or on the wall clock. */
 public final class ClockOption {
-    private static final String IN_IMAGE = "/opt/glomers/tracer/build/virtual-time";
-
     public enum Clock {
         auto,
         virtual,
@@ -48,8 +48,17 @@ public final class ClockOption {
         }
     }
 
-    /** Sets the engine's clock. The launcher starts our programs on the wall clock. */
-    Choice apply(Engine engine, List<Cell> cells, Path nodeLauncher, TracerProgram tracer) {
+    /**
+     * Sets the engine's clock. The launcher starts our programs on the wall clock.
+     *
+     * @param problemOfNodes says why the simulator cannot run the user's nodes in virtual time
+     */
+    Choice apply(
+            Engine engine,
+            List<Cell> cells,
+            Path nodeLauncher,
+            TracerProgram tracer,
+            Supplier<Optional<String>> problemOfNodes) {
         boolean isBench = !(engine instanceof EmbeddedEngine) && Engine.isBench(engine.harness());
         if (isBench && clock != Clock.virtual) {
             return new Choice(RunClock.UNKNOWN, "");
@@ -61,7 +70,7 @@ public final class ClockOption {
             return new Choice(RunClock.REAL, "");
         }
         Optional<String> problem =
-                isBench ? Optional.of("this harness is the simulator") : problem(engine, cells, tracer);
+                isBench ? Optional.of("this harness is the simulator") : problem(engine, cells, tracer, problemOfNodes);
         if (problem.isPresent() && clock == Clock.virtual) {
             throw UserError.ofMachine("--clock virtual: " + problem.get() + "\n    use --clock real, or auto");
         }
@@ -71,20 +80,22 @@ public final class ClockOption {
     }
 
     /** Starts virtual time, or says why that is not possible. */
-    private Optional<String> problem(Engine engine, List<Cell> cells, TracerProgram tracer) {
+    private Optional<String> problem(
+            Engine engine, List<Cell> cells, TracerProgram tracer, Supplier<Optional<String>> problemOfNodes) {
         if (engine instanceof EmbeddedEngine bench) {
             if (clock == Clock.virtual) {
                 bench.useClock("virtual", Optional.empty());
             }
             boolean hasProcesses = cells.stream().anyMatch(cell -> cell.node() instanceof NodeSpec.Command);
-            return hasProcesses ? bench.problemOfNodes() : Optional.empty();
+            return hasProcesses ? problemOfNodes.get() : Optional.empty();
         }
 
         Optional<String> problem =
-                engine instanceof DockerEngine docker ? docker.tracerProblem(IN_IMAGE) : tracer.problem();
+                engine instanceof DockerEngine docker ? docker.tracerProblem(LinuxContainer.TRACER) : tracer.problem();
         if (problem.isEmpty()) {
-            String program =
-                    engine instanceof DockerEngine ? IN_IMAGE : tracer.file().toString();
+            String program = engine instanceof DockerEngine
+                    ? LinuxContainer.TRACER
+                    : tracer.file().toString();
             engine.maelstrom().orElseThrow().trace(new Tracer(program, engine.cores()));
         }
         return problem;

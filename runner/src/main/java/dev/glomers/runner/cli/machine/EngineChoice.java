@@ -3,12 +3,14 @@ package dev.glomers.runner.cli.machine;
 import dev.glomers.bench.commandline.Version;
 import dev.glomers.bench.definition.WorkloadLoader;
 import dev.glomers.bench.process.program.ProgramFile;
+import dev.glomers.bench.process.tracer.Handover;
 import dev.glomers.bench.process.tracer.LinuxContainer;
 import dev.glomers.bench.process.tracer.NodeInputs;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.run.StoreDetail;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.cli.common.Amounts;
+import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
@@ -37,7 +39,9 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options that choose an engine, and the checks of whether that engine can run here. */
 public final class EngineChoice {
@@ -93,6 +97,9 @@ public final class EngineChoice {
     @Mixin
     private ClockOption clock = new ClockOption();
 
+    @Spec(Spec.Target.MIXEE)
+    private @Nullable CommandSpec command;
+
     private final Home home = Home.find();
 
     /**
@@ -130,11 +137,14 @@ public final class EngineChoice {
     /**
      * The engine that the user asked for, or the simulator.
      * @throws UserError if the engine can't run here, or does not support the experiment
+     * @throws Handover.Finished if the whole command has run in a Linux container
      */
     public Chosen choose(Experiment experiment, Path results, StoreDetail detail) {
         EmbeddedEngine bench = new EmbeddedEngine(detail);
         NodeInputs own = NodeInputs.ofFiles(List.of(results, experiment.file()));
-        bench.needs(imageName(), () -> CellInputs.of(experiment.cells()).and(own));
+        Supplier<Optional<String>> problemOfNodes =
+                () -> GlomersCommand.handover(Objects.requireNonNull(command), imageName())
+                        .attempt(CellInputs.of(experiment.cells()).and(own));
         Engine engine = switch (chosen()) {
             case docker -> docker(experiment);
             case local -> local(experiment.memory());
@@ -146,7 +156,7 @@ public final class EngineChoice {
         return new Chosen(
                 engine,
                 name == Name.auto && engine == bench ? "the default" : "asked for",
-                clock.apply(engine, experiment.cells(), home.nodeLauncher(), TracerProgram.ours()),
+                clock.apply(engine, experiment.cells(), home.nodeLauncher(), TracerProgram.ours(), problemOfNodes),
                 other(experiment, engine));
     }
 

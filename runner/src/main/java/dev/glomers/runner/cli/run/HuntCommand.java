@@ -237,9 +237,7 @@ public final class HuntCommand extends SearchCommand {
         List<HuntFailure> whole = hunt.news().stream()
                 .filter(find -> find.small() == null && find.again() == null && !Replay.hasDiffered(find.replay()))
                 .toList();
-        if (whole.stream().anyMatch(FailureShrinker::isContained)) {
-            terminal().text("To shrink a failure, replace \"test\" by \"shrink\" in its command.");
-        } else if (!leavesFinds && watcher.isOnBench() && stop != HuntStop.INTERRUPTED && !whole.isEmpty()) {
+        if (!leavesFinds && watcher.isOnBench() && stop != HuntStop.INTERRUPTED && !whole.isEmpty()) {
             // On Maelstrom, a test can't be reduced to a scenario.
             terminal().text("Shrinking the failures. Ctrl-C keeps the smallest so far.");
             for (HuntFailure find : whole) {

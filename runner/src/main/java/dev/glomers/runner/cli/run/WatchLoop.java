@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.run;
 
+import dev.glomers.bench.process.tracer.Handover;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Run;
@@ -45,6 +46,9 @@ final class WatchLoop {
     private @Nullable Path unfinished;
 
     private volatile boolean isStopped;
+    /** Set by a round in which the whole command has run in a container. */
+    private volatile Handover.@Nullable Finished handedOver;
+
     private boolean isRoundOver;
     private Runnable stopRound = () -> {};
 
@@ -72,6 +76,9 @@ final class WatchLoop {
             changed = awaitChange();
             stopRound();
             round.join();
+        }
+        if (handedOver != null) {
+            throw handedOver;
         }
         if (unfinished != null) {
             Reports.write(Archive.read(unfinished));
@@ -117,6 +124,9 @@ final class WatchLoop {
             }
         } catch (InterruptedException e) {
             // The next round begins.
+        } catch (Handover.Finished e) {
+            handedOver = e;
+            isStopped = true;
         } catch (RuntimeException e) {
             screen.problem(String.valueOf(e.getMessage()));
         }

@@ -108,8 +108,8 @@ public final class LogsCommand extends ArchiveCommand {
                 note("The test ran on the real clock, so a replay would not show the same run.");
                 return print(stored.get());
             }
-            Optional<ExitCode> contained = SingleTestCommand.runContained(this, loaded.test(), archive.folder());
-            return contained.isPresent() ? contained.get() : print(replay(loaded, stored, missing, scratch));
+            SingleTestCommand.handOver(this, loaded.test(), archive.folder());
+            return print(replay(loaded, stored, missing, scratch));
         } catch (UserError | InvalidTestException | ScenarioException | TracerFailure e) {
             String why = e instanceof UserError error ? error.text() : String.valueOf(e.getMessage());
             if (stored.isEmpty() || isStopped) {

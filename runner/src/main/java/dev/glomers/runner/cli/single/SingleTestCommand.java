@@ -6,6 +6,7 @@ import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.TestThreads;
+import dev.glomers.bench.process.tracer.LinuxContainer;
 import dev.glomers.bench.process.tracer.TracerFailure;
 import dev.glomers.bench.replay.InvalidTestException;
 import dev.glomers.bench.replay.PreparedTest;
@@ -25,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -87,10 +87,7 @@ abstract class SingleTestCommand extends ArchiveCommand {
             ArchivedTests archived = new ArchivedTests(archive, arguments.selection);
             LoadedTest loaded = load(new TestLoader(arguments, values, archived, new CellLoader(this, builds)));
             requireNodes(loaded.test().plan());
-            Optional<ExitCode> exitCode = runContained(this, loaded.test(), archive.folder());
-            if (exitCode.isPresent()) {
-                return exitCode.get();
-            }
+            handOver(this, loaded.test(), archive.folder());
             terminal().title(loaded.title());
             loaded.test().notes().forEach(new VerdictScreen(terminal())::warning);
             return run(loaded);
@@ -111,15 +108,9 @@ abstract class SingleTestCommand extends ArchiveCommand {
         }
     }
 
-    /** Runs the whole command in a Linux container, if the test needs one. Empty if the command has to run here. */
-    static Optional<ExitCode> runContained(GlomersCommand command, PreparedTest test, Path results)
-            throws IOException, InterruptedException {
-        if (!ContainedGlomers.isWanted(test)) {
-            return Optional.empty();
-        }
-        CommandSpec spec = command.spec();
-        List<String> line = spec.commandLine().getParseResult().originalArgs();
-        return ContainedGlomers.run(spec.root().userObject().getClass(), line, test.plan(), results, command.err());
+    /** See {@link PreparedTest#handOver}. */
+    static void handOver(GlomersCommand command, PreparedTest test, Path results) {
+        test.handOver(handover(command.spec(), LinuxContainer.IMAGE), results).ifPresent(command.err()::println);
     }
 
     private String inOurWords(InvalidTestException error) {
