@@ -365,7 +365,7 @@ class BenchIT {
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
         try {
             return ExitCodes.of(TestScreen.run(SavedTests.fromCommandLine(argv, directory), directory, detail, nowhere)
-                    .ending());
+                    .result());
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }

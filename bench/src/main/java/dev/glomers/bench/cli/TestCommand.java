@@ -55,7 +55,7 @@ final class TestCommand implements BenchCommand {
         int code = Bench.VALID;
         for (int i = 0; i < count && code == Bench.VALID; i++) {
             code = ExitCodes.of(
-                    TestScreen.run(test, directory, StoreDetail.ALL, out).ending());
+                    TestScreen.run(test, directory, StoreDetail.ALL, out).result());
         }
         return code;
     }

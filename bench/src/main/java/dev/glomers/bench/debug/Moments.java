@@ -1,5 +1,7 @@
 package dev.glomers.bench.debug;
 
+import dev.glomers.bench.explain.Explanation;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.checkers.advice.Cut;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.Op;
@@ -58,11 +60,12 @@ public record Moments(Reference reference) {
     }
 
     private Named atTime(long loopNanos) {
-        if (loopNanos < 0 || loopNanos > reference.endNanos()) {
+        if (loopNanos < 0 || loopNanos > reference.timeline().endNanos()) {
             throw new DebugException("The test has no moment " + reference.show(loopNanos) + ". Its nodes start at "
-                    + reference.show(0) + ", and it ends at " + reference.show(reference.endNanos()) + ".");
+                    + reference.show(0) + ", and it ends at "
+                    + reference.show(reference.timeline().endNanos()) + ".");
         }
-        return loopNanos == reference.endNanos() ? atEnd() : new Named(Moment.at(loopNanos), "");
+        return loopNanos == reference.timeline().endNanos() ? atEnd() : new Named(Moment.at(loopNanos), "");
     }
 
     private Named atEnd() {
@@ -100,14 +103,24 @@ public record Moments(Reference reference) {
     }
 
     private Named beforeFailure() {
-        if (reference.ending() instanceof Replay.Crashed crash) {
+        TestResult result = reference.result();
+        if (result.earlyEnd().isPresent()) {
+            Explanation crash = result.earlyEnd().get();
             return reference.timeline().changesOf(crash.node()).stream()
                     .filter(change -> change.state() == Timeline.NodeState.EXITED)
                     .findFirst()
                     .map(exit -> new Named(exit.before(), "just before " + crash.node() + " exits"))
                     .orElseGet(this::atEnd);
         }
-        if (reference.isValid()) {
+        Optional<Explanation> hang = result.first(Explanation.Kind.HANG);
+        if (hang.isPresent()) {
+            // The threads are blocked by the time at which the first request is given up.
+            Op timeout = hang.get().ops().get(0);
+            return new Named(
+                    beforeOp(timeout.index()).moment(),
+                    "when " + hang.get().node() + " hangs, just before op " + timeout.index() + " times out");
+        }
+        if (result.isValid()) {
             throw new DebugException("The test is valid, so it has no failure to stop at. Name another moment.");
         }
         return reference.finding().stream()

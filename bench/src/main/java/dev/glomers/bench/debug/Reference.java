@@ -2,9 +2,7 @@ package dev.glomers.bench.debug;
 
 import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.session.Isolation;
-import dev.glomers.bench.session.Restart;
-import dev.glomers.checkers.Validity;
-import dev.glomers.checkers.evidence.BlamedOps;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.checkers.picture.Finding;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -15,34 +13,26 @@ import java.util.Optional;
  * it.
  *
  * @param isolation the one that the test has turned out to need
- * @param ending {@link Replay.Judged} or {@link Replay.Crashed}
- * @param endNanos the time on the event loop at which the nodes were stopped
  */
-public record Reference(PreparedTest test, Isolation isolation, Timeline timeline, Replay.Stop ending, long endNanos) {
+public record Reference(PreparedTest test, Optional<Isolation> isolation, Timeline timeline, TestResult result) {
 
     /** Runs a test, which must be in virtual time. */
     public static Reference of(PreparedTest test) throws InterruptedException {
-        Isolation isolation = Isolation.of(test.plan());
-        while (true) {
-            try (Replay replay = new Replay(test, isolation)) {
-                Replay.Stop ending = replay.finish();
-                return new Reference(test, isolation, replay.timeline(), ending, replay.loopNanos());
-            } catch (Restart restart) {
-                isolation = restart.isolation();
-            }
+        try (Replay replay = new Replay(test, Optional.empty())) {
+            TestResult result = replay.finish();
+            return new Reference(test, replay.isolation(), replay.timeline(), result);
         }
     }
 
     public boolean isValid() {
-        return ending instanceof Replay.Judged judged && judged.verdict().validity() == Validity.VALID;
+        return result.isValid();
     }
 
-    /** What is wrong, as the explanation says it first. Empty for a test that is valid or has no verdict. */
+    /** What is wrong, with the ops that show it. Empty for a valid test. */
     public Optional<Finding> finding() {
-        if (ending instanceof Replay.Judged judged) {
-            return BlamedOps.of(judged.verdict(), timeline.history()).stream().findFirst();
-        }
-        return Optional.of(Finding.of(((Replay.Crashed) ending).message()));
+        return result.blamed().stream()
+                .findFirst()
+                .or(() -> result.explanations().stream().findFirst().map(first -> Finding.of(first.text())));
     }
 
     /** The time on the event loop that users see as 0. If the nodes never became ready, that is their start. */

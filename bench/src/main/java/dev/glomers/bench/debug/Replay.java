@@ -7,14 +7,17 @@ import dev.glomers.bench.process.tracer.TracedNode;
 import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.session.Isolation;
 import dev.glomers.bench.session.Session;
-import dev.glomers.bench.session.SessionResult;
+import dev.glomers.bench.session.SessionObserver;
+import dev.glomers.bench.session.SessionSetup;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.sim.TestNode;
-import dev.glomers.bench.sim.TestNode.NodeFailure;
-import dev.glomers.checkers.Verdict;
+import dev.glomers.bench.sim.TestNode.NodeLog;
+import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.Op;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
@@ -40,36 +43,35 @@ public final class Replay implements AutoCloseable {
     /** The last op has ended, or the test is given up because of a crash. The other nodes still run. */
     public record AtEnd() implements Stop {}
 
-    /** The nodes are gone, and the history has this verdict. */
-    public record Judged(Verdict verdict) implements Stop {}
+    /** The nodes are gone, and the test has this result. */
+    public record Finished(TestResult result) implements Stop {}
 
-    /** The nodes are gone, because one could not start or has crashed. The id is empty if no single node is to blame. */
-    public record Crashed(String node, String message) implements Stop {}
-
-    private final StoppableLoop loop = new StoppableLoop(this::beforeTask);
-    private final Timeline timeline = new Timeline(loop);
-    private final ReplayRecorder recorder = new ReplayRecorder(timeline, this::afterLastOp);
-    private final Session session;
+    private final PreparedTest test;
     private final Thread thread = new Thread(this::play, "replay");
     private final Semaphore mayRun = new Semaphore(0);
     private final Semaphore hasStopped = new Semaphore(0);
 
+    private Optional<Isolation> isolation;
+    private StoppableLoop loop = new StoppableLoop(this::beforeTask);
+    private Timeline timeline = new Timeline(loop);
+    private @Nullable Session session;
     private BooleanSupplier isAtGoal = () -> true;
     private Consumer<DebugReport> listener = report -> {};
     private Stop stop = new Paused();
     private @Nullable Throwable failure;
     private volatile boolean isClosing;
 
-    /** Nothing runs until the first call of {@link #runTo} or {@link #runUntil}. */
-    public Replay(PreparedTest test, Isolation isolation) {
-        this.session = new Session(test.plan(), test.scenario(), isolation, loop);
+    /**
+     * Nothing runs until the first call of {@link #runTo} or {@link #runUntil}.
+     *
+     * @param isolation the one that the test needs. If it is unknown, the test may start again to find it
+     */
+    public Replay(PreparedTest test, Optional<Isolation> isolation) {
+        this.test = test;
+        this.isolation = isolation;
     }
 
-    /**
-     * Goes on until a moment, or until something else stops the replay.
-     *
-     * @throws Restart if the test needs another isolation
-     */
+    /** Goes on until a moment, or until something else stops the replay. */
     public Stop runTo(Moment moment) throws InterruptedException {
         return runUntil(() -> loop.arriveAt(moment));
     }
@@ -94,12 +96,17 @@ public final class Replay implements AutoCloseable {
         return stop;
     }
 
-    /** Goes on until the nodes are gone, and returns {@link Judged} or {@link Crashed}. */
-    public Stop finish() throws InterruptedException {
+    /** Goes on until the nodes are gone. */
+    public TestResult finish() throws InterruptedException {
         while (!isOver()) {
             runUntil(() -> false);
         }
-        return stop;
+        return ((Finished) stop).result();
+    }
+
+    /** The isolation of the latest attempt. */
+    Optional<Isolation> isolation() {
+        return isolation;
     }
 
     /** Why the replay stands still now. */
@@ -109,7 +116,7 @@ public final class Replay implements AutoCloseable {
 
     /** Whether the nodes are gone. */
     public boolean isOver() {
-        return stop instanceof Judged || stop instanceof Crashed;
+        return stop instanceof Finished || failure != null;
     }
 
     /** Whether only another replay can stop at this moment. */
@@ -134,7 +141,7 @@ public final class Replay implements AutoCloseable {
 
     /** The nodes by their ids, in the plan's order. */
     public Map<String, TestNode> nodes() {
-        return session.nodes();
+        return session == null ? Map.of() : session.nodes();
     }
 
     /** The tracer's side of a node. Empty if the node is down, or is not a process. */
@@ -148,7 +155,7 @@ public final class Replay implements AutoCloseable {
 
     /** The directory whose files survive a crash of the node. It is missing until the node has been started. */
     public Path storage(String id) throws IOException {
-        return recorder.nodeStorage(id);
+        return Objects.requireNonNull(session).storage(id);
     }
 
     /** Names who gets the reports of all tracers, other than their stops. */
@@ -162,25 +169,55 @@ public final class Replay implements AutoCloseable {
     }
 
     private void play() {
-        try (recorder) {
-            SessionResult played = session.play(recorder);
-            stop = new Judged(session.judge(played));
-        } catch (NodeFailure e) {
-            stop = new Crashed(e.warning().node(), e.warning().text());
-        } catch (IOException e) {
-            fail(new UncheckedIOException(e));
-        } catch (InterruptedException e) {
-            fail(new IllegalStateException("the replay was interrupted", e));
+        try {
+            stop = new Finished(Session.run(test.plan(), test.scenario(), new Observer()));
         } catch (RuntimeException | Error e) {
-            fail(e);
+            failure = e;
         } finally {
             hasStopped.release();
         }
     }
 
-    private void fail(Throwable cause) {
-        stop = new Crashed("", cause.toString());
-        failure = cause;
+    /** Runs each attempt on a loop that can stop, and passes its ops and log lines to the timeline. */
+    private final class Observer implements SessionObserver {
+        @Override
+        public void prepare(SessionSetup setup) {
+            if (session == null) {
+                isolation.ifPresent(setup::isolate);
+            } else {
+                loop = new StoppableLoop(Replay.this::beforeTask);
+                timeline = new Timeline(loop);
+            }
+            isolation = Optional.of(setup.isolation());
+            setup.runOn(loop);
+        }
+
+        @Override
+        public void begins(Session attempt) {
+            session = attempt;
+        }
+
+        @Override
+        public void timeBegins() {
+            timeline.begin();
+        }
+
+        @Override
+        public void op(Op op) {
+            timeline.add(op);
+        }
+
+        @Override
+        public NodeLog nodeLog(String id) {
+            return line -> timeline.add(id, line);
+        }
+
+        @Override
+        public void history(History history) {
+            followNodes();
+            timeline.end();
+            pause(new AtEnd());
+        }
     }
 
     private void beforeTask() {
@@ -188,12 +225,6 @@ public final class Replay implements AutoCloseable {
         if (isAtGoal.getAsBoolean()) {
             pause(new Paused());
         }
-    }
-
-    private void afterLastOp() {
-        followNodes();
-        timeline.end();
-        pause(new AtEnd());
     }
 
     /** A task may have started or ended a node. */

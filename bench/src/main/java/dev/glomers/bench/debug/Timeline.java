@@ -36,7 +36,7 @@ public final class Timeline {
     private final List<NodeChange> changes = new ArrayList<>();
     private final Map<String, NodeChange> latestChanges = new TreeMap<>();
     private long loggedCharacters;
-    private boolean hasEnded;
+    private OptionalLong endNanos = OptionalLong.empty();
     private OptionalLong originNanos = OptionalLong.empty();
 
     Timeline(StoppableLoop loop) {
@@ -76,12 +76,17 @@ public final class Timeline {
     }
 
     void end() {
-        hasEnded = true;
+        endNanos = OptionalLong.of(loop.nowNanos());
+    }
+
+    /** The time on the event loop at which the last op ended, or at which the test was given up. */
+    long endNanos() {
+        return endNanos.orElse(loop.nowNanos());
     }
 
     /** The last moment of a run that is over. A run that is given up has no {@link Moment#END}. */
     public Moment lastMoment() {
-        return hasEnded ? Moment.END : beforeLatestTask();
+        return endNanos.isPresent() ? Moment.END : beforeLatestTask();
     }
 
     private Moment beforeLatestTask() {

@@ -2,6 +2,7 @@ package dev.glomers.bench.divergence;
 
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.replay.StoredPlan;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.store.SyscallRecords;
 import dev.glomers.checkers.edn.EdnException;
 import dev.glomers.checkers.history.History;
@@ -29,9 +30,13 @@ public record ReplayComparison(
     public static final String SECOND_RUN = "second-run";
 
     /** Compares two runs whose syscalls were not recorded. */
-    public static ReplayComparison of(RunEnding firstEnding, History first, RunEnding secondEnding, History second) {
+    public static ReplayComparison of(TestResult first, TestResult second) {
         return new ReplayComparison(
-                firstEnding, secondEnding, HistoryDifference.between(first, second), false, Optional.empty());
+                RunEnding.of(first),
+                RunEnding.of(second),
+                HistoryDifference.between(first.historyOrEmpty(), second.historyOrEmpty()),
+                false,
+                Optional.empty());
     }
 
     /**

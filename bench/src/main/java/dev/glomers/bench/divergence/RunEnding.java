@@ -1,6 +1,6 @@
 package dev.glomers.bench.divergence;
 
-import dev.glomers.checkers.Validity;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnException;
 import java.io.IOException;
@@ -12,8 +12,7 @@ public enum RunEnding {
     VALID("was valid"),
     INVALID("was invalid"),
     UNKNOWN("had no verdict"),
-    /** The run was invalid or had no verdict. A hunt's first run of a test does not find out more. */
-    NOT_VALID("was not valid"),
+    HUNG("hung"),
     /** The run was not judged, for example because a node crashed. */
     CRASHED("crashed");
 
@@ -28,11 +27,13 @@ public enum RunEnding {
         return predicate;
     }
 
-    public static RunEnding of(Validity validity) {
-        return switch (validity) {
+    static RunEnding of(TestResult result) {
+        return switch (result.status()) {
             case VALID -> VALID;
             case INVALID -> INVALID;
             case UNKNOWN -> UNKNOWN;
+            case HUNG -> HUNG;
+            case CRASHED -> CRASHED;
         };
     }
 

@@ -55,11 +55,11 @@ public final class Regressions {
                         SavedTests.load(file, Path.of("").toAbsolutePath()))
                 .orElseThrow(() -> new IllegalArgumentException(RegressionFile.notOne(file)));
         List<String> warnings = decision.test().notes();
-        if (decision.hasPassed()) {
+        if (decision.outcome().isValid()) {
             warnings.forEach(warning -> System.err.println(ControlCharacters.escaped(file + ": warning: " + warning)));
             return;
         }
-        List<Finding> findings = decision.outcome().findings();
+        List<Finding> findings = decision.outcome().blamed();
         List<String> lines = new ArrayList<>();
         lines.add(file
                 + (findings.isEmpty()

@@ -7,13 +7,13 @@ import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.ParallelTests;
 import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.bench.process.tracer.TracerProgram;
-import dev.glomers.bench.recording.ObservedRun;
-import dev.glomers.bench.recording.RecordedRun;
+import dev.glomers.bench.recording.Recording;
 import dev.glomers.bench.replay.InvalidTestException;
 import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.scenario.MessageRule;
 import dev.glomers.bench.scenario.ScenarioException;
-import dev.glomers.bench.shrink.FailureCriterion;
+import dev.glomers.bench.session.Status;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.shrink.FailureKind;
 import dev.glomers.bench.shrink.ScenarioRun;
 import dev.glomers.checkers.Validity;
@@ -61,18 +61,26 @@ public final class Orders {
     private boolean isFull;
     private @Nullable Failure failure;
 
+    /** A run with its messages and their delays. */
+    record Watched(TestResult outcome, Recording recording) {
+        static Watched of(ScenarioRun run) {
+            Recording recording = new Recording().withMessages().withDelays();
+            return new Watched(run.play(recording), recording);
+        }
+    }
+
     /**
      * An order that fails, with the number of orders up to this one, and the messages whose delays differ from the
      * scenario's.
      */
-    public record Failure(int number, ScenarioRun run, List<MessageRule> delays, RecordedRun outcome) {
+    public record Failure(int number, ScenarioRun run, List<MessageRule> delays, TestResult outcome) {
         public Failure {
             delays = List.copyOf(delays);
         }
 
         /** Describes the first error of the run. */
         public String why() {
-            return outcome.findings().stream().findFirst().map(Finding::words).orElse("it is invalid");
+            return outcome.blamed().stream().findFirst().map(Finding::words).orElse("it is invalid");
         }
     }
 
@@ -122,16 +130,16 @@ public final class Orders {
         while (failure == null && !waiting.isEmpty() && continues.test(plays)) {
             List<Beginning> some = next();
             List<ScenarioRun> runs = some.stream().map(this::run).toList();
-            @Nullable ObservedRun[] watched = new ObservedRun[runs.size()];
+            @Nullable Watched[] watched = new Watched[runs.size()];
             ParallelTests.first(
                     IntStream.range(0, runs.size()).boxed().toList(),
                     Runtime.getRuntime().availableProcessors(),
                     i -> {
-                        watched[i] = runs.get(i).watch();
+                        watched[i] = Watched.of(runs.get(i));
                         return false;
                     });
             for (int i = 0; i < watched.length && failure == null; i++) {
-                ObservedRun play = watched[i];
+                Watched play = watched[i];
                 if (play == null) {
                     return result(); // interrupted
                 }
@@ -173,7 +181,7 @@ public final class Orders {
         return beginning.delays().values().stream().map(Delay::rule).toList();
     }
 
-    private void take(Beginning beginning, ScenarioRun run, ObservedRun play) {
+    private void take(Beginning beginning, ScenarioRun run, Watched play) {
         plays++;
         if (judge(run, play.outcome()) == Validity.INVALID) {
             failure = new Failure(played.count() + 1, run, delays(beginning), play.outcome());
@@ -195,28 +203,29 @@ public final class Orders {
         isLimited |= trace.isLimited();
     }
 
-    private Trace trace(ObservedRun play, Beginning beginning) {
-        if (play.messages().unseen() > 0) {
+    private Trace trace(Watched play, Beginning beginning) {
+        if (play.recording().messages().unseen() > 0) {
             throw new ScenarioException("This scenario has too many messages to explore every order: shrink it first");
         }
-        History history = play.outcome().history();
+        History history = play.outcome().historyOrEmpty();
         long startNanos = history.ops().isEmpty() ? 0 : history.ops().get(0).timeNanos();
-        return new Trace(play, beginning.delays(), startNanos, played);
+        return new Trace(play.recording(), beginning.delays(), startNanos, played);
     }
 
     /** Whether the messages of this run arrived in an order that was played. */
-    boolean include(ObservedRun run) {
+    boolean include(Watched run) {
         return played.include(new Beginning(
                 Map.of(), trace(run, new Beginning(Map.of(), List.of())).places()));
     }
 
     /** As in a hunt, too few replies are no failure: messages are late on purpose. */
-    private static Validity judge(ScenarioRun run, RecordedRun outcome) {
-        FailureKind kind = FailureCriterion.kindOf(outcome);
-        if (kind.equals(FailureKind.NONE) || kind.isOnlyMissingReplies()) {
-            boolean isUnknown = outcome instanceof RecordedRun.Judged judged
-                    && judged.verdict().validity() == Validity.UNKNOWN;
-            return isUnknown ? Validity.UNKNOWN : Validity.VALID;
+    private static Validity judge(ScenarioRun run, TestResult outcome) {
+        FailureKind kind = FailureKind.of(outcome);
+        if (outcome.status() == Status.UNKNOWN) {
+            return Validity.UNKNOWN;
+        }
+        if (!kind.isFailure() || kind.isOnlyMissingReplies()) {
+            return Validity.VALID;
         }
         return run.endsTooEarly(kind) ? Validity.UNKNOWN : Validity.INVALID;
     }

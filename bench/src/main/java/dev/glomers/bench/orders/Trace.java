@@ -2,7 +2,7 @@ package dev.glomers.bench.orders;
 
 import dev.glomers.bench.orders.ExploredOrders.Beginning;
 import dev.glomers.bench.picture.MessageJournal;
-import dev.glomers.bench.recording.ObservedRun;
+import dev.glomers.bench.recording.Recording;
 import dev.glomers.bench.scenario.MessageRule;
 import dev.glomers.bench.sim.Packet;
 import java.util.ArrayList;
@@ -69,7 +69,7 @@ final class Trace {
      * @param delays those that differ from the scenario's
      * @param startNanos when the first op began. Before that, nothing can change places
      */
-    Trace(ObservedRun play, Map<String, Delay> delays, long startNanos, ExploredOrders played) {
+    Trace(Recording play, Map<String, Delay> delays, long startNanos, ExploredOrders played) {
         this.played = played;
         this.startNanos = startNanos;
         this.delays = new LinkedHashMap<>(delays);
@@ -77,10 +77,11 @@ final class Trace {
         List<Sent> underWay = new ArrayList<>();
         Map<String, Map<String, Integer>> clients = new LinkedHashMap<>();
         long endNanos = 0;
+        List<MessageRule> rules = play.delays();
         for (MessageJournal.Event event : play.messages().events()) {
             endNanos = event.timeNanos();
             if (event.isSend()) {
-                Sent message = sent(play.rules().get(all.size()), endNanos, clients);
+                Sent message = sent(rules.get(all.size()), endNanos, clients);
                 all.add(message);
                 underWay.add(message);
                 sent.put(message.name, message);

@@ -1,8 +1,8 @@
 package dev.glomers.bench.regression;
 
-import dev.glomers.bench.recording.RecordedRun;
 import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.checkers.advice.Plural;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class Regression {
      *
      * @param test repeats that run. Its notes say why it is not the scenario itself, or how the scenario has changed
      */
-    public record Decision(PreparedTest test, RecordedRun outcome, boolean hasPassed) {}
+    public record Decision(PreparedTest test, TestResult outcome) {}
 
     private Regression(PreparedTest test, RegressionFile file) {
         this.test = test;
@@ -72,7 +72,7 @@ public final class Regression {
     }
 
     private boolean plays(Trial trial) {
-        return trial.isValid() && trial.departures(file.succeeded()).isEmpty();
+        return trial.outcome().isValid() && trial.departures(file.succeeded()).isEmpty();
     }
 
     /** Decides a test whose scenario passes, but no longer does what it did. */
@@ -87,7 +87,7 @@ public final class Regression {
         String others = file.variations() == 0
                 ? ""
                 : "None of its " + Plural.of(file.variations(), "variation") + " plays either. ";
-        if (!control.isValid() || !exact.isValid()) {
+        if (!control.outcome().isValid() || !exact.outcome().isValid()) {
             warnings.add(changed + others + "This verdict is that of a test with random ops and no faults.");
             return decision(control);
         }
@@ -116,6 +116,6 @@ public final class Regression {
                 test.isClockAutomatic(),
                 test.notes(),
                 test.recordsSyscalls());
-        return new Decision(deciding.withNotes(warnings), trial.outcome(), trial.isValid());
+        return new Decision(deciding.withNotes(warnings), trial.outcome());
     }
 }

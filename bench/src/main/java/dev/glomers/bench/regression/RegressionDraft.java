@@ -50,7 +50,7 @@ public final class RegressionDraft {
             return Optional.empty();
         }
         RegressionFile file = new RegressionFile(bug, variations, build, trial.succeeded());
-        String explanation = trial.outcome().findings().stream()
+        String explanation = trial.outcome().blamed().stream()
                 .map(Finding::words)
                 .flatMap(String::lines)
                 .findFirst()

@@ -1,14 +1,12 @@
 package dev.glomers.bench.regression;
 
-import dev.glomers.bench.recording.RecordedRun;
 import dev.glomers.bench.recording.Recording;
 import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.MessageRule;
 import dev.glomers.bench.scenario.Scenario;
-import dev.glomers.bench.session.TestEvidence;
-import dev.glomers.bench.shrink.FailureCriterion;
+import dev.glomers.bench.session.Session;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.shrink.FailureKind;
-import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
@@ -28,18 +26,15 @@ import java.util.TreeSet;
  *
  * @param effective the lines that had an effect; empty for a test with random ops
  */
-record Trial(Variation test, RecordedRun outcome, Optional<Scenario> effective) {
+record Trial(Variation test, TestResult outcome, Optional<Scenario> effective) {
     static Trial of(Variation test) {
-        if (test.scenario().isEmpty()) {
-            return new Trial(test, Recording.run(test.plan(), Optional.empty()), Optional.empty());
-        }
-        Recording.ScriptRun run =
-                Recording.runScript(test.plan(), test.scenario().get());
-        return new Trial(test, run.outcome(), Optional.of(run.effective()));
+        Recording recording = new Recording().withAllWarnings();
+        TestResult outcome = Session.run(test.plan(), test.scenario(), recording);
+        return new Trial(test, outcome, test.scenario().map(given -> recording.effectiveScenario()));
     }
 
     FailureKind failure() {
-        return FailureCriterion.kindOf(outcome);
+        return FailureKind.of(outcome);
     }
 
     /** Whether the run has this failure, perhaps beside others. */
@@ -50,20 +45,16 @@ record Trial(Variation test, RecordedRun outcome, Optional<Scenario> effective) 
                         .anyMatch(kind -> kind.name().equals(bug));
     }
 
-    /** Whether a node crashed or gave a wrong response. Missing responses only mean that a scenario did not play. */
+    /** Whether a node crashed, hung or gave a wrong response. Missing responses only mean that a scenario did not play. */
     boolean hasFailed() {
-        return failure().isFailure() && !failure().isOnlyMissingReplies();
-    }
-
-    boolean isValid() {
-        return outcome instanceof RecordedRun.Judged judged
-                && judged.verdict().validity() == Validity.VALID
-                && TestEvidence.decisiveGaps(judged.verdict().results()).isEmpty();
+        return failure().isFailure()
+                && !failure().isOnlyMissingReplies()
+                && !failure().isUnanswered();
     }
 
     /** The lines of the scenario whose ops succeeded. */
     SortedSet<Integer> succeeded() {
-        History history = outcome.history();
+        History history = outcome.historyOrEmpty();
         Map<Integer, Deque<Op>> byClient = new TreeMap<>();
         history.clientOps().filter(op -> op.type() == OpType.INVOKE).forEach(op -> {
             byClient.computeIfAbsent(test.plan().clients().clientOf(op.process()), client -> new ArrayDeque<>())

@@ -7,7 +7,7 @@ import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.recording.Recording;
+import dev.glomers.bench.session.Session;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.remark.FaultEffects;
 import java.util.ArrayList;
@@ -55,8 +55,8 @@ public final class FaultSeeds {
                 .options(idleValues)
                 .build();
         return seeds.limit(100)
-                .filter(seed -> new FaultEffects(Recording.run(idle.withSeed(seed), Optional.empty())
-                                .history())
+                .filter(seed -> new FaultEffects(Session.run(idle.withSeed(seed), Optional.empty())
+                                .historyOrEmpty())
                         .missed(faults, nodes)
                         .isEmpty())
                 .findFirst();

@@ -9,7 +9,7 @@ public enum StoreDetail {
     /** No pictures in virtual time, where the seed repeats the test. */
     FOR_HUNT,
     /**
-     * Like {@link #FOR_HUNT}, but a valid test in virtual time has no store and no verdict. For thousands of tests,
+     * Like {@link #FOR_HUNT}, but a test in virtual time that finds nothing has no store. For thousands of tests,
      * this takes half as long.
      */
     ONLY_FAILURES

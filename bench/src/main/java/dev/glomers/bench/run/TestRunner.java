@@ -5,12 +5,13 @@ import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.regression.Regression;
 import dev.glomers.bench.replay.PreparedTest;
-import dev.glomers.bench.session.EndlessNodes;
-import dev.glomers.bench.session.Isolation;
-import dev.glomers.bench.session.Restart;
+import dev.glomers.bench.scenario.ScenarioException;
+import dev.glomers.bench.session.Session;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.store.Store;
-import dev.glomers.checkers.advice.Warning;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -30,7 +31,7 @@ public final class TestRunner {
     private final Path workingDirectory;
     private final StoreDetail detail;
     private final TestProgress progress;
-    private volatile @Nullable TestAttempt latest;
+    private volatile @Nullable StoreWriter latest;
 
     /** @param workingDirectory the absolute path of the directory in which {@code store/} is created */
     public TestRunner(Path workingDirectory, StoreDetail detail, TestProgress progress) {
@@ -43,33 +44,53 @@ public final class TestRunner {
      * Runs a test to its end. A node that crashes is a result, not an exception.
      *
      * @throws IOException if the store cannot be written
-     * @throws dev.glomers.bench.scenario.ScenarioException if the scenario does not fit the test
+     * @throws ScenarioException if the scenario does not fit the test
      */
-    public TestResult run(PreparedTest given) throws IOException, InterruptedException {
+    public FinishedTest run(PreparedTest given) throws IOException, InterruptedException {
         PreparedTest request = Regression.decidingTest(given);
-        if (detail != StoreDetail.ONLY_FAILURES || request.plan().clock() != Clock.VIRTUAL) {
-            return runWithStore(request);
+        if (detail != StoreDetail.ONLY_FAILURES) {
+            return runWithStore(request, detail, progress);
         }
-        Optional<QuickRun> quick = QuickRun.of(request);
-        if (quick.isPresent() && quick.get().isValid()) {
-            TestResult result = quick.get().toResult(request);
-            progress.operationsCompleted(result.coverage());
-            return result;
+        Optional<TestResult> first = request.plan().clock() == Clock.VIRTUAL ? runInMemory(request) : Optional.empty();
+        if (first.isPresent() && (first.get().hasFoundNothing() || !first.get().hasGrounds())) {
+            progress.operationsCompleted(first.get().coverage());
+            return new FinishedTest(request, first.get(), Optional.empty(), Optional.empty());
         }
         // The failure has to run again to get its store, which also shows whether it reproduces.
-        TestResult stored = runWithStore(request);
-        return quick.map(first -> stored.withReplay(first.compareWith(stored))).orElse(stored);
+        FinishedTest second = runWithStore(request, StoreDetail.FOR_HUNT, progress);
+        return new FinishedTest(
+                second.request(),
+                second.result(),
+                second.store(),
+                first.map(result -> ReplayComparison.of(result, second.result())));
     }
 
-    private TestResult runWithStore(PreparedTest request) throws IOException, InterruptedException {
-        String storeName = STORE_TIME.format(Instant.now());
-        StoreDetail stored = detail == StoreDetail.ONLY_FAILURES ? StoreDetail.FOR_HUNT : detail;
+    /** Returns empty if the test cannot run. A run with a store then reports the error. */
+    private static Optional<TestResult> runInMemory(PreparedTest request) {
         try {
-            return runIsolated(request, storeName, Optional.empty(), stored, progress);
-        } catch (EndlessNodes endless) {
-            TestResult result =
-                    runIsolated(request.onRealClock(), storeName, Optional.of(endless.whyReal()), stored, progress);
-            return StoredStacks.addTo(result, endless);
+            return Optional.of(Session.run(request.plan(), request.scenario()));
+        } catch (ScenarioException | UncheckedIOException | OutOfMemoryError e) {
+            return Optional.empty();
+        }
+    }
+
+    private FinishedTest runWithStore(PreparedTest request, StoreDetail stored, TestProgress shown)
+            throws IOException, InterruptedException {
+        // Nodes may see the path of their store, so the names of all stores are equally long.
+        StoreWriter writer =
+                new StoreWriter(request, workingDirectory, STORE_TIME.format(Instant.now()), stored, shown);
+        latest = writer;
+        try (writer) {
+            return writer.finish(Session.run(request.plan(), request.scenario(), writer));
+        } catch (UncheckedIOException e) {
+            writer.abort(e);
+            if (e.getCause() instanceof InterruptedIOException && Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            throw e;
+        } catch (IOException | RuntimeException | Error e) {
+            writer.abort(e);
+            throw e;
         }
     }
 
@@ -79,14 +100,11 @@ public final class TestRunner {
      *
      * @param first a result of this runner that has a store
      */
-    public ReplayComparison runAgain(TestResult first) throws IOException, InterruptedException {
+    public ReplayComparison runAgain(FinishedTest first) throws IOException, InterruptedException {
         Store store = first.store().orElseThrow();
-        // Nodes may see the path of their store, so the second one is beside the first, and its name is as long.
-        String storeName = STORE_TIME.format(Instant.now());
         PreparedTest request = first.request().withoutScenarioOut();
         try {
-            TestResult second =
-                    runIsolated(request, storeName, Optional.empty(), StoreDetail.FOR_HUNT, TestProgress.NONE);
+            FinishedTest second = runWithStore(request, StoreDetail.FOR_HUNT, TestProgress.NONE);
             return ReplayComparison.merge(
                     store.directory(), second.store().orElseThrow().directory());
         } finally {
@@ -104,34 +122,11 @@ public final class TestRunner {
      * the test had no store yet. Any thread may call this.
      */
     public Optional<UnfinishedTest> unfinished() {
-        return Optional.ofNullable(latest).flatMap(TestAttempt::snapshot);
+        return Optional.ofNullable(latest).flatMap(StoreWriter::snapshot);
     }
 
     /** How far the latest run has come. Empty if it has no store yet. Any thread may call this. */
     public Optional<TestStatus> status() {
-        return Optional.ofNullable(latest).flatMap(TestAttempt::status);
-    }
-
-    /** Starts the test again whenever an attempt shows that its nodes need another kind of network isolation. */
-    private TestResult runIsolated(
-            PreparedTest request,
-            String storeName,
-            Optional<Warning> whyRealClock,
-            StoreDetail stored,
-            TestProgress shown)
-            throws IOException, InterruptedException {
-        shown.started(request);
-        Isolation isolation = Isolation.of(request.plan());
-        while (true) {
-            isolation.departure().ifPresent(shown::isolationChanged);
-            TestProgress listener = isolation.isProbe() ? TestProgress.NONE : shown;
-            try {
-                TestAttempt attempt = new TestAttempt(request, stored, isolation, whyRealClock, listener);
-                latest = attempt;
-                return attempt.run(workingDirectory, storeName);
-            } catch (Restart restart) {
-                isolation = restart.isolation();
-            }
-        }
+        return Optional.ofNullable(latest).flatMap(StoreWriter::status);
     }
 }

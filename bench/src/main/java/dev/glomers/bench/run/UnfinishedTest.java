@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * What is known of a test that was interrupted, or that ended with an exception.
  *
- * @param events the warnings so far: see {@link TestWarnings#events}
+ * @param events the warnings so far, as in warnings.edn
  * @param history present if the last operation had completed
  */
 public record UnfinishedTest(TestPlan plan, Store store, List<Warning> events, Optional<History> history) {}

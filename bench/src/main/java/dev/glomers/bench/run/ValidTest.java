@@ -7,7 +7,7 @@ import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.races.Preemptions;
 import dev.glomers.bench.random.Seed;
-import dev.glomers.bench.session.SessionResult;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.workload.CheckScope;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.ScopedChecker;
@@ -16,13 +16,16 @@ import java.util.List;
 import java.util.Optional;
 
 /** A test that the bench has judged to be valid. */
-record ValidTest(TestPlan plan, SessionResult played, Preemptions preemptions) {
+record ValidTest(TestPlan plan, TestResult result, Preemptions preemptions) {
     /** What the verdict rests on. */
     VerdictBasis basis() {
         TestChecks checks = new TestChecks(
                 scopes(), TestOption.names(plan.value(TestOption.CONSISTENCY_MODELS)), plan.availability());
-        VerdictBasis basis =
-                new TestEvidence(played.history(), plan.nodes().size(), Optional.of(played.stats())).basis(checks);
+        VerdictBasis basis = new TestEvidence(
+                        result.historyOrEmpty(),
+                        plan.nodes().size(),
+                        Optional.of(result.metrics().messages()))
+                .basis(checks);
         return preemptions.hasThreads()
                 ? basis.withPreemptions(preemptions.held().size())
                 : basis;
@@ -41,7 +44,7 @@ record ValidTest(TestPlan plan, SessionResult played, Preemptions preemptions) {
         }
         // A checker that is written in Java gets the whole history.
         List<String> requests =
-                played.history().clientOps().map(Op::f).distinct().toList();
+                result.historyOrEmpty().clientOps().map(Op::f).distinct().toList();
         return List.of(new CheckScope("the checker of " + workload.name(), requests));
     }
 }

@@ -1,24 +1,24 @@
 package dev.glomers.bench.screen;
 
 import dev.glomers.bench.basis.BasisText;
+import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.plan.NetworkMode;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.replay.BenchHints;
 import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.run.CrashReport;
-import dev.glomers.bench.run.Diagnosis;
-import dev.glomers.bench.run.Ending;
+import dev.glomers.bench.run.FinishedTest;
 import dev.glomers.bench.run.StoreDetail;
 import dev.glomers.bench.run.TestProgress;
-import dev.glomers.bench.run.TestResult;
 import dev.glomers.bench.run.TestRunner;
 import dev.glomers.bench.run.TestStatus;
 import dev.glomers.bench.run.UnfinishedTest;
 import dev.glomers.bench.session.AssertionCoverage;
-import dev.glomers.bench.session.EvidenceGap;
 import dev.glomers.bench.session.IsolationAdvice;
 import dev.glomers.bench.session.Session;
+import dev.glomers.bench.session.Status;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.store.Store;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.advice.Advice;
@@ -28,7 +28,9 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -41,6 +43,8 @@ public final class TestScreen implements TestProgress {
     private final TestRunner runner;
     /** The warnings that have been printed, so that a restart of the test does not repeat them. */
     private final Set<String> printed = new LinkedHashSet<>();
+    /** The texts of the warnings that were shown during the test. */
+    private final Set<String> warned = new LinkedHashSet<>();
 
     /** @param out should be a {@link ConsoleOutput}, since the screen quotes what nodes have printed */
     public TestScreen(Path workingDirectory, StoreDetail detail, PrintStream out) {
@@ -51,16 +55,16 @@ public final class TestScreen implements TestProgress {
     }
 
     /** Runs one test on a new screen. */
-    public static TestResult run(PreparedTest request, Path workingDirectory, StoreDetail detail, PrintStream out)
+    public static FinishedTest run(PreparedTest request, Path workingDirectory, StoreDetail detail, PrintStream out)
             throws IOException, InterruptedException {
         return new TestScreen(workingDirectory, detail, out).run(request);
     }
 
     /** Runs a test with a {@link TestRunner}, and prints it. */
-    public TestResult run(PreparedTest request) throws IOException, InterruptedException {
-        TestResult result = runner.run(request);
-        print(result);
-        return result;
+    public FinishedTest run(PreparedTest request) throws IOException, InterruptedException {
+        FinishedTest test = runner.run(request);
+        test.store().ifPresent(store -> print(test.result(), store));
+        return test;
     }
 
     /** See {@link TestRunner#status}. */
@@ -77,6 +81,7 @@ public final class TestScreen implements TestProgress {
     public void started(PreparedTest request) {
         TestPlan plan = request.plan();
         printed.clear();
+        warned.clear();
         request.notes().forEach(note -> out.println("Warning: " + note));
         out.println("bench " + Session.version() + ": " + plan.workload().name() + ", "
                 + Plural.of(plan.nodes().size(), "node") + ", "
@@ -93,6 +98,7 @@ public final class TestScreen implements TestProgress {
 
     @Override
     public void warned(Warning warning, String at) {
+        warned.add(warning.text());
         printOnce(Advice.indented(at + warning.text()));
         if (warning.kind() == Warning.Kind.MUTED) {
             printOnce("  The simulator ignores everything that a muted node prints, like Maelstrom.");
@@ -114,44 +120,41 @@ public final class TestScreen implements TestProgress {
         printStore(store);
     }
 
-    private void print(TestResult result) {
-        if (result.store().isEmpty()) {
-            return;
+    private void print(TestResult result, Store store) {
+        List<Explanation> explanations = new ArrayList<>(result.explanations());
+        explanations.removeIf(each -> warned.contains(each.text()));
+        if (result.verdict().isEmpty()) {
+            out.println(CrashReport.of(explanations.remove(0), store, shown(store)));
+            explanations.forEach(this::print);
+            result.warnings().stream()
+                    .filter(warning -> warning.kind() == Warning.Kind.ISOLATION)
+                    .forEach(warning -> printWarning(warning.text()));
+        } else {
+            explanations.stream().limit(1).forEach(this::print);
+            out.println(result.verdict().get().explain());
+            // The warnings are repeated, since the first lines have scrolled away by now.
+            result.warnings().forEach(warning -> printWarning(warning.text()));
+            explanations.stream().skip(1).forEach(this::print);
+            out.println();
+            result.basis().ifPresent(basis -> out.println(BasisText.of(basis)));
+            out.println(closingLine(result, result.verdict().get().validity()));
         }
-        Store store = result.store().get();
-        if (result.ending() instanceof Ending.Crashed crash) {
-            out.println(CrashReport.withLog(crash, store, shown(store)));
-            result.warnings().isolation().forEach(warning -> printWarning(warning.text()));
-        }
-        result.judged().ifPresent(judged -> printVerdict(result, judged));
         printStore(store);
     }
 
-    private void printVerdict(TestResult result, TestResult.Judged judged) {
-        Diagnosis diagnosis = judged.diagnosis();
-        if (!diagnosis.gaps().isEmpty()) {
-            out.println(EvidenceGap.describe(diagnosis.gaps()));
-        }
-        diagnosis.likelyCause().ifPresent(cause -> out.println(Advice.indented(cause)));
-        diagnosis.missedFaults().stream().limit(1).forEach(fault -> out.println(Advice.indented(fault.text())));
-        out.println(judged.verdict().explain());
-        // The warnings are repeated, since the first lines have scrolled away by now.
-        result.request().notes().forEach(this::printWarning);
-        result.warnings().summaryTexts().forEach(this::printWarning);
-        diagnosis.findings().stream()
-                .filter(finding -> !diagnosis.likelyCause().equals(Optional.of(finding)))
-                .forEach(finding -> out.println(Advice.indented(finding)));
-        out.println();
-        judged.basis().ifPresent(basis -> out.println(BasisText.of(basis)));
-        out.println(closingLine(result.ending(), judged.verdict().validity()));
+    private void print(Explanation explanation) {
+        out.println(Advice.indented(explanation.text()));
     }
 
-    /** Jepsen's closing lines, which scripts look for, and two of our own for tests that Jepsen would pass. */
-    private static String closingLine(Ending ending, Validity validity) {
-        if (validity == Validity.VALID && ending instanceof Ending.Unknown unknown) {
-            return unknown.reason() == Ending.Reason.MISSING_EVIDENCE
-                    ? "No errors found, but evidence is missing. ಠ~ಠ"
-                    : "No errors found, but a fault never affected a node. ಠ~ಠ";
+    /** Jepsen's closing lines, which scripts look for, and three of our own for tests that Jepsen would not fail. */
+    private static String closingLine(TestResult result, Validity validity) {
+        if (validity != Validity.INVALID && result.status() == Status.HUNG) {
+            return "No errors found, but a node hangs. (ﾉಥ益ಥ）ﾉ ┻━┻";
+        }
+        if (validity == Validity.VALID && !result.isValid()) {
+            return result.hasFoundNothing()
+                    ? "No errors found, but a fault never affected a node. ಠ~ಠ"
+                    : "No errors found, but evidence is missing. ಠ~ಠ";
         }
         return switch (validity) {
             case VALID -> "Everything looks good! ヽ(‘ー`)ノ";

@@ -93,7 +93,7 @@ public final class Assertions {
         };
     }
 
-    boolean hold() {
+    private boolean hold() {
         return failed.isEmpty();
     }
 

@@ -65,10 +65,6 @@ public final class DataRaces {
         return advice;
     }
 
-    synchronized boolean isEmpty() {
-        return races.isEmpty();
-    }
-
     synchronized Verdict addTo(Verdict verdict) {
         if (races.isEmpty()) {
             return verdict;

@@ -12,10 +12,6 @@ import java.util.List;
  * session starts the nodes, calls the driver once, and then stops the nodes and checks the history.
  */
 public interface Driver {
-    /**
-     * Called before the nodes of each attempt start. A driver must then forget what it has seen of earlier attempts.
-     */
-    default void reset() {}
 
     /** Runs the event loop until the test is over, and returns the history. */
     History drive(Controls controls) throws InterruptedException;

@@ -4,6 +4,7 @@ import dev.glomers.bench.sim.TestNode.NodeFailure;
 import dev.glomers.bench.stacks.Stacks;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Warning;
+import java.io.IOException;
 import java.util.Optional;
 
 /**
@@ -18,7 +19,7 @@ public final class EndlessNodes extends RuntimeException {
     private final transient Optional<Place> place;
 
     /** @param sentences say which threads compute, and where */
-    private record Place(String sentences, Stacks stacks, String whereStacksAre) {}
+    private record Place(String sentences, Stacks stacks) {}
 
     EndlessNodes(String what, String fix) {
         this(new Advice(what, fix), "", Optional.empty());
@@ -38,36 +39,37 @@ public final class EndlessNodes extends RuntimeException {
         return new EndlessNodes(new Advice("Node " + node + " " + what, fix), node, Optional.empty());
     }
 
-    EndlessNodes with(String sentences, Stacks stacks, String whereStacksAre) {
-        return new EndlessNodes(advice, node, Optional.of(new Place(sentences, stacks, whereStacksAre)));
+    EndlessNodes with(String sentences, Stacks stacks) {
+        return new EndlessNodes(advice, node, Optional.of(new Place(sentences, stacks)));
     }
 
     /** The node that computes without a pause. Empty if no single node is the cause. */
-    public String node() {
+    String node() {
         return node;
     }
 
-    public Optional<Stacks> stacks() {
-        return place.map(Place::stacks);
-    }
-
-    public Warning whyReal() {
+    Warning whyReal(SessionRecorder recorder) throws IOException {
         String cause = advice.cause() + ", so this test ran on the real clock, and another run may differ";
-        return new Warning(Warning.Kind.REAL_CLOCK, "", withPlace(cause, advice.fix(), IsolationAdvice.REAL_CLOCK));
+        return new Warning(
+                Warning.Kind.REAL_CLOCK, "", withPlace(recorder, cause, advice.fix(), IsolationAdvice.REAL_CLOCK));
     }
 
     /** Why the test ended, if it needs virtual time. */
-    NodeFailure failure(boolean hasRealClock) {
+    NodeFailure failure(SessionRecorder recorder, boolean hasRealClock) throws IOException {
         Advice why = withPlace(
+                recorder,
                 advice.cause() + ", so this test would take very long in virtual time",
                 advice.fix() + (hasRealClock ? "; or use --clock real, which does not isolate the nodes" : ""),
                 "");
-        return new NodeFailure(new Warning(Warning.Kind.CRASH, "", why), "");
+        return new NodeFailure(new Warning(node.isEmpty() ? Warning.Kind.CRASH : Warning.Kind.HANG, node, why), "");
     }
 
-    private Advice withPlace(String cause, String fix, String evidence) {
-        return place.map(known ->
-                        new Advice(cause + ". " + known.sentences, fix, Advice.more(evidence, known.whereStacksAre)))
-                .orElse(new Advice(cause, fix, evidence));
+    /** Adds where the node computes, and keeps its stacks. */
+    private Advice withPlace(SessionRecorder recorder, String cause, String fix, String evidence) throws IOException {
+        if (place.isEmpty()) {
+            return new Advice(cause, fix, evidence);
+        }
+        String whereStacksAre = recorder.keepStacks(node, place.get().stacks);
+        return new Advice(cause + ". " + place.get().sentences, fix, Advice.more(evidence, whereStacksAre));
     }
 }

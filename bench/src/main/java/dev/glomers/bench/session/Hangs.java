@@ -1,10 +1,11 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.Timeouts;
-import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.inspection.StoppedProcess;
 import dev.glomers.bench.process.tracer.TracedNode;
+import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.NodeNames;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
@@ -12,62 +13,138 @@ import dev.glomers.bench.stacks.Stacks;
 import dev.glomers.bench.stacks.Suspects;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Warning;
-import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.picture.FaultInterval;
 import dev.glomers.checkers.picture.Scene;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /**
- * Explains with their stacks why nodes do not answer. It looks at them when the test is over but they still exist, so
- * it changes neither the history nor the verdict.
+ * Finds out from their stacks why nodes do not answer. It looks at them when the test is over but they still exist, so
+ * it does not change the history.
+ *
+ * <p>One look cannot tell a deadlock from a long queue. So the nodes get more time, and a node only counts as hung if
+ * its threads have not moved by then. Any other suspicion becomes a warning.
  */
 final class Hangs {
+    /** After a fault, a node may be waiting for a retransmission with a long backoff. */
+    private static final int WAIT_AFTER_FAULTS_SECONDS = 60;
+
+    /** Fewer requests can all be dropped on purpose. */
+    private static final int MIN_TIMEOUTS = 3;
+
     // These two limits bound the time that the explanation takes.
     private static final int MAX_NODES = 8;
     private static final int MAX_PROCESSES = 64;
 
     private final Cluster cluster;
     private final SessionRecorder recorder;
+    private final List<Hang> suspected = new ArrayList<>();
+    private List<FaultInterval> faults = List.of();
     private int inspectedNodes;
 
-    /** @param sentences name the node and its suspects */
-    private record Hang(String node, String sentences, Suspects suspects, String whereStacksAre) {}
+    /**
+     * @param node the node with the suspects, for which the silent node may be waiting
+     * @param sentences name the silent node and the suspects
+     * @param isDeaf whether no thread of the node could receive a request
+     */
+    private record Hang(
+            UnansweredRequests silence,
+            String node,
+            String sentences,
+            Suspects suspects,
+            boolean isDeaf,
+            String whereStacksAre) {}
 
     Hangs(Cluster cluster, SessionRecorder recorder) {
         this.cluster = cluster;
         this.recorder = recorder;
     }
 
-    /** Warns of the nodes that hang at the end of this history. */
-    void report(History history) throws IOException {
+    /** Reads the stacks of the nodes that have stopped answering. Returns whether {@link #confirm} has to follow. */
+    boolean findSuspects(Scene scene) throws IOException {
         TestPlan plan = cluster.plan();
-        if (!plan.hasProcesses() || history.clientOps().noneMatch(Timeouts::timedOut)) {
-            return;
+        if (!plan.hasProcesses() || scene.history().clientOps().noneMatch(Timeouts::timedOut)) {
+            return false;
         }
-        Scene scene = new Scene(plan.workload().name(), "", plan.nodes(), plan.clients(), Fault.kinds(), history);
+        faults = scene.faultIntervals();
         List<UnansweredRequests> silences = UnansweredRequests.in(scene).stream()
                 .filter(silence -> isResponsible(cluster.node(silence.node())))
                 .toList();
-        List<Hang> hangs = new ArrayList<>();
         for (UnansweredRequests silence : silences) {
-            explain(silence).ifPresent(hangs::add);
+            explain(silence).ifPresent(suspected::add);
         }
-        if (hangs.isEmpty() && !silences.isEmpty()) {
+        if (suspected.isEmpty() && !silences.isEmpty()) {
             // A node may wait for one that serves no client, such as its database.
             for (String other : plan.nodes()) {
                 if (silences.stream().noneMatch(silence -> silence.node().equals(other))) {
-                    explainByOther(silences.get(0), other).ifPresent(hangs::add);
+                    explainByOther(silences.get(0), other).ifPresent(suspected::add);
                 }
             }
         }
-        warn(hangs, remainingFault(scene));
+        return !suspected.isEmpty();
+    }
+
+    /** Lets the nodes run on, and explains those that are still stuck. Warns of the other suspects. */
+    List<Explanation> confirm() throws InterruptedException {
+        List<Hang> stuck =
+                new ArrayList<>(suspected.stream().filter(this::mayBeForGood).toList());
+        if (!stuck.isEmpty()) {
+            watch(stuck);
+            inspectedNodes = 0;
+            stuck.removeIf(hang -> !hang.suspects.areStuckIn(stacksOf(hang.node)));
+        }
+        List<Hang> doubtful =
+                suspected.stream().filter(hang -> !stuck.contains(hang)).toList();
+        for (List<Hang> alike : groups(doubtful)) {
+            cluster.warnings().acceptAfterEnd(new Warning(Warning.Kind.HANG, alike.get(0).node, describe(alike)));
+        }
+        List<Explanation> explanations = new ArrayList<>();
+        for (List<Hang> alike : groups(stuck)) {
+            Hang first = alike.get(0);
+            String text = describe(alike).text();
+            recorder.warn(text);
+            explanations.add(new Explanation(
+                    Explanation.Kind.HANG,
+                    first.node,
+                    text,
+                    first.suspects.place(),
+                    first.silence.timeouts().subList(0, 1)));
+        }
+        return explanations;
+    }
+
+    /** Correct programs also leak threads that wait for a channel, and have threads that poll. */
+    private boolean mayBeForGood(Hang hang) {
+        boolean isUnexplained = faults.isEmpty() && hang.silence.timeouts().size() >= MIN_TIMEOUTS;
+        return remainingFault().isEmpty() && (hang.suspects.waitForLock() || hang.isDeaf || isUnexplained);
+    }
+
+    /** Runs the nodes for a while, and removes those from the list that send a late reply. */
+    private void watch(List<Hang> stuck) throws InterruptedException {
+        Map<String, Long> before = new TreeMap<>();
+        stuck.forEach(hang -> before.put(hang.silence.node(), cluster.warnings().lateReplies(hang.silence.node())));
+        int seconds = faults.isEmpty() ? Session.RECOVERY_SECONDS : WAIT_AFTER_FAULTS_SECONDS;
+        recorder.info("Waiting up to " + seconds + " s to see whether " + String.join(", ", before.keySet())
+                + " will answer");
+        EventLoop loop = cluster.loop();
+        long waitNanos = TimeUnit.SECONDS.toNanos(seconds);
+        long endNanos = loop.nowNanos() + waitNanos;
+        loop.schedule(waitNanos, () -> {});
+        loop.runUntil(() -> {
+            stuck.removeIf(hang ->
+                    cluster.warnings().lateReplies(hang.silence.node()) > before.getOrDefault(hang.silence.node(), 0L));
+            return stuck.isEmpty() || loop.nowNanos() >= endNanos;
+        });
     }
 
     /** The stacks are from the end of the test, when a thread may be waiting only because of a fault. */
-    private static String remainingFault(Scene scene) {
-        return scene.faultIntervals().stream()
+    private String remainingFault() {
+        return faults.stream()
                 .filter(interval -> interval.stop().isEmpty())
                 .findFirst()
                 .map(interval -> "The fault " + interval.fault().name() + " was active when the stacks were read.")
@@ -88,10 +165,16 @@ final class Hangs {
             sentences += " None of its threads waits for input.";
             suspects = Suspects.notListening(stacks);
         }
-        String where = isWhollySilent || !suspects.isEmpty() ? keep(silence.node(), stacks) : "";
+        String where = isWhollySilent || !suspects.isEmpty() ? recorder.keepStacks(silence.node(), stacks) : "";
         return suspects.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Hang(silence.node(), sentences + " " + suspects.sentences(), suspects, where));
+                : Optional.of(new Hang(
+                        silence,
+                        silence.node(),
+                        sentences + " " + suspects.sentences(),
+                        suspects,
+                        !Suspects.notListening(stacks).isEmpty(),
+                        where));
     }
 
     private Optional<Hang> explainByOther(UnansweredRequests silence, String other) throws IOException {
@@ -100,26 +183,31 @@ final class Hangs {
         String sentences = silence.sentence() + " On " + other + ": " + suspects.sentences();
         return suspects.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Hang(other, sentences, suspects, keep(other, stacks)));
+                : Optional.of(new Hang(silence, other, sentences, suspects, false, recorder.keepStacks(other, stacks)));
     }
 
-    /** Nodes that hang in the same places share a warning. */
-    private void warn(List<Hang> hangs, String remainingFault) {
+    /** Nodes that hang in the same places share a message. */
+    private static List<List<Hang>> groups(List<Hang> hangs) {
+        List<List<Hang>> groups = new ArrayList<>();
         List<Hang> remaining = new ArrayList<>(hangs);
         while (!remaining.isEmpty()) {
-            Hang first = remaining.remove(0);
+            Suspects first = remaining.get(0).suspects;
             List<Hang> alike = remaining.stream()
-                    .filter(hang -> hang.suspects.isLike(first.suspects))
+                    .filter(hang -> hang.suspects.isLike(first))
                     .toList();
             remaining.removeAll(alike);
-            String others = alike.isEmpty()
-                    ? ""
-                    : NodeNames.subject(alike.stream().map(Hang::node).toList())
-                            + (alike.size() == 1 ? " stands" : " stand") + " at the same lines.";
-            Advice advice = new Advice(
-                    first.sentences, "", Advice.more(Advice.more(others, remainingFault), first.whereStacksAre));
-            cluster.warnings().acceptAfterEnd(new Warning(Warning.Kind.HANG, first.node, advice));
+            groups.add(alike);
         }
+        return groups;
+    }
+
+    private Advice describe(List<Hang> alike) {
+        Hang first = alike.get(0);
+        List<String> others = alike.stream().skip(1).map(Hang::node).toList();
+        String same = others.isEmpty()
+                ? ""
+                : NodeNames.subject(others) + (others.size() == 1 ? " stands" : " stand") + " at the same lines.";
+        return new Advice(first.sentences, "", Advice.more(Advice.more(same, remainingFault()), first.whereStacksAre));
     }
 
     /** Adds the suspects to the failure of a node that did not become ready. */
@@ -134,15 +222,15 @@ final class Hangs {
         String cause = Advice.sentence(advice.cause()) + " " + suspects.sentences();
         // The usual fixes are for a node that has read the request.
         String fix = Suspects.notListening(stacks).isEmpty() ? advice.fix() : "";
-        String evidence = Advice.more(advice.evidence(), keep(warning.node(), stacks));
+        String evidence = Advice.more(advice.evidence(), recorder.keepStacks(warning.node(), stacks));
         return failure.with(new Warning(warning.kind(), warning.node(), new Advice(cause, fix, evidence)));
     }
 
     /** Adds where a node computes without end. */
-    EndlessNodes explain(EndlessNodes endless) throws IOException {
+    EndlessNodes explain(EndlessNodes endless) {
         Stacks stacks = stacksOf(endless.node());
         Suspects suspects = Suspects.running(stacks);
-        return suspects.isEmpty() ? endless : endless.with(suspects.sentences(), stacks, keep(endless.node(), stacks));
+        return suspects.isEmpty() ? endless : endless.with(suspects.sentences(), stacks);
     }
 
     /** Has no processes if the node does not run under the tracer. */
@@ -154,14 +242,5 @@ final class Hangs {
                 .map(node -> ((TracedNode) node).inspect())
                 .orElse(List.of());
         return Stacks.read(processes.stream().limit(MAX_PROCESSES).toList());
-    }
-
-    /** Returns a sentence that says where the stacks are, or an empty text if the test has no store. */
-    private String keep(String node, Stacks stacks) throws IOException {
-        return stacks.processes().isEmpty()
-                ? ""
-                : recorder.keepStacks(node, stacks)
-                        .map(file -> "All stacks are in " + file + " in the test's store.")
-                        .orElse("");
     }
 }

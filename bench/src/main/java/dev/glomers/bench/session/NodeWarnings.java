@@ -175,6 +175,18 @@ final class NodeWarnings implements Consumer<Warning>, NodeProblem.Listener {
         return warnings;
     }
 
+    /** The other warnings of a test that ended early for this cause. */
+    List<Warning> beside(Warning cause) {
+        return all().stream()
+                .filter(warning -> isReady || warning.kind() == Warning.Kind.REAL_CLOCK)
+                .filter(warning -> !warning.equals(cause))
+                .toList();
+    }
+
+    long lateReplies(String node) {
+        return late.getOrDefault(node, new Lateness(0, 0)).replies;
+    }
+
     /** One sentence about all late replies, if there were any. */
     List<Warning> lateness() {
         if (late.isEmpty()) {

@@ -1,8 +1,10 @@
 package dev.glomers.bench.session;
 
 import dev.glomers.bench.sim.NetworkStats;
+import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.history.History;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The result of a session, under the names of earlier releases. It keeps programs working that call
@@ -11,24 +13,28 @@ import java.util.List;
  * @deprecated Use the methods of {@code Outcome}.
  */
 @Deprecated
-public record Played(SessionResult result) {
+public record Played(TestResult result) {
     public History history() {
-        return result.history();
+        return result.historyOrEmpty();
     }
 
     public NetworkStats stats() {
-        return result.stats();
+        return result.metrics().messages();
     }
 
     public List<String> nodeWarnings() {
-        return result.nodeWarnings();
+        return texts(warning -> warning.kind().compareTo(Warning.Kind.ISOLATION) < 0);
     }
 
     public List<String> remarks() {
-        return result.remarks();
+        return texts(warning -> warning.kind().compareTo(Warning.Kind.ISOLATION) >= 0);
     }
 
     public List<String> warnings() {
-        return result.warnings();
+        return texts(warning -> true);
+    }
+
+    private List<String> texts(Predicate<Warning> wanted) {
+        return result.warnings().stream().filter(wanted).map(Warning::text).toList();
     }
 }

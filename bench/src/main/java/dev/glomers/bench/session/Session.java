@@ -1,5 +1,6 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.plan.NetworkMode;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
@@ -9,12 +10,14 @@ import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.bench.process.os.OneCore;
 import dev.glomers.bench.process.tracer.NetworkNeeded;
 import dev.glomers.bench.process.tracer.NodeCpu;
+import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.races.Preemptions;
 import dev.glomers.bench.random.Seed;
-import dev.glomers.bench.scenario.DeliveryRecorder;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.session.Restart.Conditions;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.Network;
+import dev.glomers.bench.sim.NetworkStats;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
 import dev.glomers.bench.sim.VirtualEventLoop;
@@ -27,9 +30,14 @@ import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.remark.FaultEffects;
 import dev.glomers.checkers.remark.Remarks;
 import dev.glomers.checkers.remark.UncheckedAnomalies;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -39,10 +47,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
- * Executes one attempt at a {@link TestPlan}, and judges the history. The nodes, the network and the clients share one
- * event loop. If the attempt shows that the test needs another {@link Isolation}, it ends with a {@link Restart}.
+ * Runs a {@link TestPlan} to its {@link TestResult}. An instance is one attempt, in which the nodes, the network and
+ * the clients share one event loop. If the attempt shows that the test needs another {@link Isolation} or the wall
+ * clock, it ends with a {@link Restart}.
  *
  * <p>The {@link Schedule} decides the operations and faults, the {@link NodeFactory} creates the nodes of each role,
  * the {@link Cluster} starts and stops them, and a {@link WorkloadRun} runs the clients and the nemesis.
@@ -51,7 +62,16 @@ public final class Session {
     /** How long the nodes have to recover from all faults before the final ops. */
     public static final int RECOVERY_SECONDS = 10;
 
+    /** The warnings about isolation that this JVM has printed. */
+    private static final Set<String> PRINTED = Collections.synchronizedSet(new TreeSet<>());
+
+    private final TestPlan givenPlan;
     private final TestPlan plan;
+    private final boolean hasScenario;
+    private final Conditions conditions;
+    private final SessionSetup setup;
+    private final SessionRecorder recorder;
+    private final NodeWarnings warnings;
     private final EventLoop loop;
     private final long startNanos;
     private final Workload workload;
@@ -59,52 +79,59 @@ public final class Session {
     private final Isolation isolation;
     private final NodeFactory nodes;
 
-    private final List<Warning> earlierWarnings = new ArrayList<>();
-    private TestEvidence evidence = TestEvidence.NONE;
+    private final List<Explanation> observed = new ArrayList<>();
     private Map<String, TestNode> created = new LinkedHashMap<>();
-    private boolean mayLeaveVirtualTime;
+    private Optional<Scene> scene = Optional.empty();
+    private TestEvidence evidence = TestEvidence.NONE;
+    private NetworkStats messages = new NetworkStats();
+    private Optional<MachineLoad> machineLoad = Optional.empty();
 
-    /** The scenario has all ops and faults. If it is empty or only has rules for messages, they are random. */
-    public Session(
-            TestPlan plan, Optional<Scenario> scenario, Optional<DeliveryRecorder> deliveries, Isolation isolation) {
-        this(plan, scenario, deliveries, isolation, Optional.empty());
+    /**
+     * Runs a test and checks its history. A node that crashes or hangs is a result, not an exception.
+     *
+     * @param scenario has all operations and faults. If it is empty or only has rules for messages, the seed decides them
+     * @throws ScenarioException if the scenario does not fit the test
+     * @throws UncheckedIOException if a file cannot be written, or if the thread is interrupted. It then stays interrupted
+     */
+    public static TestResult run(TestPlan plan, Optional<Scenario> scenario, SessionObserver... observers) {
+        Conditions conditions = new Conditions(false, Isolation.of(plan), Optional.empty());
+        while (true) {
+            try {
+                Session session = new Session(plan, scenario, conditions, List.of(observers));
+                for (SessionObserver observer : observers) {
+                    observer.begins(session);
+                }
+                return session.runToResult();
+            } catch (Restart restart) {
+                conditions = restart.next();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new UncheckedIOException(new InterruptedIOException("interrupted during a simulation"));
+            }
+        }
     }
 
-    /** With a driver, which decides the ops and faults, the scenario must be present. */
-    public Session(
-            TestPlan plan,
-            Optional<Scenario> scenario,
-            Optional<DeliveryRecorder> deliveries,
-            Isolation isolation,
-            Optional<Driver> driver) {
-        this(
-                plan,
-                scenario,
-                deliveries,
-                isolation,
-                driver,
-                plan.clock() == Clock.VIRTUAL ? new VirtualEventLoop() : new RealTimeEventLoop());
-    }
-
-    /** Runs on the caller's event loop, which must be in virtual time, so that the caller can stop between tasks. */
-    public Session(TestPlan plan, Optional<Scenario> scenario, Isolation isolation, EventLoop loop) {
-        this(plan, scenario, Optional.empty(), isolation, Optional.empty(), loop);
-    }
-
-    private Session(
-            TestPlan plan,
-            Optional<Scenario> scenario,
-            Optional<DeliveryRecorder> deliveries,
-            Isolation isolation,
-            Optional<Driver> driver,
-            EventLoop loop) {
-        this.plan = plan;
-        this.loop = loop;
+    private Session(TestPlan given, Optional<Scenario> scenario, Conditions conditions, List<SessionObserver> observers)
+            throws IOException {
+        this.givenPlan = given;
+        this.plan = conditions.hasLeftVirtualTime() ? given.onRealClock() : given;
+        this.hasScenario = scenario.isPresent();
+        this.conditions = conditions;
+        this.setup = new SessionSetup(plan, conditions.isolation());
+        for (SessionObserver observer : observers) {
+            observer.prepare(setup);
+        }
+        this.recorder = new SessionRecorder(observers, setup);
+        this.loop = setup.loop.orElseGet(
+                () -> plan.clock() == Clock.VIRTUAL ? new VirtualEventLoop() : new RealTimeEventLoop());
         this.startNanos = loop.nowNanos();
-        this.schedule = new Schedule(plan, loop, scenario, deliveries, driver);
+        this.warnings = new NodeWarnings(recorder, this::elapsedNanos);
+        this.schedule = new Schedule(plan, loop, scenario, setup.deliveries, setup.driver);
         this.workload = plan.workload().create(plan.forWorkload(new Seed(plan.seed()).fork("workload")));
-        this.isolation = plan.hasServers() ? isolation.ofServers() : isolation;
-        this.nodes = new NodeFactory(plan, loop, schedule, this.isolation.access());
+        this.isolation = plan.hasServers() ? setup.isolation.ofServers() : setup.isolation;
+        this.nodes = new NodeFactory(plan, loop, schedule, isolation.access());
     }
 
     /** The version of the bench, or {@code development} where the classes are not in a jar. */
@@ -112,58 +139,95 @@ public final class Session {
         return Objects.requireNonNullElse(Session.class.getPackage().getImplementationVersion(), "development");
     }
 
-    /**
-     * Lets {@link #play} end with {@link EndlessNodes}, so that the caller can try again on the wall clock, unless the
-     * nodes need their isolation.
-     */
-    public void leaveVirtualTime() {
-        mayLeaveVirtualTime = !plan.hasServers();
-    }
-
-    /** Adds a warning that explains how the test is run. It comes before all other warnings. */
-    public void warn(Warning warning) {
-        earlierWarnings.add(warning);
-    }
-
     /** The time since the session was created, on its clock. */
     public long elapsedNanos() {
         return loop.nowNanos() - startNanos;
     }
 
-    /** Runs the test, and returns only whether it is valid, which is faster. */
-    public boolean isValid(SessionRecorder recorder) throws NodeFailure, IOException, InterruptedException {
-        return checker().check(run(recorder).history()).validity() == Validity.VALID
-                && assertions().hold()
-                && nodes.races().isEmpty()
-                && evidence.gaps().isEmpty();
+    private TestResult runToResult() throws IOException, InterruptedException {
+        if (plan.clock() == Clock.REAL && TracerProgram.ourProblem().isPresent()) {
+            printOnce("Virtual time is not possible here. " + IsolationAdvice.REAL_CLOCK);
+        }
+        isolation.departure().map(Advice::text).ifPresent(this::printOnce);
+        try (recorder) {
+            return judged(play());
+        } catch (NodeFailure failure) {
+            return endedEarly(failure);
+        } finally {
+            isolation.exposure(nodes.sockets()).map(Advice::text).ifPresent(this::printOnce);
+        }
     }
 
-    /** Starts the nodes, runs the workload against them, and stops them. */
-    public SessionResult play(SessionRecorder recorder) throws NodeFailure, IOException, InterruptedException {
-        if (!schedule.isScripted()) {
-            for (Advice weakness : plan.workload().selfTest().apply(plan.forWorkload(new Seed(plan.seed())))) {
-                warn(new Warning(Warning.Kind.WEAK_WORKLOAD, "", weakness));
+    /** Callers discard most results without a store, but the user has to learn that a test was not isolated. */
+    private void printOnce(String warning) {
+        if (setup.store.isEmpty() && PRINTED.add(warning)) {
+            System.err.println("Warning: " + Advice.indented(warning));
+        }
+    }
+
+    private TestResult judged(History history) throws IOException {
+        recorder.checkingBegins(scene.orElseThrow());
+        List<Warning> all = new ArrayList<>(warnings.all());
+        if (setup.wantsAllWarnings) {
+            all.addAll(warningsAboutTest(history));
+        }
+        // A client that is a program chooses the node of each op itself.
+        Verdict verdict = checker()
+                .check(plan.workload().clientProgram().isPresent() ? history : history.withClients(plan.clients()));
+        verdict = new ResultsMap(plan, history, metrics(), all).addTo(verdict);
+        verdict = nodes.races().addTo(nodes.assertions().addTo(verdict));
+        if (verdict.validity() == Validity.VALID) {
+            evidence.explanation().ifPresent(observed::add);
+            if (!hasScenario) {
+                new FaultEffects(history)
+                        .missed(plan.faults().labels(), plan.nodes().size())
+                        .forEach(fault -> observed.add(Explanation.of(fault)));
             }
         }
-        SessionResult result = run(recorder);
-        return new SessionResult(
-                result.history(),
-                result.stats(),
-                result.conditions(),
-                result.nodeCpu(),
-                result.aboutNodes(),
-                warningsAboutTest(result));
+        return result(Optional.of(evidence.addTo(verdict, plan.workload().isOfMaelstrom())), all, true);
     }
 
-    private List<Warning> warningsAboutTest(SessionResult result) {
-        History history = result.history();
+    private TestResult endedEarly(NodeFailure failure) {
+        Warning cause = failure.warning();
+        Explanation.Kind kind = switch (cause.kind()) {
+            case HANG -> Explanation.Kind.HANG;
+            case LATE_START -> Explanation.Kind.LATE_START;
+            default -> Explanation.Kind.CRASH;
+        };
+        String output =
+                String.valueOf(failure.getMessage()).substring(cause.text().length());
+        observed.add(0, new Explanation(kind, cause.node(), cause.text(), output, "", List.of()));
+        List<Warning> all = new ArrayList<>(warnings.beside(cause));
+        isolationWarnings(true).forEach(advice -> all.add(new Warning(Warning.Kind.ISOLATION, "", advice)));
+        // A failure without a node, such as a limit of CPU time, need not happen again.
+        return result(Optional.empty(), all, !cause.node().isEmpty());
+    }
+
+    private TestResult result(Optional<Verdict> verdict, List<Warning> all, boolean isDeterministic) {
+        return new TestResult(
+                scene,
+                verdict,
+                observed,
+                all,
+                evidence,
+                metrics(),
+                verdict.isPresent() ? coverage() : AssertionCoverage.NONE,
+                Optional.empty(),
+                isDeterministic && plan.clock() == Clock.VIRTUAL && wasIsolated());
+    }
+
+    private TestMetrics metrics() {
+        return new TestMetrics(messages, nodes.cpu().totalSeconds(), machineLoad, List.of());
+    }
+
+    private List<Warning> warningsAboutTest(History history) {
         boolean hasFailed = history.clientOps().noneMatch(op -> op.type() == OpType.OK);
         List<Warning> all = new ArrayList<>();
         add(
                 all,
                 Warning.Kind.ISOLATION,
                 isolationWarnings(hasFailed).stream().map(Advice::text).toList());
-        all.addAll(result.aboutTest());
+        all.addAll(warnings.lateness());
         add(all, Warning.Kind.REMARK, workload.checker().warnings());
 
         add(all, Warning.Kind.REMARK, workload.client().get().warnings());
@@ -174,14 +238,14 @@ public final class Session {
         Set<String> faults = new LinkedHashSet<>(plan.faults().labels());
         add(all, Warning.Kind.REMARK, Remarks.of(history, faults, plan.nodes().size()));
         add(all, Warning.Kind.UNCHECKED_ANOMALY, new UncheckedAnomalies(history, workload.checker()).withFixes());
-        MachineLoad load = result.conditions().orElse(null);
+        MachineLoad load = machineLoad.orElse(null);
         if (load != null && load.isDisturbed()) {
             add(all, Warning.Kind.BUSY_MACHINE, List.of(load.describe()));
         }
         add(
                 all,
                 Warning.Kind.NODE_CPU,
-                NodeCpu.warning(result.nodeCpu().busiestSecond()).stream().toList());
+                NodeCpu.warning(nodes.cpu().busiestSecond()).stream().toList());
         return all;
     }
 
@@ -189,35 +253,28 @@ public final class Session {
         sentences.forEach(sentence -> warnings.add(new Warning(kind, "", sentence)));
     }
 
-    /**
-     * The warning that the nodes could reach programs outside the test, if they could. Call this after the session has
-     * ended.
-     */
-    public Optional<Advice> exposure() {
-        return isolation.exposure(nodes.sockets());
-    }
-
-    /** Whether no node can have reached a program outside the test. Call this after the session has ended. */
-    public boolean wasIsolated() {
+    /** Whether no node can have reached a program outside the test. */
+    private boolean wasIsolated() {
         boolean hasLookedOutside =
                 !nodes.sockets().outside().isEmpty() || nodes.sockets().isInRealTime();
-        return !hasLookedOutside || exposure().isEmpty();
+        return !hasLookedOutside || isolation.exposure(nodes.sockets()).isEmpty();
     }
 
     /** What the nodes reached outside the test, or tried to. After a {@link NodeFailure}, that may be its cause. */
-    public List<Advice> isolationWarnings(boolean hasFailed) {
-        List<Advice> warnings = new ArrayList<>();
+    private List<Advice> isolationWarnings(boolean hasFailed) {
+        List<Advice> all = new ArrayList<>();
         String call = nodes.sockets().realTimeCall();
-        exposure()
+        isolation
+                .exposure(nodes.sockets())
                 .ifPresent(advice ->
-                        warnings.add(new Advice(advice.cause(), advice.fix(), Advice.more(advice.evidence(), call))));
-        warnings.addAll(isolation.refusals(nodes.sockets(), hasFailed, plan.network() == NetworkMode.ISOLATED));
-        return warnings;
+                        all.add(new Advice(advice.cause(), advice.fix(), Advice.more(advice.evidence(), call))));
+        all.addAll(isolation.refusals(nodes.sockets(), hasFailed, plan.network() == NetworkMode.ISOLATED));
+        return all;
     }
 
-    /** The scenario that reproduces this session. The session must have a recorder of the deliveries. */
-    public Scenario recordScenario(List<String> flags, History history) {
-        return schedule.recordedScenario(flags, history);
+    /** The scenario that reproduces this session. See {@link SessionSetup#recordDeliveries}. */
+    public Scenario recordScenario(History history) {
+        return schedule.recordedScenario(List.of(), history);
     }
 
     /**
@@ -226,21 +283,6 @@ public final class Session {
      */
     public Scenario script(History history) {
         return schedule.script(history);
-    }
-
-    public Verdict judge(SessionResult result) {
-        Verdict verdict = nodes.races().addTo(assertions().addTo(result.judge(plan, checker())));
-        return evidence.addTo(verdict, plan.workload().isOfMaelstrom());
-    }
-
-    /** What the test lacks to support a valid verdict. Call this after {@link #play}. */
-    public TestEvidence evidence() {
-        return evidence;
-    }
-
-    /** Whether a node was muted. Its missing messages then say nothing about its code. */
-    public boolean hasMutedNodes() {
-        return !evidence.muted().isEmpty();
     }
 
     private Checker checker() {
@@ -252,7 +294,7 @@ public final class Session {
                 : Checks.allowingRefusals(workload.checker(), plan.availability());
     }
 
-    /** The scenario without what had no effect. Call this after {@link #play}, and only with a scenario. */
+    /** The scenario without what had no effect. Call this after the test, and only with a scenario. */
     public Scenario effectiveScenario() {
         return schedule.effectiveScenario();
     }
@@ -267,22 +309,46 @@ public final class Session {
         return schedule.preemptions();
     }
 
-    public Assertions assertions() {
-        return nodes.assertions();
+    /** Which of the events that must happen sometimes have happened so far. */
+    public AssertionCoverage coverage() {
+        return nodes.assertions().reached();
     }
 
-    private SessionResult run(SessionRecorder recorder) throws NodeFailure, IOException, InterruptedException {
-        SessionResult result;
+    /** The directory whose files survive a crash of the node. It is missing until the node has been started. */
+    public Path storage(String node) throws IOException {
+        return recorder.nodeStorage(node);
+    }
+
+    /** Starts the nodes, runs the workload against them, and stops them. */
+    private History play() throws NodeFailure, IOException, InterruptedException {
+        History history;
         try {
-            result = attempt(recorder);
+            history = attempt();
         } catch (NetworkNeeded e) {
-            throw new Restart(isolation.afterRequest(nodes.sockets()));
-        } catch (NodeFailure | EndlessNodes e) {
+            throw new Restart(conditions.with(isolation.afterRequest(nodes.sockets())));
+        } catch (EndlessNodes endless) {
             restartIfNeeded();
+            throw new Restart(new Conditions(true, Isolation.of(plan.onRealClock()), Optional.of(endless)));
+        } catch (NodeFailure e) {
+            restartIfNeeded();
+            returnIfStillEndless(node -> e.warning().kind() == Warning.Kind.LATE_START);
             throw e;
         }
         restartIfNeeded();
-        return result;
+        returnIfStillEndless(node -> UnansweredRequests.in(scene.orElseThrow()).stream()
+                .anyMatch(silence -> silence.node().equals(node)));
+        return history;
+    }
+
+    /**
+     * A node that computed without end in virtual time, and does not answer on the wall clock either, hangs. The test
+     * then returns to virtual time, where the hang can be debugged and shrunk.
+     */
+    private void returnIfStillEndless(Predicate<String> isSilent) {
+        String node = conditions.endless().map(EndlessNodes::node).orElse("");
+        if (conditions.hasLeftVirtualTime() && !node.isEmpty() && isSilent.test(node)) {
+            throw new Restart(new Conditions(false, Isolation.of(givenPlan), conditions.endless()));
+        }
     }
 
     private void restartIfNeeded() throws InterruptedException {
@@ -294,32 +360,34 @@ public final class Session {
             // The nodes may have been ended before they could listen.
             throw new InterruptedException();
         }
-        throw new Restart(next.get());
+        throw new Restart(conditions.with(next.get()));
     }
 
-    private SessionResult attempt(SessionRecorder recorder) throws NodeFailure, IOException, InterruptedException {
+    private History attempt() throws NodeFailure, IOException, InterruptedException {
         nodes.checkPlan();
-        NodeWarnings warnings = new NodeWarnings(recorder, this::elapsedNanos);
-        earlierWarnings.forEach(warnings);
+        if (conditions.hasLeftVirtualTime()) {
+            warnings.accept(conditions.endless().orElseThrow().whyReal(recorder));
+        }
+        if (setup.wantsAllWarnings && !schedule.isScripted()) {
+            for (Advice weakness : plan.workload().selfTest().apply(plan.forWorkload(new Seed(plan.seed())))) {
+                warnings.accept(new Warning(Warning.Kind.WEAK_WORKLOAD, "", weakness));
+            }
+        }
         TestNetwork network = new TestNetwork(plan, loop, schedule);
-        Network wire = network.create(recorder, warnings, storm -> onStorm(storm, warnings));
+        Network wire = network.create(recorder, warnings, this::onStorm);
         network.startMocks(wire, workload);
 
         created = nodes.create(wire, recorder, warnings);
         Cluster cluster = new Cluster(plan, loop, network.clients(wire), created, schedule.initialMembers(), warnings);
         WorkloadRun run = new WorkloadRun(workload, schedule, cluster, wire, recorder, nodes.mayRunAhead());
-        Optional<MachineLoad> conditions = Optional.empty();
-        History history;
-        if (loop instanceof RealTimeEventLoop realTime) {
-            try (LoadMonitor loadMonitor = LoadMonitor.watch(LoadMonitor.Helpers.NONE)) {
-                history = runAndStop(run);
-                conditions = Optional.of(loadMonitor.conditions().withClockLag(realTime.lagMillis()));
-            }
-        } else {
-            history = runInVirtualTime(run);
+        if (!(loop instanceof RealTimeEventLoop realTime)) {
+            return runInVirtualTime(run);
         }
-        evidence = cluster.evidence(history, schedule.originNanos() - startNanos);
-        return new SessionResult(history, wire.stats(), conditions, nodes.cpu(), warnings.all(), warnings.lateness());
+        try (LoadMonitor loadMonitor = LoadMonitor.watch(LoadMonitor.Helpers.NONE)) {
+            History history = runAndStop(run);
+            machineLoad = Optional.of(loadMonitor.conditions().withClockLag(realTime.lagMillis()));
+            return history;
+        }
     }
 
     private History runInVirtualTime(WorkloadRun run) throws NodeFailure, IOException, InterruptedException {
@@ -335,11 +403,18 @@ public final class Session {
     private History runAndStop(WorkloadRun run) throws NodeFailure, IOException, InterruptedException {
         boolean isLastAttempt = true;
         Hangs hangs = new Hangs(run.cluster(), run.recorder());
+        History history;
+        boolean isMeasured = false;
         try {
-            History history = run.execute();
-            run.recorder().history(history);
-            hangs.report(history);
-            return history;
+            history = run.execute();
+            scene = Optional.of(TestScene.of(plan, history));
+            recorder.history(history);
+            if (hangs.findSuspects(scene.get())) {
+                // What the nodes do while they are watched for longer is not part of the test.
+                measure(run, history);
+                isMeasured = true;
+                observed.addAll(hangs.confirm());
+            }
         } catch (NodeFailure e) {
             throw hangs.explain(e);
         } catch (NetworkNeeded e) {
@@ -350,7 +425,12 @@ public final class Session {
             if (mayUseRealClock()) {
                 throw e;
             }
-            throw e.failure(nodes.areTraced() && !plan.hasServers() && plan.network() != NetworkMode.ISOLATED);
+            throw e.failure(
+                    recorder,
+                    conditions.endless().isEmpty()
+                            && nodes.areTraced()
+                            && !plan.hasServers()
+                            && plan.network() != NetworkMode.ISOLATED);
         } finally {
             Optional<NodeFailure> crash = run.cluster().stop();
             if (crash.isPresent() && isLastAttempt) {
@@ -358,13 +438,26 @@ public final class Session {
                 throw crash.get();
             }
         }
+        if (!isMeasured) {
+            measure(run, history);
+        }
+        return history;
+    }
+
+    private void measure(WorkloadRun run, History history) {
+        evidence = run.cluster().evidence(history, schedule.originNanos() - startNanos);
+        messages = run.network().stats().copy();
     }
 
     private boolean mayUseRealClock() {
-        return nodes.areTraced() && mayLeaveVirtualTime && isolation.allowsRealClock(nodes.sockets());
+        return setup.mayLeaveVirtualTime
+                && conditions.endless().isEmpty()
+                && nodes.areTraced()
+                && !plan.hasServers()
+                && isolation.allowsRealClock(nodes.sockets());
     }
 
-    private void onStorm(EndlessNodes storm, NodeWarnings warnings) {
+    private void onStorm(EndlessNodes storm) {
         if (mayUseRealClock()) {
             throw storm;
         }

@@ -1,52 +1,131 @@
 package dev.glomers.bench.session;
 
 import dev.glomers.bench.interpreter.Interpreter.OpLog;
+import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.sim.NetworkLog;
+import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.sim.TestNode.NodeLog;
 import dev.glomers.bench.stacks.Stacks;
 import dev.glomers.bench.store.SyscallRecords;
 import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.picture.Scene;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
-/** Records a session while it runs, with its ops and its messages: in a store directory, or in memory. */
-public interface SessionRecorder extends OpLog, NetworkLog {
-    void info(String line);
+/** Passes what happens in a session on to its observers, and decides where the nodes' files go. */
+final class SessionRecorder implements OpLog, NetworkLog, AutoCloseable {
+    private final List<SessionObserver> observers;
+    private final SessionSetup setup;
+    private final TemporaryDirectory scratch = new TemporaryDirectory();
 
-    void warn(String line);
-
-    /** Records a warning about this node; the id may be empty. */
-    default void warnOf(String node, String line) {
-        warn(line);
+    SessionRecorder(List<SessionObserver> observers, SessionSetup setup) {
+        this.observers = observers;
+        this.setup = setup;
     }
 
-    /** Shows a warning to the user, behind its time: {@code "At 3.2 s: "}. The log already contains it. */
-    default void show(Warning warning, String at) {}
+    @Override
+    public void op(Op op) {
+        for (SessionObserver observer : observers) {
+            observer.op(op);
+        }
+    }
 
-    /** Called when all nodes are initialized, and the time of the history begins. */
-    default void timeBegins() {}
+    @Override
+    public void sent(Packet packet) {
+        for (SessionObserver observer : observers) {
+            observer.sent(packet);
+        }
+    }
 
-    /** Creates the log of a node. Called once for each node, before any starts. */
-    NodeLog nodeLog(String id) throws IOException;
+    @Override
+    public void received(Packet packet) {
+        for (SessionObserver observer : observers) {
+            observer.received(packet);
+        }
+    }
+
+    @Override
+    public void line(String line) {
+        observers.forEach(observer -> observer.line(line));
+    }
+
+    void info(String line) {
+        observers.forEach(observer -> observer.info(line));
+    }
+
+    void warn(String line) {
+        warnOf("", line);
+    }
+
+    void warnOf(String node, String line) {
+        observers.forEach(observer -> observer.warn(node, line));
+    }
+
+    void show(Warning warning, String at) {
+        observers.forEach(observer -> observer.show(warning, at));
+    }
+
+    void timeBegins() {
+        observers.forEach(SessionObserver::timeBegins);
+    }
+
+    void history(History history) throws IOException {
+        for (SessionObserver observer : observers) {
+            observer.history(history);
+        }
+    }
+
+    void checkingBegins(Scene scene) throws IOException {
+        for (SessionObserver observer : observers) {
+            observer.checkingBegins(scene);
+        }
+    }
+
+    NodeLog nodeLog(String id) throws IOException {
+        List<NodeLog> logs = new ArrayList<>();
+        for (SessionObserver observer : observers) {
+            logs.add(observer.nodeLog(id));
+        }
+        return line -> logs.forEach(log -> log.line(line));
+    }
 
     /** The directory for the storage of a process. The node creates it if it needs it. */
-    Path nodeStorage(String id) throws IOException;
+    Path nodeStorage(String id) throws IOException {
+        return setup.store.isPresent()
+                ? setup.store.get().nodeStorage(id)
+                : scratch.path().resolve(id);
+    }
 
     /** The file for the assertions of a process. Its directory exists. */
-    Path nodeAssertions(String id) throws IOException;
+    Path nodeAssertions(String id) throws IOException {
+        Path sibling = setup.store.isPresent() ? setup.store.get().nodeLog(id) : nodeStorage(id);
+        return sibling.resolveSibling(id + ".assertions.jsonl");
+    }
 
     /** Where the tracers record the syscalls of the nodes. Empty if they should not. */
-    default Optional<SyscallRecords> syscallRecords() {
-        return Optional.empty();
+    Optional<SyscallRecords> syscallRecords() {
+        return setup.store.filter(store -> setup.recordsSyscalls).map(store -> new SyscallRecords(store.directory()));
     }
 
-    /** Keeps the stacks of a node that hangs. Returns their path in the store, or empty if there is no store. */
-    default Optional<String> keepStacks(String node, Stacks stacks) throws IOException {
-        return Optional.empty();
+    /** Keeps the stacks of a node. Returns a sentence that says where they are, or an empty text without a store. */
+    String keepStacks(String node, Stacks stacks) throws IOException {
+        if (setup.store.isEmpty() || stacks.processes().isEmpty()) {
+            return "";
+        }
+        String file = "stacks/" + node + ".txt";
+        Files.createDirectories(setup.store.get().directory().resolve("stacks"));
+        setup.store.get().write(file, stacks.text());
+        return "All stacks are in " + file + " in the test's store.";
     }
 
-    /** Takes all ops, before the nodes are stopped. */
-    void history(History history) throws IOException;
+    @Override
+    public void close() {
+        scratch.close();
+    }
 }

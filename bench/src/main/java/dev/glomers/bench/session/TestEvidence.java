@@ -1,5 +1,6 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.explain.Explanation;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.advice.Plural;
@@ -8,6 +9,7 @@ import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.picture.Scene;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +46,19 @@ public record TestEvidence(List<EvidenceGap> gaps, List<String> muted, boolean a
         }
         return new TestEvidence(
                 gaps, activity.muted(), areServers, idle.warning().stream().toList());
+    }
+
+    /** Why a test in which the checkers found no error is not valid. Empty if it has no gaps. */
+    public Optional<Explanation> explanation() {
+        // Muted nodes explain the other gaps, so they name the failure.
+        return gaps.stream()
+                .min(Comparator.comparing(gap -> gap.kind() != EvidenceGap.Kind.MUTED_NODES))
+                .map(main -> new Explanation(
+                        Explanation.Kind.MISSING_EVIDENCE,
+                        "",
+                        EvidenceGap.describe(gaps),
+                        main.kind().label(),
+                        List.of()));
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.glomers.bench.session;
 
 import dev.glomers.bench.explain.Timeouts;
 import dev.glomers.bench.sim.Seconds;
+import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.picture.FaultInterval;
 import dev.glomers.checkers.picture.Operation;
 import dev.glomers.checkers.picture.Scene;
@@ -18,8 +19,9 @@ import java.util.stream.LongStream;
  *
  * @param function empty if the node has answered nothing. Otherwise it has answered no request with this function
  * @param sinceNanos in the time of the history
+ * @param timeouts the completions of these requests
  */
-record UnansweredRequests(String node, Optional<String> function, long sinceNanos) {
+record UnansweredRequests(String node, Optional<String> function, long sinceNanos, List<Op> timeouts) {
     /** Faults do not explain the timeout of a request that has waited this long while none was active. */
     private static final long TIME_TO_ANSWER_NANOS = 1_000_000_000;
 
@@ -38,9 +40,9 @@ record UnansweredRequests(String node, Optional<String> function, long sinceNano
     }
 
     private static Optional<UnansweredRequests> of(String node, List<Operation> requests, List<FaultInterval> faults) {
-        Optional<Long> ofAll = silentSince(requests, faults);
+        Optional<UnansweredRequests> ofAll = among(node, Optional.empty(), requests, faults);
         if (ofAll.isPresent()) {
-            return Optional.of(new UnansweredRequests(node, Optional.empty(), ofAll.get()));
+            return ofAll;
         }
         Map<String, List<Operation>> byFunction = new LinkedHashMap<>();
         for (Operation request : requests) {
@@ -49,14 +51,13 @@ record UnansweredRequests(String node, Optional<String> function, long sinceNano
                     .add(request);
         }
         return byFunction.entrySet().stream()
-                .flatMap(entry -> silentSince(entry.getValue(), faults)
-                        .map(nanos -> new UnansweredRequests(node, Optional.of(entry.getKey()), nanos))
-                        .stream())
+                .flatMap(entry -> among(node, Optional.of(entry.getKey()), entry.getValue(), faults).stream())
                 .min(Comparator.comparingLong(UnansweredRequests::sinceNanos));
     }
 
     /** @param requests in the order of their invocations */
-    private static Optional<Long> silentSince(List<Operation> requests, List<FaultInterval> faults) {
+    private static Optional<UnansweredRequests> among(
+            String node, Optional<String> function, List<Operation> requests, List<FaultInterval> faults) {
         int first = requests.size();
         while (first > 0 && Timeouts.timedOut(requests.get(first - 1).last())) {
             first--;
@@ -70,8 +71,13 @@ record UnansweredRequests(String node, Optional<String> function, long sinceNano
                 .mapToLong(request -> request.last().timeNanos())
                 .max()
                 .orElse(0);
-        return Optional.of(
-                Math.max(lastAnswerNanos, unanswered.get(0).invocation().timeNanos()));
+        long sinceNanos =
+                Math.max(lastAnswerNanos, unanswered.get(0).invocation().timeNanos());
+        return Optional.of(new UnansweredRequests(
+                node,
+                function,
+                sinceNanos,
+                unanswered.stream().map(Operation::last).toList()));
     }
 
     private static boolean hadTimeWithoutFaults(Operation request, List<FaultInterval> faults) {

@@ -2,7 +2,7 @@ package dev.glomers.bench.shrink;
 
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.tracer.TracerFailure;
-import dev.glomers.bench.recording.RecordedRun;
+import dev.glomers.bench.session.TestResult;
 import java.util.function.Function;
 
 /**
@@ -12,9 +12,9 @@ import java.util.function.Function;
  * @param needed how many of the runs must fail in the same way
  * @param runs the maximal number of runs of each scenario; in virtual time, one is enough
  */
-public record FailureCriterion(Function<RecordedRun, FailureKind> judge, int needed, int runs) {
-    /** Runs each scenario once, and uses the anomalies that the checkers find. */
-    public static final FailureCriterion ONCE = new FailureCriterion(FailureCriterion::kindOf, 1, 1);
+public record FailureCriterion(Function<TestResult, FailureKind> judge, int needed, int runs) {
+    /** Runs each scenario once. */
+    public static final FailureCriterion ONCE = new FailureCriterion(FailureKind::of, 1, 1);
 
     public FailureCriterion {
         if (needed < 1 || needed > runs) {
@@ -24,15 +24,10 @@ public record FailureCriterion(Function<RecordedRun, FailureKind> judge, int nee
 
     /** One failing run in virtual time, and two of three on the wall clock. */
     public static FailureCriterion defaultFor(Clock clock) {
-        return clock == Clock.REAL ? new FailureCriterion(FailureCriterion::kindOf, 2, 3) : ONCE;
+        return clock == Clock.REAL ? new FailureCriterion(FailureKind::of, 2, 3) : ONCE;
     }
 
-    /** The kind of failure according to the checkers, or a crash. */
-    public static FailureKind kindOf(RecordedRun run) {
-        return run instanceof RecordedRun.Judged judged ? FailureKind.of(judged.verdict()) : FailureKind.ofCrash();
-    }
-
-    public FailureCriterion withJudge(Function<RecordedRun, FailureKind> other) {
+    public FailureCriterion withJudge(Function<TestResult, FailureKind> other) {
         return new FailureCriterion(other, needed, runs);
     }
 

@@ -1,5 +1,8 @@
 package dev.glomers.bench.shrink;
 
+import dev.glomers.bench.explain.Explanation;
+import dev.glomers.bench.session.EvidenceGap;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.Checks;
@@ -14,16 +17,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * How a run failed. Hunts count failures by its {@linkplain #toString name}, and the shrinker only accepts a smaller run
  * that fails in the same way.
  *
  * @param part {@code workload} if a response was wrong, or else the names of the other invalid parts of the verdict. It
- *     is {@code crash} if nothing was checked, a limit if the run missed one, and empty if the run did not fail.
+ *     is {@code crash}, {@code hang}, the label of a gap in the evidence or a missed limit, and empty if the run did not fail.
  * @param anomalies the kinds of the workload's anomalies, the clearest first, each with its keys as EDN
+ * @param place the source line at which a node hangs; empty for other failures
  */
-public record FailureKind(String part, Map<AnomalyKind, Set<String>> anomalies) {
+public record FailureKind(String part, Map<AnomalyKind, Set<String>> anomalies, String place) {
     public static final FailureKind NONE = new FailureKind("", Map.of());
 
     /** The kinds and the keys of anomalies do not depend on the history. */
@@ -31,6 +36,30 @@ public record FailureKind(String part, Map<AnomalyKind, Set<String>> anomalies) 
 
     public FailureKind {
         anomalies = Collections.unmodifiableMap(new LinkedHashMap<>(anomalies));
+    }
+
+    public FailureKind(String part, Map<AnomalyKind, Set<String>> anomalies) {
+        this(part, anomalies, "");
+    }
+
+    /** How a test failed. A test that is only unknown because its checkers could not decide, or a fault missed, has not. */
+    public static FailureKind of(TestResult result) {
+        return switch (result.status()) {
+            case VALID -> NONE;
+            case INVALID -> of(result.verdict().orElseThrow());
+            case UNKNOWN ->
+                result.first(Explanation.Kind.MISSING_EVIDENCE)
+                        .map(gap -> missed(gap.key()))
+                        .orElse(NONE);
+            case HUNG ->
+                ofHang(result.first(Explanation.Kind.HANG).orElseThrow().key());
+            case CRASHED -> ofCrash();
+        };
+    }
+
+    /** The failure of a run in which a node hangs at this source line, which is empty if it is unknown. */
+    public static FailureKind ofHang(String place) {
+        return new FailureKind("hang", Map.of(), place);
     }
 
     public static FailureKind of(Verdict verdict) {
@@ -83,6 +112,13 @@ public record FailureKind(String part, Map<AnomalyKind, Set<String>> anomalies) 
         return List.of(Checks.AVAILABILITY, Checks.STATS).containsAll(List.of(part.split(" ", -1)));
     }
 
+    /** Whether the checkers found nothing, but nodes served no client, or no final read succeeded. */
+    public boolean isUnanswered() {
+        return Stream.of(EvidenceGap.Kind.values())
+                .anyMatch(gap ->
+                        gap != EvidenceGap.Kind.MUTED_NODES && gap.label().equals(part));
+    }
+
     /** Whether the nodes did not converge, which correct nodes only do if the end of the test leaves them time. */
     public boolean isDisagreement() {
         return isOfAnswers() && clearest().category() == AnomalyKind.Category.CONVERGENCE;
@@ -103,7 +139,7 @@ public record FailureKind(String part, Map<AnomalyKind, Set<String>> anomalies) 
      */
     public boolean isShownBy(FailureKind smaller) {
         if (!part.equals(smaller.part) || anomalies.isEmpty()) {
-            return part.equals(smaller.part);
+            return part.equals(smaller.part) && place.equals(smaller.place);
         }
         for (AnomalyKind kind : smaller.anomalies.keySet()) {
             if (kind.category() != AnomalyKind.Category.SAFETY && !anomalies.containsKey(kind)) {

@@ -48,7 +48,7 @@ final class LargeSteps {
 
     private Excerpts excerpts() {
         boolean needsFinalOps =
-                blamed.isEmpty() ? !original.hasCrashed() : blamed.stream().anyMatch(Op::isFinal);
+                blamed.isEmpty() ? !original.hasLostNode() : blamed.stream().anyMatch(Op::isFinal);
         return new Excerpts(events(), quietEnding, needsFinalOps);
     }
 

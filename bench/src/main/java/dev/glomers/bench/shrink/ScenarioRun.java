@@ -3,13 +3,15 @@ package dev.glomers.bench.shrink;
 import dev.glomers.bench.picture.Spacetime;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.random.Seed;
-import dev.glomers.bench.recording.ObservedRun;
-import dev.glomers.bench.recording.RecordedRun;
+import dev.glomers.bench.recording.RaceExplanation;
 import dev.glomers.bench.recording.Recording;
 import dev.glomers.bench.replay.ScenarioFile;
 import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.MessageRule;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.session.Session;
+import dev.glomers.bench.session.SessionObserver;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.workload.Workload;
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.checkers.history.StoreFile;
@@ -42,24 +44,20 @@ public record ScenarioRun(TestPlan plan, Scenario scenario) {
     }
 
     /** Runs the test and checks its history. */
-    public RecordedRun play() {
-        return Recording.run(plan, Optional.of(scenario));
-    }
-
-    /** Runs the test, and also keeps its messages. */
-    public ObservedRun watch() {
-        return Recording.observe(plan, scenario);
+    public TestResult play(SessionObserver... observers) {
+        return Session.run(plan, Optional.of(scenario), observers);
     }
 
     /** The same run, with all decisions of its seed written into the scenario. */
     ScenarioRun decided() {
-        return new ScenarioRun(
-                plan, Recording.decide(plan, Optional.of(scenario)).scenario());
+        return new ScenarioRun(plan, Recording.scenarioOf(plan, Optional.of(scenario)));
     }
 
     /** The same run without the ops that no client could begin, and without the rules for messages that nobody sent. */
-    ScenarioRun withoutIdleLines() {
-        return new ScenarioRun(plan, Recording.effectiveLines(plan, scenario));
+    public ScenarioRun withoutIdleLines() {
+        Recording recording = new Recording();
+        play(recording);
+        return new ScenarioRun(plan, recording.effectiveScenario());
     }
 
     /** Whether this failure only says that values were still on their way, since the last ops came too early. */
@@ -85,7 +83,7 @@ public record ScenarioRun(TestPlan plan, Scenario scenario) {
 
     /** Names the preemptions that the failure needs. Runs the test again, unless it has none. */
     public List<String> explainPreemptions() {
-        return scenario.hasPreemptions() ? Recording.explainPreemptions(plan, Optional.of(scenario)) : List.of();
+        return scenario.hasPreemptions() ? RaceExplanation.of(plan, Optional.of(scenario)) : List.of();
     }
 
     /** Describes the size of the run: {@code 5 ops, 2 lines of faults, 3 nodes, 2 clients}. */

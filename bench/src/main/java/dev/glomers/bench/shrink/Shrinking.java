@@ -7,11 +7,12 @@ import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
-import dev.glomers.bench.recording.DecidedRun;
 import dev.glomers.bench.recording.Recording;
 import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.MessageRule;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.session.Session;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.checkers.history.ClientAssignment;
 import dev.glomers.checkers.history.Op;
 import java.util.LinkedHashSet;
@@ -101,22 +102,24 @@ public final class Shrinking {
             IntPredicate continues,
             boolean isExpensive) {
         FailureKind found;
-        DecidedRun decided;
+        TestResult result;
+        Recording recording = new Recording().withDelays();
         int runs = 0;
         do {
-            decided = Recording.decide(plan, scenario);
-            found = criterion.judge().apply(decided.outcome());
+            result = Session.run(plan, scenario, recording);
+            found = criterion.judge().apply(result);
             runs++;
         } while (!found.isFailure() && runs < criterion.runs());
         this.criterion = criterion;
         this.isExpensive = isExpensive;
         this.kind = found;
-        this.original = new OriginalRun(decided);
-        this.quietEnding = QuietEnding.of(kind, decided.scenario().events(), plan.clock());
+        this.original = new OriginalRun(plan, result, recording);
+        Scenario decided = recording.scenario();
+        this.quietEnding = QuietEnding.of(kind, decided.events(), plan.clock());
         // Correct nodes may reject all ops of a small scenario, so availability only counts if it is the failure.
         ScenarioRun first =
-                new ScenarioRun(kind.isOfAnswers() ? plan.with(TestOption.AVAILABILITY, "") : plan, decided.scenario());
-        decided.scenario().events().forEach(event -> forms.add(form(event)));
+                new ScenarioRun(kind.isOfAnswers() ? plan.with(TestOption.AVAILABILITY, "") : plan, decided);
+        decided.events().forEach(event -> forms.add(form(event)));
         this.corruptsMinority = DiskFaultShrinking.corruptsOnlyMinority(first);
         this.smallest = new SmallestRun(
                 first, this::isEligible, run -> criterion.isMetBy(kind, run), progress, continues, isExpensive);
@@ -336,9 +339,9 @@ public final class Shrinking {
         }
     }
 
-    /** After a crash, tries only the requests to a single node, which may be the one that crashed. */
+    /** After a crash or a hang, tries only the requests to a single node. */
     private void keepRequestsToOneNode() {
-        if (original.hasCrashed()) {
+        if (original.hasLostNode()) {
             ClientAssignment clients = smallest().plan().clients();
             smallest.takeAny(clients.nodes().stream()
                     .map(node -> only(event -> event.isFault()

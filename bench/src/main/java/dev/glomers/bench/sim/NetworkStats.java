@@ -24,6 +24,18 @@ public final class NetworkStats {
         }
     }
 
+    /** The numbers so far, which later messages do not change. */
+    public NetworkStats copy() {
+        NetworkStats copy = new NetworkStats();
+        copy.clients = clients;
+        copy.servers = servers;
+        copy.dropped = dropped;
+        copy.lost = lost;
+        copy.duplicated = duplicated;
+        copy.delayed = delayed;
+        return copy;
+    }
+
     void addDropped() {
         dropped++;
     }

@@ -1,10 +1,11 @@
 package dev.glomers.bench.simulation;
 
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.recording.RecordedRun;
 import dev.glomers.bench.replay.BenchHints;
 import dev.glomers.bench.replay.ScenarioFile;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.session.Status;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.sim.NetworkStats;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.Validity;
@@ -34,17 +35,26 @@ public sealed interface Outcome extends FormerOutcome {
     /** The last events, the oldest first: operations in Jepsen's columns, and lines from the nodes' logs. */
     List<String> lastEvents();
 
-    /** The checkers' verdict. After a crash, nothing was checked, and the verdict is unknown. */
+    /** The checkers' verdict, which can be valid although the run is not. After a crash, it is unknown. */
     Verdict verdict();
 
-    /** Valid, invalid, or unknown if the checkers could not decide or a node has crashed. */
+    /** How the run ended. {@code glomers test} reports the same status for the same test. */
+    Status status();
+
+    /** Why the run is not valid, in sentences, the most important reason first. Empty for a valid run. */
+    List<String> explanations();
+
+    /** Valid if the {@link #status} is, invalid if the checkers found an anomaly, and unknown otherwise. */
     default Validity validity() {
-        return verdict().validity();
+        if (isValid()) {
+            return Validity.VALID;
+        }
+        return anomalies().isEmpty() ? Validity.UNKNOWN : Validity.INVALID;
     }
 
-    /** Whether the run is valid. False does not mean that it is invalid: see {@link #validity}. */
+    /** Whether the run is valid. False does not mean that it is invalid: see {@link #status}. */
     default boolean isValid() {
-        return validity() == Validity.VALID;
+        return status() == Status.VALID;
     }
 
     /** What the checkers found, the clearest first. There is at least one if the run is invalid, and none otherwise. */
@@ -97,7 +107,7 @@ public sealed interface Outcome extends FormerOutcome {
      * smallest failing run that was found. Its {@link #plan} may have fewer nodes and clients than this one.
      *
      * @param budget the wall-clock time after which the search stops. A search that ends earlier is deterministic
-     * @throws IllegalStateException if the run is neither invalid nor crashed, or does not fail again
+     * @throws IllegalStateException if the run has not failed, or does not fail again
      */
     Outcome shrink(Duration budget);
 
@@ -118,34 +128,29 @@ public sealed interface Outcome extends FormerOutcome {
     dev.glomers.bench.session.TestOptions options();
 
     /** A run that reached its end, and whose history was checked. */
-    final class Judged implements Outcome {
-        private final RecordedRun.Judged run;
-        private final RunOrigin origin;
-        private final OutcomeReplay secondRun;
+    final class Judged extends BaseOutcome implements Outcome {
+        Judged(RunOrigin origin, TestResult result, List<String> lastEvents) {
+            super(origin, result, lastEvents);
+        }
 
-        Judged(RecordedRun.Judged run, RunOrigin origin) {
-            this.origin = origin;
-            this.run = run;
-            this.secondRun = new OutcomeReplay(origin, run);
+        @Override
+        public History history() {
+            return result.historyOrEmpty();
         }
 
         @Override
         public Verdict verdict() {
-            return run.verdict();
+            return result.verdict().orElseThrow();
         }
 
         @Override
         public List<String> warnings() {
-            return run.played().warnings();
-        }
-
-        List<Warning> warningsAboutNodes() {
-            return run.played().aboutNodes();
+            return result.warnings().stream().map(Warning::text).toList();
         }
 
         /** How many messages were sent and received. */
         public NetworkStats networkStats() {
-            return run.played().stats();
+            return result.metrics().messages();
         }
 
         /**
@@ -155,81 +160,29 @@ public sealed interface Outcome extends FormerOutcome {
          */
         @Deprecated
         public dev.glomers.bench.session.Played played() {
-            return new dev.glomers.bench.session.Played(run.played());
-        }
-
-        @Override
-        public TestPlan plan() {
-            return origin.plan();
-        }
-
-        @Override
-        @Deprecated
-        public dev.glomers.bench.session.TestOptions options() {
-            return new dev.glomers.bench.session.TestOptions(plan());
-        }
-
-        @Override
-        public History history() {
-            return run.history();
-        }
-
-        @Override
-        public List<String> lastEvents() {
-            return run.lastEvents();
-        }
-
-        @Override
-        public Scenario scenario() {
-            return origin.scenario();
-        }
-
-        @Override
-        public Outcome shrink(Duration budget) {
-            return origin.shrink(this, budget);
-        }
-
-        @Override
-        public Optional<String> replay() {
-            return origin.command();
-        }
-
-        @Override
-        public boolean isReproducible() {
-            return secondRun.isReproduced();
-        }
-
-        @Override
-        public void assertValid() {
-            OutcomeText.expect(Validity.VALID, this);
-        }
-
-        @Override
-        public void assertInvalid() {
-            OutcomeText.expect(Validity.INVALID, this);
-        }
-
-        @Override
-        public String toString() {
-            return OutcomeText.describe(this, origin, secondRun);
+            return new dev.glomers.bench.session.Played(result);
         }
     }
 
-    /** A run in which a node could not start, or a process exited by itself. */
-    final class Crashed implements Outcome {
-        private final RecordedRun.Crashed run;
-        private final RunOrigin origin;
-        private final OutcomeReplay secondRun;
-
-        Crashed(RecordedRun.Crashed run, RunOrigin origin) {
-            this.origin = origin;
-            this.run = run;
-            this.secondRun = new OutcomeReplay(origin, run);
+    /** A run that ended early, because a node could not start, exited by itself, or computes without end. */
+    final class Crashed extends BaseOutcome implements Outcome {
+        Crashed(RunOrigin origin, TestResult result, List<String> lastEvents) {
+            super(origin, result, lastEvents);
         }
 
         /** Which node crashed, and what is known about the cause. */
         public String why() {
-            return run.why();
+            StringBuilder why =
+                    new StringBuilder(result.earlyEnd().orElseThrow().fullText());
+            result.warnings().stream()
+                    .filter(warning -> warning.kind() == Warning.Kind.ISOLATION)
+                    .forEach(warning -> why.append('\n').append(warning.text()));
+            return why.toString();
+        }
+
+        @Override
+        public History history() {
+            return result.historyOrEmpty();
         }
 
         @Override
@@ -240,62 +193,6 @@ public sealed interface Outcome extends FormerOutcome {
         @Override
         public List<String> warnings() {
             return List.of();
-        }
-
-        @Override
-        public TestPlan plan() {
-            return origin.plan();
-        }
-
-        @Override
-        @Deprecated
-        public dev.glomers.bench.session.TestOptions options() {
-            return new dev.glomers.bench.session.TestOptions(plan());
-        }
-
-        @Override
-        public History history() {
-            return run.history();
-        }
-
-        @Override
-        public List<String> lastEvents() {
-            return run.lastEvents();
-        }
-
-        @Override
-        public Scenario scenario() {
-            return origin.scenario();
-        }
-
-        @Override
-        public Outcome shrink(Duration budget) {
-            return origin.shrink(this, budget);
-        }
-
-        @Override
-        public Optional<String> replay() {
-            return origin.command();
-        }
-
-        @Override
-        public boolean isReproducible() {
-            return secondRun.isReproduced();
-        }
-
-        @Override
-        public void assertValid() {
-            OutcomeText.expect(Validity.VALID, this);
-        }
-
-        @Override
-        public void assertInvalid() {
-            OutcomeText.expect(Validity.INVALID, this);
-        }
-
-        @Override
-        public String toString() {
-            return OutcomeText.describe(this, origin, secondRun);
         }
     }
 }

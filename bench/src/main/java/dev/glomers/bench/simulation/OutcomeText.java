@@ -2,22 +2,18 @@ package dev.glomers.bench.simulation;
 
 import dev.glomers.bench.divergence.ComparisonText;
 import dev.glomers.bench.divergence.ReplayComparison;
+import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.scenario.Scenario;
-import dev.glomers.bench.session.EvidenceGap;
-import dev.glomers.bench.session.TestEvidence;
+import dev.glomers.bench.session.Status;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.checkers.Anomaly;
-import dev.glomers.checkers.Explained;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.advice.Cut;
 import dev.glomers.checkers.advice.Plural;
-import dev.glomers.checkers.advice.Warning;
-import dev.glomers.checkers.edn.Keyword;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /**
  * Describes an {@link Outcome} for the message of a failed test: the result, how to reproduce it, and the last events.
@@ -27,8 +23,6 @@ final class OutcomeText {
     private static final int MAX_SECTION_LINES = 30;
     /** A client can read a very long value. */
     private static final int MAX_EVENT_LENGTH = 160;
-
-    private static final Keyword VALID = Keyword.of("valid?");
 
     private OutcomeText() {}
 
@@ -40,29 +34,21 @@ final class OutcomeText {
         }
     }
 
-    static String describe(Outcome outcome, RunOrigin origin, OutcomeReplay secondRun) {
-        List<String> lines = new ArrayList<>(result(outcome));
-        lines.addAll(1, hangs(outcome));
-        if (outcome instanceof Outcome.Judged && outcome.validity() == Validity.UNKNOWN && origin.isScripted()) {
+    static String describe(BaseOutcome run) {
+        Outcome outcome = (Outcome) run;
+        RunOrigin origin = run.origin;
+        List<String> lines = new ArrayList<>(result(outcome, run.result));
+        if (outcome.status() == Status.UNKNOWN && origin.isScripted()) {
             lines.add(
                     "  A script or a scenario gets no final reads by itself. If the checker needs them, end the script"
                             + " with recoverAndFinish(), or add them to the scenario.");
         }
-        if (!outcome.isValid() && secondRun.isSafe()) {
-            lines.addAll(secondRun.race());
-            lines.addAll(reproduction(secondRun.comparison(), outcome.plan()));
+        if (!run.result.hasFoundNothing() && run.result.isReplayable()) {
+            lines.addAll(run.race());
+            lines.addAll(reproduction(run.comparison(), outcome.plan()));
         }
         lines.addAll(context(outcome, origin));
         return String.join("\n", lines);
-    }
-
-    private static List<String> hangs(Outcome outcome) {
-        return outcome instanceof Outcome.Judged judged
-                ? judged.warningsAboutNodes().stream()
-                        .filter(warning -> warning.kind() == Warning.Kind.HANG)
-                        .map(warning -> "  " + warning.text())
-                        .toList()
-                : List.of();
     }
 
     private static List<String> reproduction(ReplayComparison comparison, TestPlan plan) {
@@ -78,22 +64,31 @@ final class OutcomeText {
         return section("Not reproducible. " + text.conclusion(), details);
     }
 
-    private static List<String> result(Outcome outcome) {
-        if (outcome instanceof Outcome.Crashed crashed) {
-            return section("The run crashed.", List.of(crashed.why()));
-        }
-        return switch (outcome.validity()) {
+    /** Build tools show only the first line in their summaries, so it names the failure. */
+    private static List<String> result(Outcome outcome, TestResult result) {
+        List<String> explanations = outcome.explanations();
+        return switch (outcome.status()) {
             case VALID -> List.of("The run is valid.");
-            case INVALID -> anomalies(outcome.verdict());
+            case INVALID -> {
+                List<String> lines = anomalies(outcome.verdict());
+                result.first(Explanation.Kind.HANG).ifPresent(hang -> lines.add(1, "  " + hang.text()));
+                yield lines;
+            }
             case UNKNOWN ->
-                section("The checkers could not decide whether the run is valid.", doubts(outcome.verdict()));
+                section(
+                        result.observed().isEmpty()
+                                ? "The checkers could not decide whether the run is valid."
+                                : "The run proves nothing.",
+                        explanations);
+            case HUNG -> section("The run hangs. " + explanations.get(0), explanations.subList(1, explanations.size()));
+            case CRASHED -> section("The run crashed.", List.of(((Outcome.Crashed) outcome).why()));
         };
     }
 
     private static List<String> anomalies(Verdict verdict) {
         List<Anomaly> anomalies = verdict.anomalies();
         List<String> lines = new ArrayList<>();
-        // Build tools show only the first line in their summaries, so it contains the first anomaly.
+
         lines.add("The run is invalid. " + sentence(anomalies.get(0)));
         List<String> others = new ArrayList<>();
         for (Anomaly anomaly : anomalies.subList(1, Math.min(MAX_ANOMALIES, anomalies.size()))) {
@@ -118,23 +113,6 @@ final class OutcomeText {
 
     private static String sentence(Anomaly anomaly) {
         return anomaly.kind().name() + ": " + anomaly.explanation();
-    }
-
-    /** The reasons for an unknown verdict. */
-    private static List<String> doubts(Verdict verdict) {
-        List<String> doubts = new ArrayList<>();
-        Optional<TestEvidence> evidence = TestEvidence.in(verdict.results());
-        if (evidence.isPresent()) {
-            evidence.get().gaps().stream().map(EvidenceGap::sentence).forEach(doubts::add);
-        }
-        verdict.results().forEach((checker, part) -> {
-            if (part instanceof Map<?, ?> results && Validity.UNKNOWN.toEdn().equals(results.get(VALID))) {
-                doubts.add(Explained.of(results)
-                        .orElse("The result of the checker \"" + checker.name()
-                                + "\" is unknown. Outcome.verdict().explain() shows its details."));
-            }
-        });
-        return doubts;
     }
 
     /** The test, how to reproduce it, the warnings, and the scenario or the last events. */

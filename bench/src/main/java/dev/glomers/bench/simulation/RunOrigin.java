@@ -2,18 +2,18 @@ package dev.glomers.bench.simulation;
 
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.SearchBudget;
-import dev.glomers.bench.recording.RecordedRun;
 import dev.glomers.bench.recording.Recording;
 import dev.glomers.bench.replay.BenchHints;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.session.Session;
+import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.shrink.FailureKind;
 import dev.glomers.bench.shrink.ScenarioRun;
 import dev.glomers.bench.shrink.ShrinkListener;
 import dev.glomers.bench.shrink.ShrinkOptions;
 import dev.glomers.bench.shrink.ShrinkResult;
 import dev.glomers.bench.shrink.Shrinker;
-import dev.glomers.checkers.Validity;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -28,14 +28,14 @@ record RunOrigin(TestPlan plan, Optional<Scenario> followed, long testSeed) {
     }
 
     Outcome run() {
-        return outcomeOf(Recording.run(plan, followed));
+        Recording recording = new Recording().withAllWarnings();
+        return outcomeOf(Session.run(plan, followed, recording), recording);
     }
 
-    Outcome outcomeOf(RecordedRun run) {
-        if (run instanceof RecordedRun.Judged judged) {
-            return new Outcome.Judged(judged, this);
-        }
-        return new Outcome.Crashed((RecordedRun.Crashed) run, this);
+    Outcome outcomeOf(TestResult result, Recording recording) {
+        return result.verdict().isPresent()
+                ? new Outcome.Judged(this, result, recording.lastEvents())
+                : new Outcome.Crashed(this, result, recording.lastEvents());
     }
 
     /** Whether a scenario decides the operations and faults. One that has only rules for messages does not. */
@@ -55,14 +55,14 @@ record RunOrigin(TestPlan plan, Optional<Scenario> followed, long testSeed) {
             throw new IllegalStateException("A run on the real clock cannot be reproduced from its seed. To record a"
                     + " new run, call Simulation.decided().");
         }
-        return Recording.decide(plan, followed).scenario();
+        return Recording.scenarioOf(plan, followed);
     }
 
-    Outcome shrink(Outcome original, Duration budget) {
+    Outcome shrink(TestResult original, Duration budget) {
         Durations.nanos("shrink", budget);
-        if (original instanceof Outcome.Judged && original.validity() != Validity.INVALID) {
-            throw new IllegalStateException("Only a run that is invalid or has crashed can be shrunk, but this one is "
-                    + original.validity().name().toLowerCase(Locale.ROOT) + ".");
+        if (!FailureKind.of(original).isFailure()) {
+            throw new IllegalStateException("Only a run that has failed can be shrunk, but this one is "
+                    + original.status().label() + ".");
         }
         ShrinkResult result =
                 Shrinker.shrink(plan, followed, ShrinkOptions.within(SearchBudget.of(budget)), ShrinkListener.NONE);

@@ -4,6 +4,10 @@ import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.session.Driver;
+import dev.glomers.bench.session.SessionObserver;
+import dev.glomers.bench.session.SessionSetup;
+import dev.glomers.bench.sim.Packet;
+import dev.glomers.bench.sim.TestNode.NodeLog;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import java.util.List;
@@ -16,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Drives a session with a test's script. The session may call it again for another attempt; its results are those of
  * the last attempt.
  */
-final class ScriptDriver implements Driver {
+final class ScriptDriver implements Driver, SessionObserver {
     /**
      * An event without an effect of its own. A session supports faults of machines only if its scenario has an event of
      * such a fault, and this changes the timing of processes. So a run with that support begins with this event.
@@ -48,10 +52,21 @@ final class ScriptDriver implements Driver {
     }
 
     @Override
-    public void reset() {
+    public void prepare(SessionSetup setup) {
+        setup.driveWith(this);
         observer.clear();
         events = List.of();
         scriptFailure = null;
+    }
+
+    @Override
+    public void sent(Packet packet) {
+        observer.sent(packet);
+    }
+
+    @Override
+    public NodeLog nodeLog(String id) {
+        return line -> observer.logged(id, line);
     }
 
     @Override

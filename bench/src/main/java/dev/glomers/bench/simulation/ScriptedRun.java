@@ -3,9 +3,10 @@ package dev.glomers.bench.simulation;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.recording.RecordedRun;
 import dev.glomers.bench.recording.Recording;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.session.Session;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.simulation.FaultInjector.MachineFaultsNeeded;
 import dev.glomers.bench.simulation.ScriptDriver.MachineFaults;
 import java.util.ArrayList;
@@ -63,9 +64,10 @@ final class ScriptedRun {
         Scenario announced = machineFaults == MachineFaults.ENABLED
                 ? rules.withEvents(List.of(ScriptDriver.ENABLE_MACHINE_FAULTS))
                 : rules;
-        RecordedRun run = Recording.drive(observed(observer), announced, driver, observer::sent, observer::logged);
+        Recording recording = new Recording().withAllWarnings();
+        TestResult result = Session.run(observed(observer), Optional.of(announced), recording, driver);
         RunOrigin origin = new RunOrigin(plan, Optional.of(rules.withEvents(driver.events())));
-        Outcome outcome = origin.outcomeOf(run);
+        Outcome outcome = origin.outcomeOf(result, recording);
         Optional<Throwable> failure = driver.scriptFailure();
         if (failure.isEmpty()) {
             return outcome;

@@ -531,7 +531,7 @@ public final class Simulation {
         TestPlan test = planOfSeed();
         List<String> flags =
                 PlanFlags.forScenario(test, Path.of("").toAbsolutePath()).orElse(List.of());
-        return Recording.decide(test, scenario).scenario().withFlags(flags);
+        return Recording.scenarioOf(test, scenario).withFlags(flags);
     }
 
     /** Runs the test, and draws its messages over time, with the anomalies marked. See docs/reference/pictures.md. */

@@ -1,6 +1,7 @@
 package dev.glomers.bench.stacks;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,6 +90,37 @@ public record Suspects(List<List<ThreadStack>> groups) {
 
     public boolean isEmpty() {
         return groups.isEmpty();
+    }
+
+    public boolean waitForLock() {
+        return threads().anyMatch(thread -> thread.activity().isLock());
+    }
+
+    /** The source line of a thread that waits for a lock, or else of the first thread. */
+    public String place() {
+        return threads()
+                .min(Comparator.comparing(thread -> !thread.activity().isLock()))
+                .map(Suspects::placeOf)
+                .orElse("");
+    }
+
+    /**
+     * Whether each of these threads still does the same in the later stacks of its node. A thread that sleeps proves
+     * nothing, since it may have worked in between.
+     */
+    public boolean areStuckIn(Stacks later) {
+        List<String> states = later.threads().stream().map(Suspects::stateOf).toList();
+        List<ThreadStack> awake =
+                threads().filter(thread -> thread.activity() != Activity.SLEEP).toList();
+        return !awake.isEmpty() && awake.stream().map(Suspects::stateOf).allMatch(states::contains);
+    }
+
+    private static String stateOf(ThreadStack thread) {
+        return thread.name() + " " + (thread.activity() == Activity.RUNNING ? Activity.RUNNING : keyOf(thread));
+    }
+
+    private Stream<ThreadStack> threads() {
+        return groups.stream().flatMap(List::stream);
     }
 
     /** Whether the threads of both do the same at the same lines. */

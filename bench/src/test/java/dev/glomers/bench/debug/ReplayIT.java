@@ -8,9 +8,8 @@ import dev.glomers.bench.divergence.HistoryDifference;
 import dev.glomers.bench.process.inspection.StoppedProcess;
 import dev.glomers.bench.process.inspection.StoppedThread;
 import dev.glomers.bench.process.tracer.TracedNode;
-import dev.glomers.bench.recording.Recording;
 import dev.glomers.bench.replay.PreparedTest;
-import dev.glomers.bench.session.Isolation;
+import dev.glomers.bench.session.Session;
 import dev.glomers.checkers.history.History;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,13 +26,13 @@ class ReplayIT {
     static Path directory = Path.of("");
 
     private static Replay replay(PreparedTest test) {
-        return new Replay(test, Isolation.of(test.plan()));
+        return new Replay(test, Optional.empty());
     }
 
     @Test
     void lookingAtThreadsAndWritingCoreFilesLeavesTheHistoryAsItIs() throws Exception {
         PreparedTest test = DebuggedNode.test(directory, "");
-        History undisturbed = Recording.run(test.plan(), test.scenario()).history();
+        History undisturbed = Session.run(test.plan(), test.scenario()).historyOrEmpty();
         try (Replay replay = replay(test)) {
             for (long millis = 100; millis < 1500; millis += 100) {
                 assertEquals(new Replay.Paused(), replay.runTo(Moment.at(millis * 1_000_000)));

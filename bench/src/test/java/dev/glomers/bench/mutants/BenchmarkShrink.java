@@ -1,7 +1,6 @@
 package dev.glomers.bench.mutants;
 
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.recording.RecordedRun;
 import dev.glomers.bench.shrink.FailureCriterion;
 import dev.glomers.bench.shrink.ScenarioRun;
 import dev.glomers.bench.shrink.Shrinking;
@@ -111,10 +110,7 @@ public final class BenchmarkShrink {
                 (double) after.ops(),
                 (double) after.faults(),
                 (double) after.plan().nodes().size(),
-                (double)
-                        (after.watch().outcome() instanceof RecordedRun.Judged judged
-                                ? judged.played().stats().servers().sent()
-                                : 0),
+                (double) after.play().metrics().messages().servers().sent(),
                 (double) before.ops(),
                 (double) before.faults(),
                 (double) shrinking.trials(),

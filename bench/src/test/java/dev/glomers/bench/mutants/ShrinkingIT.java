@@ -2,21 +2,22 @@ package dev.glomers.bench.mutants;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.nodes.KafkaNode;
 import dev.glomers.bench.nodes.OwnedRegisters;
 import dev.glomers.bench.nodes.SharedCounter;
 import dev.glomers.bench.nodes.VotedNames;
-import dev.glomers.bench.recording.RecordedRun;
+import dev.glomers.bench.recording.Recording;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.shrink.FailureCriterion;
 import dev.glomers.bench.shrink.ScenarioRun;
 import dev.glomers.bench.shrink.Shrinking;
 import dev.glomers.bench.sim.Latency;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
+import dev.glomers.checkers.advice.Warning;
 import dev.glomers.node.Fields;
 import dev.glomers.node.Node;
 import dev.glomers.node.Protocol;
@@ -269,12 +270,11 @@ class ShrinkingIT {
                 .run();
         // With line numbers, there are remarks.
         Scenario written = Scenario.read("shrunk.txt", smallest.text(Path.of("shrunk.txt")));
-        RecordedRun.Judged again = assertInstanceOf(
-                RecordedRun.Judged.class,
-                new ScenarioRun(smallest.plan(), written).watch().outcome());
+        TestResult again = new ScenarioRun(smallest.plan(), written).play(new Recording().withAllWarnings());
         assertEquals(
                 List.of(),
-                again.played().remarks().stream()
+                again.warnings().stream()
+                        .map(Warning::text)
                         .filter(remark -> remark.startsWith("shrunk.txt:"))
                         .toList());
     }

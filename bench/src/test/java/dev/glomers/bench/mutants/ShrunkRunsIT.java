@@ -1,15 +1,16 @@
 package dev.glomers.bench.mutants;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.recording.RecordedRun;
+import dev.glomers.bench.recording.Recording;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.session.Status;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.shrink.FailureCriterion;
 import dev.glomers.bench.shrink.ScenarioRun;
 import dev.glomers.bench.shrink.Shrinking;
-import dev.glomers.checkers.Validity;
+import dev.glomers.checkers.advice.Warning;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -85,16 +86,15 @@ class ShrunkRunsIT {
         ScenarioRun smallest = shrinking.run();
         // Read from its text, it has line numbers, so there is a remark on each line without an effect.
         Scenario written = Scenario.read("shrunk.txt", smallest.text(Path.of("shrunk.txt")));
-        RecordedRun.Judged wrong = assertInstanceOf(
-                RecordedRun.Judged.class,
-                new ScenarioRun(smallest.plan(), written).watch().outcome());
+        TestResult wrong = new ScenarioRun(smallest.plan(), written).play(new Recording().withAllWarnings());
         assertEquals(
                 List.of(),
-                wrong.played().remarks().stream()
+                wrong.warnings().stream()
+                        .map(Warning::text)
                         .filter(remark -> remark.startsWith("shrunk.txt"))
                         .toList(),
                 written::text);
-        assertEquals(Validity.INVALID, wrong.verdict().validity());
+        assertEquals(Status.INVALID, wrong.status());
         failure.mutant().twin().play(smallest).assertValid();
     }
 

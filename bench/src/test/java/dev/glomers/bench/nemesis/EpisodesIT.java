@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.recording.DecidedRun;
 import dev.glomers.bench.recording.Recording;
 import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.session.Session;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.checkers.edn.Keyword;
@@ -74,7 +74,7 @@ class EpisodesIT {
     }
 
     private static History run(TestPlan plan) {
-        return Recording.run(plan, Optional.empty()).history();
+        return Session.run(plan, Optional.empty()).historyOrEmpty();
     }
 
     /** The targets of all faults that a history begins. */
@@ -250,12 +250,13 @@ class EpisodesIT {
     @Test
     void theTextOfAScenarioReproducesEpisodesOfAllFaults() {
         TestPlan plan = plan(5, 40, Fault.labels().toArray(String[]::new));
-        DecidedRun first = Recording.decide(plan, Optional.empty());
+        Recording first = new Recording().withDelays();
+        History history = Session.run(plan, Optional.empty(), first).historyOrEmpty();
         Scenario read = Scenario.read("episodes", first.scenario().text());
 
-        History again = Recording.run(plan, Optional.of(read)).history();
+        History again = Session.run(plan, Optional.of(read)).historyOrEmpty();
 
-        assertEquals(outcomes(first.outcome().history()), outcomes(again));
+        assertEquals(outcomes(history), outcomes(again));
     }
 
     private static List<String> outcomes(History history) {
@@ -272,7 +273,7 @@ class EpisodesIT {
                 3 start-partition :bridge
                 """);
         History history =
-                Recording.run(plan(5, 1, "partition"), Optional.of(scenario)).history();
+                Session.run(plan(5, 1, "partition"), Optional.of(scenario)).historyOrEmpty();
 
         assertEquals(
                 List.of(2, 4),

@@ -1,7 +1,6 @@
 package dev.glomers.bench.orders;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.nodes.OwnedRegisters;
@@ -9,12 +8,10 @@ import dev.glomers.bench.nodes.RegisterProxy;
 import dev.glomers.bench.nodes.ToldSet;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.recording.ObservedRun;
-import dev.glomers.bench.recording.RecordedRun;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.session.Status;
 import dev.glomers.bench.shrink.ScenarioRun;
 import dev.glomers.bench.simulation.Simulation;
-import dev.glomers.checkers.Validity;
 import dev.glomers.node.Backoff;
 import dev.glomers.node.Fields;
 import dev.glomers.node.Protocol;
@@ -76,18 +73,10 @@ class MessageOrdersIT {
     @Test
     void anUpdateIsLostInAnotherOrderThanTheScenarios() {
         ScenarioRun wrong = run("lin-kv", () -> new RegisterProxy("lin-kv", false), 2, 4, TWO_UPDATES);
-        assertEquals(
-                Validity.VALID,
-                assertInstanceOf(RecordedRun.Judged.class, wrong.play())
-                        .verdict()
-                        .validity());
+        assertEquals(Status.VALID, wrong.play().status());
         Orders.Failure failure = played(wrong).failure().orElseThrow();
         assertTrue(failure.number() > 1);
-        assertEquals(
-                Validity.INVALID,
-                assertInstanceOf(RecordedRun.Judged.class, failure.run().play())
-                        .verdict()
-                        .validity());
+        assertEquals(Status.INVALID, failure.run().play().status());
 
         Orders.Result right = played(run("lin-kv", () -> new RegisterProxy("lin-kv", true), 2, 4, TWO_UPDATES));
         assertEquals(Optional.empty(), right.failure());
@@ -118,9 +107,7 @@ class MessageOrdersIT {
     @Test
     void anAnswerComesLateEnoughForTimers() {
         ScenarioRun run = run("echo", MessageOrdersIT::impatient, 2, 2, "0 client 1 echo \"a\"");
-        assertEquals(
-                Validity.VALID,
-                assertInstanceOf(RecordedRun.Judged.class, run.play()).verdict().validity());
+        assertEquals(Status.VALID, run.play().status());
         assertTrue(played(run).failure().isPresent());
     }
 
@@ -161,7 +148,7 @@ class MessageOrdersIT {
                     .with(TestOption.OVERTAKING, true)
                     .with(TestOption.LATENCY, 1 + seed % 40)
                     .with(TestOption.LATENCY_DIST, "uniform");
-            ObservedRun random = new ScenarioRun(plan, run.scenario()).watch();
+            Orders.Watched random = Orders.Watched.of(new ScenarioRun(plan, run.scenario()));
             assertTrue(orders.include(random), () -> "seed " + plan.seed());
         }
     }

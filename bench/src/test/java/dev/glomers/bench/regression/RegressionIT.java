@@ -95,7 +95,7 @@ final class RegressionIT {
 
     private static void assertDecided(boolean hasPassed, String warning, Regression.Decision decision) {
         List<String> notes = decision.test().notes();
-        assertEquals(hasPassed, decision.hasPassed(), notes::toString);
+        assertEquals(hasPassed, decision.outcome().isValid(), notes::toString);
         assertEquals(warning.isEmpty() ? 0 : 1, notes.size(), notes::toString);
         assertTrue(String.join("", notes).contains(warning), notes::toString);
     }

@@ -13,8 +13,8 @@ import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.SearchBudget;
-import dev.glomers.bench.recording.Recording;
-import dev.glomers.bench.shrink.FailureCriterion;
+import dev.glomers.bench.session.Session;
+import dev.glomers.bench.shrink.FailureKind;
 import dev.glomers.bench.shrink.ShrinkListener;
 import dev.glomers.bench.shrink.ShrinkOptions;
 import dev.glomers.bench.shrink.ShrinkResult;
@@ -53,7 +53,7 @@ final class RolesReplayIT {
                 loaded.plan().nodes().stream()
                         .map(node -> loaded.plan().roleOf(node).name())
                         .toList());
-        assertTrue(shrunk.kind().isShownBy(FailureCriterion.kindOf(Recording.run(loaded.plan(), loaded.scenario()))));
+        assertTrue(shrunk.kind().isShownBy(FailureKind.of(Session.run(loaded.plan(), loaded.scenario()))));
 
         BenchRun replayed = BenchRun.of(directory, "test --scenario shrunk.txt");
         assertEquals(Bench.INVALID, replayed.exitCode(), replayed::toString);

@@ -1,13 +1,15 @@
 package dev.glomers.bench.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.replay.SavedTests;
 import dev.glomers.bench.session.Assertions;
+import dev.glomers.bench.session.Status;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.advice.Warning;
 import java.io.IOException;
@@ -29,7 +31,8 @@ final class TestRunnerIT {
         List<String> argv = new ArrayList<>(List.of("test", "--seed", "1", "--time-limit", "10", "--node-count", "1"));
         argv.addAll(List.of(flags));
         return new TestRunner(directory, StoreDetail.FOR_HUNT, TestProgress.NONE)
-                .run(SavedTests.fromCommandLine(argv, directory));
+                .run(SavedTests.fromCommandLine(argv, directory))
+                .result();
     }
 
     private static String script(String name) {
@@ -41,33 +44,34 @@ final class TestRunnerIT {
     void aValidTestHasItsBasisAndItsMessageCounts() throws Exception {
         TestResult result = run("-w", "echo", "--program", "echo");
 
-        TestResult.Judged judged = result.judged().orElseThrow();
         long operations = result.history().orElseThrow().clientOps().count() / 2;
-        assertEquals(new Ending.Valid(), result.ending());
+        assertEquals(Status.VALID, result.status());
         assertEquals(
                 operations,
-                judged.basis().orElseThrow().checks().get(0).operations().ok());
+                result.basis().orElseThrow().checks().get(0).operations().ok());
         // Each operation has a request and a response, and so has init.
-        assertEquals(2 * (operations + 1), judged.metrics().messages().clients().sent());
+        assertEquals(2 * (operations + 1), result.metrics().messages().clients().sent());
     }
 
     @Test
     void anUnknownTestHasItsReason() throws Exception {
-        assertEquals(
-                new Ending.Unknown(Ending.Reason.UNDECIDED),
-                run("-w", "broadcast", "--program", "broadcast", "--rate", "0").ending());
-        assertEquals(
-                new Ending.Unknown(Ending.Reason.MISSED_FAULT),
-                run("-w", "echo", "--program", "echo", "--nemesis", "partition").ending());
+        TestResult idle = run("-w", "broadcast", "--program", "broadcast", "--rate", "0");
+        TestResult alone = run("-w", "echo", "--program", "echo", "--nemesis", "partition");
+
+        assertEquals(Status.UNKNOWN, idle.status());
+        assertEquals(Explanation.Kind.VERDICT, idle.explanations().get(0).kind());
+        assertEquals(Status.UNKNOWN, alone.status());
+        assertEquals(Explanation.Kind.MISSED_FAULT, alone.explanations().get(0).kind());
     }
 
     @Test
     void aCrashNamesItsNode() throws Exception {
         TestResult result = run("-w", "echo", "--bin", script("crashing-echo.sh"));
 
-        Ending.Crashed crash = assertInstanceOf(Ending.Crashed.class, result.ending());
+        Explanation crash = result.explanations().get(0);
+        assertEquals(Status.CRASHED, result.status());
         assertEquals("n0", crash.node());
-        assertEquals(Warning.Kind.CRASH, crash.cause().kind());
+        assertEquals(Explanation.Kind.CRASH, crash.kind());
         assertEquals(Optional.empty(), result.verdict());
     }
 
@@ -76,7 +80,7 @@ final class TestRunnerIT {
         assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not installed");
         TestResult result = run("-w", "echo", "--bin", script("asserting.py"), "--", "breaks");
 
-        assertEquals(new Ending.Invalid(), result.ending());
+        assertEquals(Status.INVALID, result.status());
         assertEquals(
                 List.of(Assertions.FAILED_ASSERTION),
                 result.verdict().orElseThrow().anomalies().stream()
@@ -88,8 +92,7 @@ final class TestRunnerIT {
     void aMutedNodeIsAWarningOfItsOwnKind() throws Exception {
         TestResult result = run("-w", "echo", "--bin", script("late-echo.sh"));
 
-        List<Warning.Kind> kinds =
-                result.warnings().events().stream().map(Warning::kind).toList();
-        assertEquals(List.of(Warning.Kind.MUTED), kinds);
+        List<Warning.Kind> kinds = result.warnings().stream().map(Warning::kind).toList();
+        assertEquals(Warning.Kind.MUTED, kinds.get(0));
     }
 }

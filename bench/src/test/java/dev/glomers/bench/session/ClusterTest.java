@@ -13,13 +13,9 @@ import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.Networks;
 import dev.glomers.bench.sim.NodeTime;
 import dev.glomers.bench.sim.TestNode;
-import dev.glomers.bench.sim.TestNode.NodeLog;
 import dev.glomers.bench.sim.VirtualEventLoop;
 import dev.glomers.bench.workload.Workloads;
-import dev.glomers.checkers.history.History;
-import dev.glomers.checkers.history.Op;
 import dev.glomers.node.Protocol;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,10 +30,12 @@ class ClusterTest {
     private final VirtualEventLoop loop = new VirtualEventLoop();
     private final Network network = Networks.withLatency(0, loop);
     private final Map<String, TestNode> nodes = new LinkedHashMap<>();
-    private final NodeWarnings warnings = new NodeWarnings(new Quiet(), loop::nowNanos);
+
     private final TestPlan plan = TestPlan.builder(Workloads.find("echo").orElseThrow())
             .equalNodes(new Launch.InThisJvm(List.of(), () -> node -> {}), List.of("n0"))
             .build();
+    private final NodeWarnings warnings = new NodeWarnings(
+            new SessionRecorder(List.of(), new SessionSetup(plan, Isolation.of(plan))), loop::nowNanos);
     private final Clients clients = TestClients.on(loop, network);
     private final Cluster cluster = new Cluster(plan, loop, clients, nodes, Optional.empty(), warnings);
     private int lives;
@@ -115,37 +113,5 @@ class ClusterTest {
         assertEquals(":started", start());
         assertEquals(3, lives);
         assertTrue(cluster.stop().isEmpty(), "it was the nemesis: nobody died");
-    }
-
-    private static final class Quiet implements SessionRecorder {
-        @Override
-        public void info(String line) {}
-
-        @Override
-        public void warn(String line) {}
-
-        @Override
-        public void op(Op op) {}
-
-        @Override
-        public void line(String line) {}
-
-        @Override
-        public NodeLog nodeLog(String id) {
-            return line -> {};
-        }
-
-        @Override
-        public Path nodeStorage(String id) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public Path nodeAssertions(String id) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void history(History history) {}
     }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.glomers.bench.process.tracer.TracerFailure;
-import dev.glomers.bench.recording.RecordedRun;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.protocol.Echo;
 import java.time.Duration;
@@ -30,7 +30,7 @@ class FailureCriterionTest {
 
     @Test
     void aFailureOfTheTracerIsNoneOfTheNodes() {
-        Function<RecordedRun, FailureKind> judge = outcome -> {
+        Function<TestResult, FailureKind> judge = outcome -> {
             throw new TracerFailure("too many connections");
         };
         assertFalse(show(new FailureCriterion(judge, 1, 1)));
@@ -47,6 +47,6 @@ class FailureCriterionTest {
 
     @Test
     void moreFailuresThanPlaysAreRefused() {
-        assertThrows(IllegalArgumentException.class, () -> new FailureCriterion(FailureCriterion::kindOf, 3, 2));
+        assertThrows(IllegalArgumentException.class, () -> new FailureCriterion(FailureKind::of, 3, 2));
     }
 }

@@ -5,15 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.replay.PreparedTest;
+import dev.glomers.bench.run.FinishedTest;
 import dev.glomers.bench.run.StoreDetail;
-import dev.glomers.bench.run.TestResult;
 import dev.glomers.bench.screen.TestScreen;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.checkers.Availability;
-import dev.glomers.checkers.advice.Warning;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -38,14 +38,14 @@ class HangsIT {
     static Path directory = Path.of("");
 
     /** @param firstLines the first lines of the output below its heading */
-    private record Run(TestResult result, String firstLines) {
+    private record Run(FinishedTest test, String firstLines) {
         Path stacks() {
-            return result.store().orElseThrow().directory().resolve("stacks/n0.txt");
+            return test.store().orElseThrow().directory().resolve("stacks/n0.txt");
         }
 
-        List<Warning> hangs() {
-            return result.warnings().events().stream()
-                    .filter(warning -> warning.kind() == Warning.Kind.HANG)
+        List<Explanation> hangs() {
+            return test.result().explanations().stream()
+                    .filter(each -> each.kind() == Explanation.Kind.HANG)
                     .toList();
         }
 
@@ -60,7 +60,7 @@ class HangsIT {
 
     private static Run run(PreparedTest test, StoreDetail detail) throws Exception {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
-        TestResult result = TestScreen.run(test, directory, detail, new PrintStream(output, true, UTF_8));
+        FinishedTest result = TestScreen.run(test, directory, detail, new PrintStream(output, true, UTF_8));
         return new Run(
                 result,
                 output.toString(UTF_8)
@@ -171,7 +171,7 @@ class HangsIT {
                 new PreparedTest(test.plan(), Optional.empty(), Optional.empty(), true, List.of()), StoreDetail.ALL);
 
         run.assertBeginsWith("The main thread is running in " + PlantedNode.C.place("loop") + ".");
-        assertEquals(TestPlan.Clock.REAL, run.result.plan().clock());
+        assertEquals(TestPlan.Clock.REAL, run.test.plan().clock());
         assertTrue(Files.exists(run.stacks()));
     }
 
@@ -179,7 +179,7 @@ class HangsIT {
     void aNodeThatAnswersIsNotInspected() throws Exception {
         Run run = run(PlantedNode.C, "none", "");
 
-        assertTrue(run.result.isValid());
+        assertTrue(run.test.result().isValid());
         assertFalse(Files.exists(run.stacks()));
     }
 }

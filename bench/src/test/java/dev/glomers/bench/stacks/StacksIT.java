@@ -6,9 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.bench.debug.Moment;
 import dev.glomers.bench.debug.Replay;
 import dev.glomers.bench.divergence.HistoryDifference;
-import dev.glomers.bench.recording.Recording;
 import dev.glomers.bench.replay.PreparedTest;
-import dev.glomers.bench.session.Isolation;
+import dev.glomers.bench.session.Session;
 import dev.glomers.bench.stacks.binary.Addr2Line;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
@@ -33,13 +32,13 @@ class StacksIT {
     /** Reads the stacks this long after the fifth request, and checks that the history remains the same. */
     private static Stacks stacksOf(PlantedNode node, long afterNanos, Addr2Line addr2line) throws Exception {
         PreparedTest test = node.test(directory, "none", "");
-        History undisturbed = Recording.run(test.plan(), test.scenario()).history();
+        History undisturbed = Session.run(test.plan(), test.scenario()).historyOrEmpty();
         Op chosen = undisturbed
                 .clientOps()
                 .filter(op -> op.isInvocation("generate"))
                 .toList()
                 .get(4);
-        try (Replay replay = new Replay(test, Isolation.of(test.plan()))) {
+        try (Replay replay = new Replay(test, Optional.empty())) {
             replay.runUntil(() -> replay.timeline().originNanos().isPresent());
             long invokedNanos = replay.timeline().originNanos().orElseThrow() + chosen.timeNanos();
             replay.runTo(Moment.at(invokedNanos + afterNanos));

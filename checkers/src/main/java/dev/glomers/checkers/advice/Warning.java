@@ -1,5 +1,8 @@
 package dev.glomers.checkers.advice;
 
+import java.util.EnumSet;
+import java.util.Set;
+
 /**
  * A warning about a test, which does not change its verdict. The node is empty if the warning is not about one node.
  */
@@ -43,11 +46,17 @@ public record Warning(Kind kind, String node, Advice advice) {
         OUT_OF_MEMORY
     }
 
+    /** The kinds that arrive as finished texts, to which no full stop is added. */
+    private static final Set<Kind> WHOLE_TEXTS = EnumSet.range(Kind.ISOLATION, Kind.REMARK);
+
     public Warning(Kind kind, String node, String sentence) {
         this(kind, node, new Advice(sentence, ""));
     }
 
     public String text() {
-        return advice.text();
+        boolean isWholeText = WHOLE_TEXTS.contains(kind)
+                && advice.fix().isEmpty()
+                && advice.evidence().isEmpty();
+        return isWholeText ? advice.cause() : advice.text();
     }
 }

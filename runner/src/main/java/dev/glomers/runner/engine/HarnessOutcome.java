@@ -1,10 +1,11 @@
 package dev.glomers.runner.engine;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import dev.glomers.bench.run.TestResult;
+import dev.glomers.bench.run.FinishedTest;
 import dev.glomers.bench.run.UnfinishedTest;
 import dev.glomers.bench.screen.Abort;
 import dev.glomers.bench.screen.ExitCodes;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.store.Store;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -27,15 +28,19 @@ public sealed interface HarnessOutcome {
     }
 
     /** The bench in this JVM ran the test to its end. That includes a test in which a node crashed. */
-    record Completed(TestResult result) implements HarnessOutcome {
+    record Completed(FinishedTest test) implements HarnessOutcome {
+        public TestResult result() {
+            return test.result();
+        }
+
         @Override
         public Optional<Path> store() {
-            return result.store().map(Store::directory);
+            return test.store().map(Store::directory);
         }
 
         @Override
         public OptionalInt harnessExitCode() {
-            return OptionalInt.of(ExitCodes.of(result.ending()));
+            return OptionalInt.of(ExitCodes.of(test.result()));
         }
     }
 

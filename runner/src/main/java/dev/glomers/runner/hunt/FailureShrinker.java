@@ -1,13 +1,12 @@
 package dev.glomers.runner.hunt;
 
+import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.bench.process.tracer.TracerFailure;
-import dev.glomers.bench.recording.RecordedRun;
-import dev.glomers.bench.recording.TestScene;
 import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.replay.SavedTests;
 import dev.glomers.bench.session.EvidenceGap;
-import dev.glomers.bench.session.TestEvidence;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.shrink.FailureCriterion;
 import dev.glomers.bench.shrink.FailureKind;
 import dev.glomers.bench.shrink.ScenarioRun;
@@ -15,13 +14,12 @@ import dev.glomers.bench.shrink.ShrinkListener;
 import dev.glomers.bench.shrink.ShrinkOptions;
 import dev.glomers.bench.shrink.ShrinkResult;
 import dev.glomers.bench.shrink.Shrinker;
-import dev.glomers.checkers.Validity;
-import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.Replay;
 import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.results.BenchResult;
 import dev.glomers.runner.results.MetricsReader;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -140,26 +138,14 @@ public final class FailureShrinker {
     }
 
     /** How a run of this cell fails: by an anomaly, a crash, missing evidence, or a limit that it misses. */
-    public static FailureKind kind(Cell cell, RecordedRun run) {
-        if (!(run instanceof RecordedRun.Judged judged)) {
-            return FailureName.kind(
-                    cell, CellStatus.CRASHED, Collections.emptySortedMap(), () -> FailureCriterion.kindOf(run));
+    public static FailureKind kind(Cell cell, TestResult run) {
+        if (run.first(Explanation.Kind.MISSING_EVIDENCE).isPresent()) {
+            return FailureKind.of(run);
         }
-        Verdict verdict = judged.verdict();
-        List<EvidenceGap> gaps = TestEvidence.decisiveGaps(verdict.results());
-        if (!gaps.isEmpty()) {
-            return FailureName.kind(gaps);
-        }
-        SortedMap<String, Double> metrics =
-                MetricsReader.of(verdict.results(), TestScene.of(run.plan(), run.history()));
-        return FailureName.kind(cell, status(verdict.validity()), metrics, () -> FailureCriterion.kindOf(run));
-    }
-
-    private static CellStatus status(Validity validity) {
-        return switch (validity) {
-            case VALID -> CellStatus.VALID;
-            case INVALID -> CellStatus.INVALID;
-            case UNKNOWN -> CellStatus.UNKNOWN;
-        };
+        SortedMap<String, Double> metrics = run.verdict()
+                .map(verdict -> MetricsReader.of(verdict.results(), run.scene().orElseThrow()))
+                .orElse(Collections.emptySortedMap());
+        CellStatus status = run.hasFoundNothing() ? CellStatus.VALID : BenchResult.status(run.status());
+        return FailureName.kind(cell, status, metrics, () -> FailureKind.of(run));
     }
 }

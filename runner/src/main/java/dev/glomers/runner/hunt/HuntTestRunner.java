@@ -46,7 +46,7 @@ public record HuntTestRunner(TestPool pool) {
         HuntTestResult.Output output = new HuntTestResult.Output(test, attempt.console());
         if (attempt.isForFailures() && isValidWithoutStore(test.outcome())) {
             HuntTestResult.Reached reached =
-                    new HuntTestResult.Reached(faultsOf(test.outcome()), true, result.coverage());
+                    new HuntTestResult.Reached(faultsOf(test.outcome()), result.hasGrounds(), result.coverage());
             return new HuntTestResult(planned.conditions(), reached, Optional.empty(), output);
         }
         Findings findings = result.findings();
@@ -59,7 +59,7 @@ public record HuntTestRunner(TestPool pool) {
                 || !hasGrounds
                 || (planned.mayTimeOut() && result.failureKind().isOnlyMissingReplies());
         Optional<Replay> replay = test.outcome() instanceof HarnessOutcome.Completed completed
-                ? completed.result().replay().map(SecondRun::toReplay)
+                ? completed.test().replay().map(SecondRun::toReplay)
                 : Optional.empty();
         if (hasPassed && !Replay.hasDiffered(replay.orElse(null))) {
             return new HuntTestResult(planned.conditions(), reached, Optional.empty(), output);
@@ -112,7 +112,7 @@ public record HuntTestRunner(TestPool pool) {
 
     private static boolean isValidWithoutStore(HarnessOutcome outcome) {
         if (outcome instanceof HarnessOutcome.Completed completed) {
-            return completed.result().isValid() && outcome.store().isEmpty();
+            return completed.store().isEmpty();
         }
         return outcome instanceof HarnessOutcome.Ended ended
                 && ended.exitCode() == ExitCodes.VALID

@@ -1,8 +1,8 @@
 package dev.glomers.runner.hunt;
 
-import dev.glomers.bench.recording.Recording;
 import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.replay.SavedTests;
+import dev.glomers.bench.session.Session;
 import dev.glomers.bench.shrink.FailureKind;
 import dev.glomers.bench.yaml.Problem;
 import dev.glomers.runner.archive.CsvText;
@@ -69,7 +69,7 @@ public final class KnownFailures {
 
     private static Optional<String> played(Cell cell, List<String> argv) {
         PreparedTest test = SavedTests.fromCommandLine(argv, Path.of("").toAbsolutePath());
-        FailureKind kind = FailureShrinker.kind(cell, Recording.run(test.plan(), test.scenario()));
+        FailureKind kind = FailureShrinker.kind(cell, Session.run(test.plan(), test.scenario()));
         return kind.isFailure() ? Optional.of(CsvText.line(kind.toString())) : Optional.empty();
     }
 

@@ -1,9 +1,9 @@
 package dev.glomers.runner.results;
 
-import dev.glomers.bench.recording.TestScene;
 import dev.glomers.bench.run.UnfinishedTest;
 import dev.glomers.bench.screen.Abort;
 import dev.glomers.bench.session.TestEvidence;
+import dev.glomers.bench.session.TestScene;
 import dev.glomers.checkers.advice.ControlCharacters;
 import dev.glomers.checkers.advice.Cut;
 import dev.glomers.checkers.advice.Warning;

@@ -16,7 +16,7 @@ public final class SecondRun {
     /** Whether a test on an engine with virtual time has ended by itself, has a store, and has stayed in virtual time. */
     static boolean isPossible(HarnessOutcome first) {
         if (first instanceof HarnessOutcome.Completed completed) {
-            return completed.result().plan().clock() == TestPlan.Clock.VIRTUAL
+            return completed.test().plan().clock() == TestPlan.Clock.VIRTUAL
                     && first.store().isPresent();
         }
         return first instanceof HarnessOutcome.Ended && first.store().isPresent();

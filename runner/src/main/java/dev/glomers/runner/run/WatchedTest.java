@@ -69,7 +69,7 @@ public record WatchedTest(HarnessOutcome outcome, Optional<MachineLoad> conditio
                 cell.node() instanceof NodeSpec.Program,
                 conditions);
         if (outcome instanceof HarnessOutcome.Completed completed) {
-            return new BenchResult(completed.result(), context);
+            return new BenchResult(completed.test(), context);
         }
         if (outcome instanceof HarnessOutcome.Aborted aborted) {
             return UnfinishedResult.aborted(aborted.cause(), aborted.test(), context);

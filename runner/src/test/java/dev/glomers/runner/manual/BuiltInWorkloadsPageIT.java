@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.bench.definition.WorkloadLoader;
 import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.recording.ObservedRun;
 import dev.glomers.bench.recording.Recording;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.session.Session;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.wire.Message;
@@ -23,6 +23,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -125,7 +126,7 @@ final class BuiltInWorkloadsPageIT {
                 .orElseThrow(() -> new AssertionError("workloads.yaml names the unknown option " + label));
     }
 
-    private static ObservedRun run(String name, Descriptions described) {
+    private static Recording run(String name, Descriptions described) {
         Map<TestOption, String> options = new EnumMap<>(TestOption.class);
         options.put(TestOption.RATE, "30");
         options.put(TestOption.TIME_LIMIT, "8");
@@ -137,15 +138,16 @@ final class BuiltInWorkloadsPageIT {
         }
         int clients = Math.max(NODES, Workloads.clientGroup(name, NODES));
         NamedWorkload workload = WorkloadLoader.find(name, Path.of(""));
-        ObservedRun run = Recording.observe(
+        Recording run = new Recording().withMessages();
+        ExampleNodes.assertValid(Session.run(
                 ExampleNodes.plan(workload, described.text("node"), NODES, clients, options),
-                Scenario.read(name, "seed 1"));
-        ExampleNodes.assertValid(run.outcome());
+                Optional.of(Scenario.read(name, "seed 1")),
+                run));
         return run;
     }
 
     /** Returns the clearest sample for each type of request. */
-    private static Map<String, Sample> samples(ObservedRun run) {
+    private static Map<String, Sample> samples(Recording run) {
         Map<String, Message> lastRequestByClient = new TreeMap<>();
         Map<String, Sample> samples = new TreeMap<>();
         for (MessageJournal.Message sent : run.messages().messages()) {

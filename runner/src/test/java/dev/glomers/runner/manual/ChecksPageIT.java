@@ -11,7 +11,7 @@ import dev.glomers.bench.check.LibraryChecker;
 import dev.glomers.bench.check.ObjectModel;
 import dev.glomers.bench.definition.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.recording.Recording;
+import dev.glomers.bench.session.Session;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.elle.ElleOptions.Assumption;
@@ -130,7 +130,7 @@ final class ChecksPageIT {
         Map<TestOption, String> options = Map.of(TestOption.RATE, "20", TestOption.TIME_LIMIT, "5");
         String node = CheckDescriptions.of(check).text("node");
 
-        ExampleNodes.assertValid(Recording.run(ExampleNodes.plan(workload, node, 1, 3, options), Optional.empty()));
+        ExampleNodes.assertValid(Session.run(ExampleNodes.plan(workload, node, 1, 3, options), Optional.empty()));
     }
 
     @Test

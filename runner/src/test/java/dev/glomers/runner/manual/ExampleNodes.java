@@ -1,14 +1,13 @@
 package dev.glomers.runner.manual;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.recording.RecordedRun;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
@@ -36,8 +35,8 @@ final class ExampleNodes {
         }
     }
 
-    static void assertValid(RecordedRun run) {
-        Verdict verdict = assertInstanceOf(RecordedRun.Judged.class, run).verdict();
+    static void assertValid(TestResult run) {
+        Verdict verdict = run.verdict().orElseThrow();
         assertEquals(Validity.VALID, verdict.validity(), verdict::explain);
     }
 }

@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.bench.definition.WorkloadLoader;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.recording.Recording;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.session.Session;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.Op;
 import java.io.IOException;
@@ -121,7 +121,7 @@ final class FaultsPageIT {
                 Scenario.read(fault.label(), FAULTS.get(fault.label()).text("scenario"));
         TestPlan plan = ExampleNodes.plan(WorkloadLoader.find("leader", Path.of("")), "leader", 3, 3, Map.of());
 
-        List<String> ops = Recording.run(plan, Optional.of(scenario)).history().nemesisOps().stream()
+        List<String> ops = Session.run(plan, Optional.of(scenario)).historyOrEmpty().nemesisOps().stream()
                 .map(Op::f)
                 .distinct()
                 .toList();

@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.run.StoreDetail;
-import dev.glomers.bench.run.TestResult;
 import dev.glomers.bench.screen.Abort;
 import dev.glomers.bench.screen.ExitCodes;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.engine.EmbeddedEngine;
@@ -74,7 +74,7 @@ final class ResultAgreementIT {
             Files.deleteIfExists(store.resolve(name));
         }
         ResultSource typed = new BenchResult(
-                assertInstanceOf(HarnessOutcome.Completed.class, outcome).result(), TestContext.NONE);
+                assertInstanceOf(HarnessOutcome.Completed.class, outcome).test(), TestContext.NONE);
 
         assertIterableEquals(ofStore, facts(typed));
         assertEquals(status, read.status());
@@ -111,7 +111,7 @@ final class ResultAgreementIT {
 
         TestResult result =
                 assertInstanceOf(HarnessOutcome.Completed.class, outcome).result();
-        assertEquals(Optional.empty(), result.store());
+        assertEquals(Optional.empty(), outcome.store());
         // The events are sorted: the moon is never asked for, but a second request comes, and an invariant is checked.
         assertEquals(
                 List.of(false, true, true),

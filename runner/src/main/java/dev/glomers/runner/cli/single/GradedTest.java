@@ -1,16 +1,13 @@
 package dev.glomers.runner.cli.single;
 
-import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.recording.TestScene;
-import dev.glomers.bench.run.Ending;
-import dev.glomers.bench.run.TestResult;
+import dev.glomers.bench.run.FinishedTest;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.shrink.FailureKind;
-import dev.glomers.checkers.Verdict;
-import dev.glomers.checkers.history.History;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.experiment.Expectation;
+import dev.glomers.runner.results.BenchResult;
 import dev.glomers.runner.results.MetricsReader;
 import java.util.List;
 import java.util.SortedMap;
@@ -21,42 +18,35 @@ import java.util.TreeMap;
  *
  * @param expectations the results of the expectations; empty for a test outside of an experiment
  */
-record GradedTest(TestResult result, List<CellRecord.ExpectationResult> expectations) {
-    static GradedTest of(TestResult result, List<Expectation> expectations) {
+record GradedTest(FinishedTest test, List<CellRecord.ExpectationResult> expectations) {
+    static GradedTest of(FinishedTest test, List<Expectation> expectations) {
+        TestResult result = test.result();
         SortedMap<String, Double> metrics = new TreeMap<>();
         if (!expectations.isEmpty() && result.verdict().isPresent()) {
-            metrics.putAll(metrics(
-                    result.plan(), result.verdict().get(), result.history().orElseThrow()));
+            metrics.putAll(metrics(result));
         }
-        CellStatus status = status(result.ending());
+        CellStatus status = BenchResult.status(result.status());
         return new GradedTest(
-                result,
+                test,
                 expectations.stream().map(each -> each.check(status, metrics)).toList());
     }
 
-    static SortedMap<String, Double> metrics(TestPlan plan, Verdict verdict, History history) {
-        return MetricsReader.of(verdict.results(), TestScene.of(plan, history));
+    static SortedMap<String, Double> metrics(TestResult result) {
+        return MetricsReader.of(
+                result.verdict().orElseThrow().results(), result.scene().orElseThrow());
     }
 
-    private static CellStatus status(Ending ending) {
-        if (ending instanceof Ending.Valid) {
-            return CellStatus.VALID;
-        }
-        if (ending instanceof Ending.Invalid) {
-            return CellStatus.INVALID;
-        }
-        return ending instanceof Ending.Crashed ? CellStatus.CRASHED : CellStatus.UNKNOWN;
+    TestResult result() {
+        return test.result();
     }
 
     CellStatus status() {
-        return status(result.ending());
+        return BenchResult.status(result().status());
     }
 
     /** The name of the failure, as a hunt would give it; empty unless the test is invalid. */
     String failure() {
-        return status() == CellStatus.INVALID
-                ? FailureKind.of(result.verdict().orElseThrow()).toString()
-                : "";
+        return status() == CellStatus.INVALID ? FailureKind.of(result()).toString() : "";
     }
 
     List<CellRecord.ExpectationResult> missed() {
@@ -65,7 +55,7 @@ record GradedTest(TestResult result, List<CellRecord.ExpectationResult> expectat
 
     /** Whether the test meets the expectations of its cell, or is valid if it has none. */
     boolean hasPassed() {
-        return expectations.isEmpty() ? result.isValid() : missed().isEmpty();
+        return expectations.isEmpty() ? result().isValid() : missed().isEmpty();
     }
 
     ExitCode exitCode() {

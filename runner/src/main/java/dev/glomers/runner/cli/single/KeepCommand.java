@@ -8,7 +8,8 @@ import dev.glomers.bench.regression.RegressionDraft;
 import dev.glomers.bench.regression.RegressionFile;
 import dev.glomers.bench.replay.PlanFlags;
 import dev.glomers.bench.scenario.Scenario;
-import dev.glomers.bench.shrink.FailureCriterion;
+import dev.glomers.bench.session.Session;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.shrink.FailureKind;
 import dev.glomers.bench.shrink.ScenarioRun;
 import dev.glomers.bench.shrink.ShrinkOptions;
@@ -139,10 +140,10 @@ public final class KeepCommand extends SingleTestCommand {
                         && given.events().size() + given.messages().size() <= MAX_LINES)
                 .isPresent();
         if (isSmall) {
-            Recording.ScriptRun run = Recording.runScript(plan, scenario.orElseThrow());
+            Recording recording = new Recording();
+            TestResult run = Session.run(plan, scenario, recording);
             // A line that has no effect now would later look like a change of the program.
-            return Optional.of(
-                            new Failure(FailureCriterion.kindOf(run.outcome()), new ScenarioRun(plan, run.effective())))
+            return Optional.of(new Failure(FailureKind.of(run), new ScenarioRun(plan, recording.effectiveScenario())))
                     .filter(failure -> failure.kind().isFailure());
         }
         ShrinkResult result;
@@ -152,9 +153,7 @@ public final class KeepCommand extends SingleTestCommand {
         if (!(result instanceof ShrinkResult.Shrunk shrunk)) {
             return Optional.empty();
         }
-        TestPlan small = shrunk.smallest().plan();
-        Scenario effective = Recording.effectiveLines(small, shrunk.smallest().scenario());
-        return Optional.of(new Failure(shrunk.kind(), new ScenarioRun(small, effective)));
+        return Optional.of(new Failure(shrunk.kind(), shrunk.smallest().withoutIdleLines()));
     }
 
     private RegressionDraft draft(String bug, ScenarioRun run) throws IOException {

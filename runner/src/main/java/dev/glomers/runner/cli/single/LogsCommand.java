@@ -8,9 +8,9 @@ import dev.glomers.bench.process.tracer.TracerFailure;
 import dev.glomers.bench.replay.InvalidTestException;
 import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.replay.SavedTests;
+import dev.glomers.bench.run.FinishedTest;
 import dev.glomers.bench.run.StoreDetail;
 import dev.glomers.bench.run.TestProgress;
-import dev.glomers.bench.run.TestResult;
 import dev.glomers.bench.run.TestRunner;
 import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.checkers.history.StoreFile;
@@ -171,7 +171,7 @@ public final class LogsCommand extends ArchiveCommand {
             test = test.withPlan(test.plan().with(TestOption.LOG_NET_SEND, true).with(TestOption.LOG_NET_RECV, true));
         }
         // The store goes elsewhere, so that the link to the user's latest test stays as it is.
-        TestResult result = new TestRunner(scratch.path(), StoreDetail.FOR_HUNT, TestProgress.NONE).run(test);
+        FinishedTest result = new TestRunner(scratch.path(), StoreDetail.FOR_HUNT, TestProgress.NONE).run(test);
         Optional<Reproduction> failed = loaded.earlier()
                 .map(earlier -> Reproduction.of(earlier, GradedTest.of(result, List.of())))
                 .filter(reproduction -> reproduction.answer() == Reproduction.Answer.NO);

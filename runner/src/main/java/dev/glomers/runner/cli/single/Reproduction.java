@@ -34,7 +34,7 @@ record Reproduction(Answer answer, String explanation) {
     static Reproduction of(EarlierResult earlier, GradedTest now) {
         Optional<History> before = earlier.history().flatMap(Reproduction::read);
         Optional<History> after = now.result().history();
-        if (before.isPresent() && after.isPresent() && now.result().plan().clock() == TestPlan.Clock.VIRTUAL) {
+        if (before.isPresent() && after.isPresent() && now.test().plan().clock() == TestPlan.Clock.VIRTUAL) {
             return ofHistories(before.get(), after.get(), earlier, now);
         }
         if (earlier.status().isEmpty()) {
@@ -52,7 +52,7 @@ record Reproduction(Answer answer, String explanation) {
             String ending = status == CellStatus.CRASHED ? "ended by a crash" : status.label();
             return new Reproduction(Answer.YES, "Reproduced: the stored test was " + ending + ", too.");
         }
-        String chance = now.result().plan().clock() == TestPlan.Clock.REAL
+        String chance = now.test().plan().clock() == TestPlan.Clock.REAL
                 ? " On the real clock, a seed does not reproduce the timing."
                 : "";
         return new Reproduction(Answer.NO, "Not reproduced: the stored test was " + describe(earlier) + "." + chance);

@@ -3,8 +3,7 @@ package dev.glomers.runner.cli.single;
 import dev.glomers.bench.commandline.ShrinkFlags;
 import dev.glomers.bench.commandline.ShrinkSummary;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.recording.RecordedRun;
-import dev.glomers.bench.shrink.FailureCriterion;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.shrink.FailureKind;
 import dev.glomers.bench.shrink.ShrinkOptions;
 import dev.glomers.bench.shrink.ShrinkResult;
@@ -130,12 +129,12 @@ public final class ShrinkCommand extends SingleTestCommand {
     }
 
     /** What the checkers found in a run, or else the first limit of its cell that it missed. */
-    private FailureKind kind(RecordedRun run, List<Expectation> expectations) {
-        FailureKind found = FailureCriterion.kindOf(run);
-        if (found.isFailure() || expectations.isEmpty() || !(run instanceof RecordedRun.Judged judged)) {
+    private FailureKind kind(TestResult run, List<Expectation> expectations) {
+        FailureKind found = FailureKind.of(run);
+        if (found.isFailure() || expectations.isEmpty() || run.verdict().isEmpty()) {
             return found;
         }
-        SortedMap<String, Double> metrics = GradedTest.metrics(run.plan(), judged.verdict(), run.history());
+        SortedMap<String, Double> metrics = GradedTest.metrics(run);
         for (Expectation expectation : expectations) {
             CellRecord.ExpectationResult result = expectation.check(CellStatus.VALID, metrics);
             // A short test may not have all measurements.

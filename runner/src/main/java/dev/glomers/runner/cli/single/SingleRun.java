@@ -4,10 +4,10 @@ import dev.glomers.bench.divergence.ComparisonText;
 import dev.glomers.bench.divergence.ReplayComparison;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.replay.PreparedTest;
-import dev.glomers.bench.run.Ending;
+import dev.glomers.bench.run.FinishedTest;
 import dev.glomers.bench.run.StoreDetail;
-import dev.glomers.bench.run.TestResult;
 import dev.glomers.bench.run.TestRunner;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.runner.archive.CellDirectory;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.cli.common.ExitCode;
@@ -37,7 +37,7 @@ record SingleRun(
         FirstRun first = runAndPrint(loaded, test);
         GradedTest graded = first.graded();
         Optional<ReplayComparison> comparison = Optional.empty();
-        if (graded.result().plan().clock() == TestPlan.Clock.REAL) {
+        if (graded.test().plan().clock() == TestPlan.Clock.REAL) {
             if (test.recordsSyscalls()) {
                 terminal.text("The test did not run twice, because it had to leave virtual time.", Style.BOLD);
             }
@@ -46,10 +46,10 @@ record SingleRun(
             TestRunner runner = first.runner();
             try (ProgressLine progress = new ProgressLine(terminal, err)) {
                 comparison = Optional.of(
-                        progress.during("Running again", runner::status, () -> runner.runAgain(graded.result())));
+                        progress.during("Running again", runner::status, () -> runner.runAgain(graded.test())));
             }
             new ComparisonScreen(terminal, comparison.get(), first.store())
-                    .print(graded.result().request());
+                    .print(graded.test().request());
             if (format == VerdictFormat.Format.edn && !comparison.get().isReproduced()) {
                 err.println(new ComparisonText(comparison.get()).conclusion());
             }
@@ -82,7 +82,7 @@ record SingleRun(
         TestSummary summary = new TestSummary(terminal, progress);
         Path directory = CellDirectory.create(testsDirectory).toAbsolutePath();
         TestRunner runner = new TestRunner(directory, StoreDetail.ALL, summary);
-        TestResult result;
+        FinishedTest result;
         try (progress) {
             result = progress.during("Running", runner::status, () -> runner.run(test));
         }
@@ -104,9 +104,7 @@ record SingleRun(
             case text -> printNextSteps(run.graded(), run.store(), mayBeShrunk);
             case json -> VerdictJson.print(json, out);
             case edn -> {
-                if (result.ending() instanceof Ending.Crashed crash) {
-                    err.println(Terminal.multiline(crash.message()));
-                }
+                result.earlyEnd().ifPresent(crash -> err.println(Terminal.multiline(crash.fullText())));
                 result.verdict().ifPresent(verdict -> VerdictJson.print(verdict.explain(), out));
             }
         }
@@ -114,14 +112,15 @@ record SingleRun(
 
     private void printNextSteps(GradedTest graded, Path store, boolean mayBeShrunk) {
         VerdictScreen screen = new VerdictScreen(terminal);
-        TestResult result = graded.result();
+        FinishedTest result = graded.test();
         terminal.text("Store: " + store);
         result.request()
                 .scenarioOut()
                 .filter(Files::exists)
                 .ifPresent(file -> screen.hint("Replay its scenario", "replay", file));
         if (!graded.hasPassed()) {
-            screen.hints(FailureHints.of(store, result.plan(), mayBeShrunk && result.isReplayable()));
+            screen.hints(FailureHints.of(
+                    store, result.plan(), mayBeShrunk && graded.result().isReplayable()));
         }
         if (mayBeShrunk
                 && graded.status() == CellStatus.INVALID

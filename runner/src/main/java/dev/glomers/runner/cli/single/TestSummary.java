@@ -2,13 +2,8 @@ package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.basis.BasisText;
 import dev.glomers.bench.check.StoredSpacetime;
-import dev.glomers.bench.explain.UnknownVerdict;
-import dev.glomers.bench.run.Diagnosis;
-import dev.glomers.bench.run.Ending;
 import dev.glomers.bench.run.TestProgress;
-import dev.glomers.bench.run.TestResult;
-import dev.glomers.bench.session.EvidenceGap;
-import dev.glomers.checkers.Anomaly;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Warning;
@@ -63,15 +58,16 @@ final class TestSummary implements TestProgress {
     /** @param store the test's store, as the user can name it */
     void print(GradedTest test, Path store) {
         TestResult result = test.result();
-        result.warnings().summaryTexts().forEach(text -> warnOnce("", text));
-        result.warnings().isolation().forEach(warning -> warnOnce("", warning.text()));
+        result.warnings().stream()
+                .filter(warning -> !test.test().request().notes().contains(warning.text()))
+                .forEach(warning -> warnOnce("", warning.text()));
         result.coverage().lines().forEach(screen::paragraph);
         terminal.println();
         printHeadline(test);
         List<String> reasons = reasons(test, store);
         reasons.stream().filter(reason -> !printed.contains(reason)).forEach(screen::paragraph);
         result.verdict().ifPresent(verdict -> screen.anomalies(verdict.anomalies(), reasons));
-        result.judged().flatMap(TestResult.Judged::basis).ifPresent(basis -> screen.paragraph(BasisText.of(basis)));
+        result.basis().ifPresent(basis -> screen.paragraph(BasisText.of(basis)));
         terminal.println();
     }
 
@@ -92,14 +88,14 @@ final class TestSummary implements TestProgress {
     static List<String> reasons(GradedTest test, Path store) {
         TestResult result = test.result();
         List<String> reasons = new ArrayList<>();
-        if (result.ending() instanceof Ending.Crashed crash) {
-            reasons.add(crash.message());
-            Path log = store.resolve("node-logs").resolve(crash.node() + ".log");
+        result.explanations().forEach(explanation -> reasons.add(explanation.fullText()));
+        if (result.earlyEnd().isPresent()) {
+            Path log =
+                    store.resolve("node-logs").resolve(result.earlyEnd().get().node() + ".log");
             if (log.toFile().length() > 0) {
                 reasons.add("The node's whole output is in " + log);
             }
         }
-        result.judged().ifPresent(judged -> reasons.addAll(reasons(judged)));
         for (CellRecord.ExpectationResult missed : test.missed()) {
             // A verdict other than valid is explained above, and such a test may lack measurements.
             if (result.isValid()
@@ -111,40 +107,5 @@ final class TestSummary implements TestProgress {
             reasons.addAll(StoredSpacetime.costsOfStore(store));
         }
         return reasons;
-    }
-
-    private static List<String> reasons(TestResult.Judged judged) {
-        Diagnosis diagnosis = judged.diagnosis();
-        List<String> reasons = new ArrayList<>();
-        if (!diagnosis.gaps().isEmpty()) {
-            reasons.add(EvidenceGap.describe(diagnosis.gaps()));
-        }
-        diagnosis.missedFaults().forEach(fault -> reasons.add(fault.text()));
-        diagnosis
-                .likelyCause()
-                .map(cause -> withoutFindings(cause, judged))
-                .filter(rest -> !rest.isEmpty())
-                .ifPresent(reasons::add);
-        reasons.addAll(diagnosis.findings());
-        if (judged.verdict().validity() == Validity.UNKNOWN && reasons.isEmpty()) {
-            reasons.add(UnknownVerdict.explain(judged.verdict()));
-        }
-        return reasons;
-    }
-
-    /** A checker's summary often quotes an anomaly that the findings describe too. */
-    private static String withoutFindings(String cause, TestResult.Judged judged) {
-        List<String> findings = judged.diagnosis().findings();
-        if (findings.stream().anyMatch(text -> VerdictScreen.says(text, cause))) {
-            return "";
-        }
-        return judged.verdict().anomalies().stream()
-                .limit(Anomaly.MAX_PER_KIND)
-                .map(Anomaly::explanation)
-                .filter(cause::contains)
-                .filter(words -> findings.stream().anyMatch(text -> VerdictScreen.says(text, words)))
-                .findFirst()
-                .map(words -> cause.replace(words, "").replaceAll(" {2,}", " ").strip())
-                .orElse(cause);
     }
 }

@@ -1,19 +1,18 @@
 package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.judgement.CheckReport;
-import dev.glomers.bench.run.TestResult;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.text.EdnJson;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.advice.ControlCharacters;
+import dev.glomers.checkers.advice.Warning;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.wire.Json;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -26,19 +25,14 @@ final class VerdictJson {
         ObjectNode json = Json.object();
         json.put("verdict", test.status().label());
         json.put("passed", test.hasPassed());
-        json.put("workload", result.plan().workload().name());
-        json.put("seed", result.plan().seed());
-        json.put("clock", result.plan().clock().name().toLowerCase(Locale.ROOT));
+        json.put("workload", test.test().plan().workload().name());
+        json.put("seed", test.test().plan().seed());
+        json.put("clock", test.test().plan().clock().name().toLowerCase(Locale.ROOT));
         json.set("anomalies", anomalies(result.verdict().map(Verdict::anomalies).orElse(List.of())));
         json.set("findings", EdnJson.of(TestSummary.reasons(test, store)));
-        Set<String> warnings = new LinkedHashSet<>(result.request().notes());
-        result.warnings().events().forEach(warning -> warnings.add(warning.text()));
-        for (String text : result.warnings().summaryTexts()) {
-            // A warning from before the test may have got a sentence more.
-            warnings.removeIf(earlier -> text.startsWith(earlier + " "));
-            warnings.add(text);
-        }
-        json.set("warnings", EdnJson.of(List.copyOf(warnings)));
+        json.set(
+                "warnings",
+                EdnJson.of(result.warnings().stream().map(Warning::text).toList()));
         ArrayNode expectations = json.putArray("expectations");
         for (CellRecord.ExpectationResult each : test.expectations()) {
             expectations

@@ -1,4 +1,4 @@
-package dev.glomers.bench.recording;
+package dev.glomers.bench.session;
 
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.TestPlan;

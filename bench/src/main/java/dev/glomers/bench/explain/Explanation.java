@@ -1,0 +1,60 @@
+package dev.glomers.bench.explain;
+
+import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.remark.FaultEffects;
+import java.util.List;
+
+/**
+ * One reason why a test did not pass, or one fact that helps to understand the failure.
+ *
+ * @param node the node to blame; empty if there is no single one
+ * @param text whole sentences, with a fix on the second line if one is known
+ * @param output the last output of a node that crashed, to append to the text; may be empty
+ * @param key what identifies this reason in another run: the label of a gap in the evidence, the name of a fault, or
+ *     the source line of a hang; may be empty
+ * @param ops the operations that show it; may be empty
+ */
+public record Explanation(Kind kind, String node, String text, String output, String key, List<Op> ops) {
+    /** The kinds, in the order in which a result lists them. */
+    public enum Kind {
+        /** The test ended early, because a node crashed or could not begin. */
+        CRASH,
+        /** The test ended early, because a node did not become ready in time. A busy machine can cause this. */
+        LATE_START,
+        /** A node stopped answering for good: its threads are blocked, or it computes without end. */
+        HANG,
+        /** The checkers found no error, but the test gave them too little to check. */
+        MISSING_EVIDENCE,
+        /** The checkers found no error, but a requested fault never affected a node. */
+        MISSED_FAULT,
+        /** What the checkers found, or why they could not decide. */
+        VERDICT,
+        /** What may have caused the failure, such as a race between threads or a lost message. */
+        CAUSE,
+        /** Describes one anomaly, and names its picture in the store. */
+        PICTURE,
+        /** What happened to a value that an anomaly names. */
+        STORY
+    }
+
+    public Explanation {
+        ops = List.copyOf(ops);
+    }
+
+    public Explanation(Kind kind, String node, String text, String key, List<Op> ops) {
+        this(kind, node, text, "", key, ops);
+    }
+
+    public Explanation(Kind kind, String text) {
+        this(kind, "", text, "", List.of());
+    }
+
+    public static Explanation of(FaultEffects.Missed fault) {
+        return new Explanation(Kind.MISSED_FAULT, "", fault.text(), fault.name(), List.of());
+    }
+
+    /** The text, followed by the node's last output. */
+    public String fullText() {
+        return text + output;
+    }
+}

@@ -1,0 +1,50 @@
+package dev.glomers.bench.session;
+
+import dev.glomers.bench.interpreter.Interpreter.OpLog;
+import dev.glomers.bench.sim.NetworkLog;
+import dev.glomers.bench.sim.TestNode.NodeLog;
+import dev.glomers.checkers.advice.Warning;
+import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.picture.Scene;
+import java.io.IOException;
+
+/**
+ * Follows a test while {@link Session#run} runs it, as the store, the message journal and the debugger do. A test may
+ * need several attempts. Each begins with {@link #prepare}, and only the last one counts.
+ */
+public interface SessionObserver extends OpLog, NetworkLog {
+    /** Called before each attempt. The observer forgets the earlier attempts, and says what it needs of this one. */
+    default void prepare(SessionSetup setup) throws IOException {}
+
+    /** Called before the nodes of an attempt start. The session can still be asked after the test has ended. */
+    default void begins(Session session) throws IOException {}
+
+    /** Called when all nodes are ready, and the time of the history begins. */
+    default void timeBegins() {}
+
+    @Override
+    default void op(Op op) {}
+
+    @Override
+    default void line(String line) {}
+
+    default void info(String line) {}
+
+    /** @param node the node that this line of the log is about; may be empty */
+    default void warn(String node, String line) {}
+
+    /** Shows a warning to the user, behind its time: {@code "At 3.2 s: "}. The log already contains it. */
+    default void show(Warning warning, String at) {}
+
+    /** Returns where the lines of a node's log go. Called once for each node, before any starts. */
+    default NodeLog nodeLog(String id) throws IOException {
+        return line -> {};
+    }
+
+    /** Called after the last operation, while the nodes still run. */
+    default void history(History history) throws IOException {}
+
+    /** Called after the nodes have stopped without a crash, and before the checkers run. */
+    default void checkingBegins(Scene scene) throws IOException {}
+}

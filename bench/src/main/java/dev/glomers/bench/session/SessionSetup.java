@@ -1,0 +1,71 @@
+package dev.glomers.bench.session;
+
+import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.scenario.DeliveryRecorder;
+import dev.glomers.bench.sim.EventLoop;
+import dev.glomers.bench.store.Store;
+import java.util.Optional;
+
+/** What the {@linkplain SessionObserver observers} need of one attempt at a test. By default, it runs as fast as it can. */
+public final class SessionSetup {
+    private final TestPlan plan;
+    Isolation isolation;
+    Optional<Store> store = Optional.empty();
+    Optional<EventLoop> loop = Optional.empty();
+    Optional<Driver> driver = Optional.empty();
+    Optional<DeliveryRecorder> deliveries = Optional.empty();
+    boolean recordsSyscalls;
+    boolean wantsAllWarnings;
+    boolean mayLeaveVirtualTime;
+
+    SessionSetup(TestPlan plan, Isolation isolation) {
+        this.plan = plan;
+        this.isolation = isolation;
+    }
+
+    /** The plan of this attempt. Its clock is the real one if an earlier attempt did not end in virtual time. */
+    public TestPlan plan() {
+        return plan;
+    }
+
+    public Isolation isolation() {
+        return isolation;
+    }
+
+    /** Skips the attempts by which an earlier run of the same test has found its isolation. */
+    public void isolate(Isolation known) {
+        isolation = known;
+    }
+
+    /** Keeps the nodes' files, and the stacks of those that hang. Without a store, they are deleted after the test. */
+    public void keepFilesIn(Store directory, boolean withSyscalls) {
+        store = Optional.of(directory);
+        recordsSyscalls = withSyscalls;
+    }
+
+    /** Runs on this event loop, which must be in virtual time, so that the observer can stop between tasks. */
+    public void runOn(EventLoop own) {
+        loop = Optional.of(own);
+    }
+
+    /** Lets a driver decide the operations and faults. The test must have a scenario. */
+    public void driveWith(Driver script) {
+        driver = Optional.of(script);
+    }
+
+    /** Records the delay of each message, which {@link Session#recordScenario} needs. */
+    public DeliveryRecorder recordDeliveries() {
+        deliveries = Optional.of(deliveries.orElseGet(DeliveryRecorder::new));
+        return deliveries.get();
+    }
+
+    /** Also looks for the warnings that cost time: weaknesses of the workload, and oddities of the history. */
+    public void findAllWarnings() {
+        wantsAllWarnings = true;
+    }
+
+    /** Lets a test that does not end in virtual time start again on the wall clock, unless it needs its isolation. */
+    public void allowRealClock() {
+        mayLeaveVirtualTime = true;
+    }
+}
