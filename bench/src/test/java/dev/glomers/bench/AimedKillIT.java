@@ -4,14 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.nemesis.DiskParameters;
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.nemesis.FaultParameters;
 import dev.glomers.bench.nemesis.FaultTiming;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.shrink.FailureCriterion;
 import dev.glomers.bench.shrink.Shrinking;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
+import dev.glomers.checkers.edn.Edn;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -110,10 +111,10 @@ class AimedKillIT {
         Shrinking shrinking = new Shrinking(
                 first.plan(), Optional.of(scenario), FailureCriterion.ONCE, run -> {}, trials -> trials < 30);
 
-        List<DiskParameters> aims = shrinking.run().scenario().events().stream()
+        List<FaultParameters> aims = shrinking.run().scenario().events().stream()
                 .filter(event -> event.f().equals(Fault.KILL.begins()))
-                .map(event -> DiskParameters.of(event.value()))
+                .map(event -> FaultParameters.of(event.value()))
                 .toList();
-        assertEquals(List.of(DiskParameters.NONE.with(DiskParameters.Key.BEFORE_CHANGE, 4)), aims);
+        assertEquals(List.of(new FaultParameters(Edn.map("before-change", 4L))), aims);
     }
 }

@@ -5,8 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.nemesis.DiskParameters;
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.nemesis.FaultParameters;
+import dev.glomers.bench.nemesis.PowerFailure;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.bench.shrink.FailureCriterion;
@@ -152,11 +153,11 @@ class DiskFaultsIT {
                 first.plan(), Optional.of(scenario), FailureCriterion.ONCE, run -> {}, trials -> trials < 36);
 
         assertTrue(shrinking.failure().isPresent());
-        List<DiskParameters> aims = shrinking.run().scenario().events().stream()
+        List<FaultParameters> aims = shrinking.run().scenario().events().stream()
                 .filter(event -> event.f().equals(Fault.POWER_FAILURE.begins()))
-                .map(event -> DiskParameters.of(event.value()))
+                .map(event -> FaultParameters.of(event.value()))
                 .toList();
-        assertEquals(List.of(DiskParameters.NONE.with(DiskParameters.Key.DURING_SYNC, 1)), aims);
+        assertEquals(List.of(FaultParameters.NONE.with(PowerFailure.DURING_SYNC, 1)), aims);
     }
 
     @Test

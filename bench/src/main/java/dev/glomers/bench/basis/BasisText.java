@@ -4,6 +4,7 @@ import dev.glomers.bench.basis.VerdictBasis.Checked;
 import dev.glomers.bench.basis.VerdictBasis.FaultCount;
 import dev.glomers.bench.basis.VerdictBasis.Operations;
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.nemesis.FaultReach;
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.checkers.advice.UnitFormat;
 import java.util.ArrayList;
@@ -104,27 +105,13 @@ public final class BasisText {
 
     private static String fault(FaultCount count) {
         Fault fault = Fault.of(count.fault()).orElse(null);
-        if (fault == null) {
-            return Plural.of(count.times(), count.fault() + " fault");
-        }
         Long messages = count.messages();
-        return switch (fault) {
-            case PARTITION, PARTITION_ONE_WAY -> Plural.of(count.times(), "partition") + dropped(messages);
-            case LOSS -> messages(count, "lost");
-            case DUPLICATE -> messages(count, "duplicated");
-            case SLOW -> messages(count, "delayed");
-            case RESET -> Plural.of(count.times(), "connection reset");
-            case PAUSE -> Plural.of(count.times(), "pause");
-            case KILL -> Plural.of(count.times(), "kill");
-            case POWER_FAILURE -> Plural.of(count.times(), "power failure");
-            case DISK_FULL -> Plural.of(count.times(), "full disk");
-            case DISK_ERROR -> Plural.of(count.times(), "I/O error");
-            case DISK_SLOW -> Plural.of(count.times(), "slow disk");
-            case BIT_FLIP -> Plural.of(count.times(), "flipped bit");
-            case TRUNCATION -> Plural.of(count.times(), "truncated file");
-            case CLOCK_JUMP -> Plural.of(count.times(), "clock jump");
-            case MEMBERSHIP -> Plural.of(count.times(), "membership change");
-        };
+        if (fault != null && fault.reach() != FaultReach.MESSAGES) {
+            return Plural.of(count.times(), fault.noun()) + dropped(messages);
+        }
+        return fault == null || messages == null
+                ? Plural.of(count.times(), count.fault() + " fault")
+                : Plural.of(messages, fault.noun());
     }
 
     private static String dropped(@Nullable Long messages) {
@@ -132,13 +119,6 @@ public final class BasisText {
             return "";
         }
         return " that dropped " + (messages == 0 ? "no messages" : Plural.of(messages, "message"));
-    }
-
-    private static String messages(FaultCount count, String fate) {
-        Long messages = count.messages();
-        return messages == null
-                ? Plural.of(count.times(), count.fault() + " fault")
-                : Plural.of(messages, fate + " message");
     }
 
     /** The second sentence, with a space before it. Empty if nothing is missing. */

@@ -4,18 +4,18 @@ import dev.glomers.bench.basis.VerdictBasis.Checked;
 import dev.glomers.bench.basis.VerdictBasis.FaultCount;
 import dev.glomers.bench.basis.VerdictBasis.Operations;
 import dev.glomers.bench.nemesis.Fault;
-import dev.glomers.bench.sim.DiskEvent;
+import dev.glomers.bench.nemesis.FaultEffects;
+import dev.glomers.bench.nemesis.FaultReach;
+import dev.glomers.bench.nemesis.FaultTrait;
 import dev.glomers.bench.sim.NetworkStats;
 import dev.glomers.bench.workload.CheckScope;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
-import dev.glomers.checkers.picture.FaultKind;
-import dev.glomers.checkers.remark.FaultEffects;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -77,45 +77,20 @@ public record TestEvidence(History history, int nodes, Optional<NetworkStats> ne
     }
 
     private List<FaultCount> faults() {
-        SortedMap<String, Long> times = new TreeMap<>();
-        for (Op op : history.nemesisOps()) {
-            String fault = FaultKind.of(op.f()).name();
-            long errors = DiskEvent.of(op).stream()
-                    .filter(event -> event.kind().isError())
-                    .count();
-            if (errors > 0) {
-                times.merge(Fault.DISK_ERROR.label(), errors, Long::sum);
-            }
-            if (!fault.equals(Fault.DISK_ERROR.label()) && hitsNode(op, fault)) {
-                boolean isPartition = Fault.of(fault).filter(Fault::isPartition).isPresent();
-                times.merge(isPartition ? Fault.PARTITION.label() : fault, 1L, Long::sum);
+        FaultEffects effects = new FaultEffects(history);
+        SortedMap<String, FaultCount> counts = new TreeMap<>();
+        for (Fault fault : Fault.values()) {
+            long times = effects.count(fault, nodes == 0 ? Integer.MAX_VALUE : nodes);
+            OptionalLong hit = network.map(fault.definition()::countMessages).orElse(OptionalLong.empty());
+            Long messages = hit.isPresent() ? hit.getAsLong() : null;
+            // A fault of messages took effect if, and only if, it hit one. Scenarios cause it without the nemesis.
+            if (fault.reach() == FaultReach.MESSAGES && messages != null ? messages > 0 : times > 0) {
+                // The network does not tell which kind of partition has dropped a message.
+                String label = (fault.has(FaultTrait.PARTITIONS) ? Fault.PARTITION : fault).label();
+                long earlier = counts.containsKey(label) ? counts.get(label).times() : 0;
+                counts.put(label, new FaultCount(label, earlier + times, messages));
             }
         }
-        SortedMap<String, Long> messages = new TreeMap<>();
-        network.ifPresent(stats -> {
-            Map<String, Long> ofMessageFaults = new TreeMap<>();
-            ofMessageFaults.put(Fault.LOSS.label(), stats.lost());
-            ofMessageFaults.put(Fault.DUPLICATE.label(), stats.duplicated());
-            ofMessageFaults.put(Fault.SLOW.label(), stats.delayed());
-            // Such a fault took effect if, and only if, it hit a message. Scenarios cause it without the nemesis.
-            ofMessageFaults.forEach((fault, count) -> {
-                if (count == 0) {
-                    times.remove(fault);
-                } else {
-                    times.putIfAbsent(fault, 0L);
-                }
-            });
-            messages.putAll(ofMessageFaults);
-            messages.put(Fault.PARTITION.label(), stats.dropped());
-        });
-        List<FaultCount> faults = new ArrayList<>();
-        times.forEach((fault, count) -> faults.add(new FaultCount(fault, count, messages.get(fault))));
-        return faults;
-    }
-
-    private boolean hitsNode(Op op, String fault) {
-        return new FaultEffects(History.part(List.of(op)))
-                .missed(List.of(fault), nodes == 0 ? Integer.MAX_VALUE : nodes)
-                .isEmpty();
+        return List.copyOf(counts.values());
     }
 }

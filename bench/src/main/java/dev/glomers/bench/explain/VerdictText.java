@@ -11,7 +11,7 @@ import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.picture.Scene;
-import dev.glomers.checkers.remark.Remarks;
+import dev.glomers.checkers.remark.HistoryWarnings;
 import dev.glomers.checkers.remark.UnsentValues;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,7 +93,7 @@ public final class VerdictText {
             return details;
         }
         // Values that came back in another form explain why others seem to be lost.
-        history.flatMap(ops -> UnsentValues.remark(ops).or(() -> Remarks.onMismatchedAnswers(ops)))
+        history.flatMap(ops -> UnsentValues.remark(ops).or(() -> HistoryWarnings.onMismatchedAnswers(ops)))
                 .ifPresent(details::add);
         if (details.isEmpty() && ResultMap.isInvalid(workload) && hasSilentNetwork()) {
             details.add(silentNetwork());

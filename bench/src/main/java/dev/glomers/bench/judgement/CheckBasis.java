@@ -15,8 +15,8 @@ import dev.glomers.checkers.IndependentChecker;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.remark.HistoryWarnings;
 import dev.glomers.checkers.remark.MalformedReplies;
-import dev.glomers.checkers.remark.Remarks;
 import dev.glomers.checkers.remark.UncheckedAnomalies;
 import dev.glomers.checkers.remark.UnsentValues;
 import java.nio.file.Path;
@@ -225,7 +225,7 @@ record CheckBasis(
         Optional<StoredOptions> storedOptions = history.asked().filter(test -> test.concurrency() > 0);
         List<String> nodes = storedOptions.map(StoredOptions::nodes).orElse(List.of());
         int clients = storedOptions.map(StoredOptions::concurrency).orElse(1);
-        warnings.addAll(Remarks.onSilence(history.history(), nodes, clients));
+        warnings.addAll(HistoryWarnings.onSilence(history.history(), nodes, clients));
         History ops = history.history();
         // Fixes are for those who write nodes. Only a store shows that the history is that of such a node.
         boolean isOfNodes = history.asked().isPresent();
@@ -234,7 +234,7 @@ record CheckBasis(
             (isOfNodes ? UnsentValues.remark(ops) : UnsentValues.withoutFix(ops)).ifPresent(warnings::add);
             Checkers.nothingJudged(name, ops).ifPresent(warnings::add);
         }
-        Remarks.onFewResults(ops).ifPresent(warnings::add);
+        HistoryWarnings.onFewResults(ops).ifPresent(warnings::add);
         // The checkers of Maelstrom's other workloads get the ops of one key at a time.
         boolean seesKeys = name.equals("lin-kv") || !Checkers.workloads().contains(name);
         UncheckedAnomalies unchecked = new UncheckedAnomalies(seesKeys ? ops : history.values(), core);

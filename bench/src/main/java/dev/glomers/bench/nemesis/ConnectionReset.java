@@ -1,52 +1,67 @@
 package dev.glomers.bench.nemesis;
 
-import dev.glomers.bench.generator.Generator;
-import dev.glomers.bench.generator.Generators;
-import dev.glomers.bench.generator.Plan;
-import dev.glomers.bench.nemesis.Faults.Nemesis;
+import dev.glomers.bench.nemesis.FaultDefinition.NoEffect;
 import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.Network;
+import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * Resets the connections between some nodes and others. This takes no time, so the op that ends the fault follows at
  * once and does nothing. The value of the completed op that begins it is {@code {node :reset}}, or
  * {@code :not-connected}.
  */
-record ConnectionReset(Network network, List<Victims.Link> links, Targets targets) implements Nemesis {
-    static Faults faults(Network network, Victims victims, double intervalSeconds, Seed seed) {
-        Targets targets = new Targets(victims.of(Fault.RESET), seed.fork("targets").stream());
-        Generator begin = Generators.drawn(
-                seed.fork("kind"),
-                draw -> Plan.nemesis(
-                        Fault.RESET.begins(),
-                        victims.isLimited(Fault.RESET) ? targets.drawNonEmpty(draw) : Targets.draw(draw)));
-        Plan end = Plan.nemesis(Fault.RESET.ends(), null);
-        Nemesis nemesis = new ConnectionReset(network, victims.links(Fault.RESET), targets);
-        Map<String, Nemesis> nemeses = new LinkedHashMap<>();
-        nemeses.put(Fault.RESET.begins(), nemesis);
-        nemeses.put(Fault.RESET.ends(), (op, done) -> done.accept(Keyword.of("over")));
-        return new Faults(
-                Generators.flipFlop(
-                        Generators.stagger(seed.fork("interval"), intervalSeconds, begin), Generators.repeat(end)),
-                Generators.once(end),
-                nemeses);
+final class ConnectionReset implements FaultDefinition {
+    private static final Keyword RESET = Keyword.of("reset");
+    private static final Keyword NOT_CONNECTED = Keyword.of("not-connected");
+
+    @Override
+    public FaultProfile profile() {
+        return FaultProfile.of("reset", "connection reset", FaultReach.LINKS, FaultTrait.DEPENDS_ON_NODES);
     }
 
     @Override
-    public void invoke(Op op, Consumer<Object> done) {
-        List<String> hit = targets.of(op.value());
+    public Faults create(Fault fault, FaultContext test, Seed seed) {
+        Victims victims = test.victims();
+        Targets targets = new Targets(victims.of(fault), seed.fork("targets").stream());
+        return Faults.momentary(
+                fault,
+                test.intervalSeconds(),
+                seed,
+                draw -> targets.draw(victims.isLimited(fault), draw),
+                (op, done) -> done.accept(reset(test.network(), victims.links(fault), targets.of(op.value()))));
+    }
+
+    private static Map<String, Keyword> reset(Network network, List<Victims.Link> links, List<String> hit) {
         Set<String> reset = network.connections()
                 .reset((one, other) -> links.stream().anyMatch(link -> link.joins(one, other))
                         && (hit.contains(one) || hit.contains(other)));
         Map<String, Keyword> results = new LinkedHashMap<>();
-        hit.forEach(id -> results.put(id, Keyword.of(reset.contains(id) ? "reset" : "not-connected")));
-        done.accept(results);
+        hit.forEach(id -> results.put(id, reset.contains(id) ? RESET : NOT_CONNECTED));
+        return results;
+    }
+
+    @Override
+    public AimedOp aim(Fault fault, Aim aim) {
+        return aim.atNodes(fault, kind -> kind);
+    }
+
+    @Override
+    public boolean hasStruck(Op completion) {
+        return NodeResults.of(completion).contains(RESET);
+    }
+
+    @Override
+    public Optional<NoEffect> explainNoEffect(List<Op> completions) {
+        Advice reason = new Advice("no node had a TCP connection to another", "leave out this fault");
+        return NodeResults.anyIs(completions, NOT_CONNECTED)
+                ? Optional.of(new NoEffect(reason, false))
+                : Optional.empty();
     }
 }

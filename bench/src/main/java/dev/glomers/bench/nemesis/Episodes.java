@@ -95,11 +95,11 @@ public final class Episodes implements NetworkLog {
         this.loop = loop;
         this.kinds = kinds.stream()
                 .distinct()
-                .filter(fault -> fault.messageFaults().isEmpty())
+                .filter(fault -> fault.reach() != FaultReach.MESSAGES)
                 .toList();
         this.background = kinds.stream()
                 .distinct()
-                .filter(fault -> !fault.messageFaults().isEmpty())
+                .filter(fault -> fault.reach() == FaultReach.MESSAGES)
                 .toList();
         this.victims = victims;
         this.intervalNanos = intervalNanos;
@@ -119,11 +119,11 @@ public final class Episodes implements NetworkLog {
         return context -> next == null ? Step.pending() : next.plan().fill(context, steps());
     }
 
-    public Nemesis of(Nemesis nemesis, DiskControl disks) {
+    public Nemesis of(Nemesis nemesis, FaultContext test) {
         return (op, done) -> {
             if (op.f().equals(AWAIT)) {
                 await(() -> {
-                    next = choose(new Aim(victims, disks, leader, random));
+                    next = choose(test);
                     done.accept(AWAIT);
                 });
                 return;
@@ -222,37 +222,38 @@ public final class Episodes implements NetworkLog {
         return Math.max(0, Math.min(nanos, endNanos - loop.nowNanos()));
     }
 
-    private AimedOp choose(Aim aim) {
+    private AimedOp choose(FaultContext test) {
         if (!switches.isEmpty()) {
-            return switchBackground(switches.removeFirst(), aim);
+            return switchBackground(switches.removeFirst(), test);
         }
         List<Fault> possible = kinds.stream()
                 .filter(fault -> endsByNode(fault) || active.stream().noneMatch(op -> op.fault() == fault))
                 .toList();
         if (active.isEmpty() || faultsLeft > 0 && !possible.isEmpty() && random.nextBoolean()) {
-            return begin(possible.get(random.nextInt(possible.size())), aim);
+            return begin(possible.get(random.nextInt(possible.size())), test);
         }
         return end(active.remove(random.nextInt(active.size())));
     }
 
-    private AimedOp switchBackground(Fault fault, Aim aim) {
+    private AimedOp switchBackground(Fault fault, FaultContext test) {
         if (activeBackground.remove(fault)) {
             return new AimedOp(fault, Plan.nemesis(fault.ends(), null), Optional.empty(), List.of());
         }
         activeBackground.add(fault);
-        return aim.begin(fault, cues.node(), List.of());
+        return fault.definition().aim(fault, new Aim(test, leader, random, cues.node(), List.of()));
     }
 
     private static boolean endsByNode(Fault fault) {
-        return fault == Fault.KILL || fault == Fault.PAUSE;
+        return fault.has(FaultTrait.ENDS_BY_NODE);
     }
 
-    private AimedOp begin(Fault fault, Aim aim) {
+    private AimedOp begin(Fault fault, FaultContext test) {
         faultsLeft--;
         List<String> affected =
                 active.stream().flatMap(op -> op.nodes().stream()).toList();
-        AimedOp op = aim.begin(fault, cues.node(), affected);
-        if (op.nodes().size() == 1 && (endsByNode(fault) || fault.isPartition() || fault == Fault.POWER_FAILURE)) {
+        AimedOp op = fault.definition().aim(fault, new Aim(test, leader, random, cues.node(), affected));
+        if (op.nodes().size() == 1
+                && (endsByNode(fault) || fault.has(FaultTrait.PARTITIONS) || fault.has(FaultTrait.TAKES_NODES_DOWN))) {
             deposed = leader.among(victims.all()).filter(op.nodes()::contains);
         }
         if (!endsByNode(fault)) {
@@ -297,8 +298,7 @@ public final class Episodes implements NetworkLog {
             return false;
         }
         for (AimedOp op : active) {
-            if ((op.fault() == Fault.KILL || op.fault() == Fault.POWER_FAILURE)
-                    && op.nodes().contains(node)) {
+            if (op.fault().has(FaultTrait.TAKES_NODES_DOWN) && op.nodes().contains(node)) {
                 return true;
             }
         }

@@ -61,12 +61,12 @@ public record FaultScopes(Map<Fault, List<Scope>> scopes) {
 
     /** Whether this fault can be kept to a link. */
     public static boolean isOfLinks(Fault fault) {
-        return fault.isPartition() || fault == Fault.RESET;
+        return fault.reach() == FaultReach.LINKS;
     }
 
     /** Whether this fault can be kept to some roles. */
     public static boolean isOfRoles(Fault fault) {
-        return fault != Fault.MEMBERSHIP && fault.messageFaults().isEmpty();
+        return fault.reach() == FaultReach.NODES || isOfLinks(fault);
     }
 
     /** Returns empty if the text is malformed, or gives a fault a scope that it cannot have. */

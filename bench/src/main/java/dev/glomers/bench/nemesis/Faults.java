@@ -4,16 +4,17 @@ import dev.glomers.bench.generator.Generator;
 import dev.glomers.bench.generator.Generators;
 import dev.glomers.bench.generator.Plan;
 import dev.glomers.bench.random.Seed;
-import dev.glomers.bench.sim.Network;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Faults: a generator begins and ends them, a final one ends all before the final ops, and a nemesis for each function
@@ -22,49 +23,44 @@ import java.util.function.Function;
 public record Faults(Generator generator, Generator finalGenerator, Map<String, Nemesis> nemeses) {
 
     /**
-     * Creates faults by their names, each with its own schedule, with this mean time between ops; only {@code kill} and
-     * {@code pause} share one, as in Jepsen. Each has its own fork of the seed, so that another fault does not change
-     * it. Throws an IllegalArgumentException if a name is unknown.
+     * Creates these faults, each with its own schedule, except for those that {@linkplain FaultTrait#ENDS_BY_NODE share
+     * one}. Each has its own fork of the seed, so that another fault does not change it.
      */
-    public static Faults create(
-            Set<String> labels,
-            Network network,
-            NodeControl control,
-            DiskControl disks,
-            Victims victims,
-            double intervalSeconds,
-            Seed seed) {
-        List<String> nodes = victims.all();
-        Set<Fault> chosen = Fault.among(labels);
+    public static Faults create(Collection<Fault> chosen, FaultContext test) {
         List<Faults> parts = new ArrayList<>();
-        for (Fault fault : chosen) {
-            Seed own = seed.fork(fault.label());
-            switch (fault) {
-                case PARTITION, PARTITION_ONE_WAY ->
-                    parts.add(Partition.faults(fault, network, victims, intervalSeconds, own));
-                case RESET -> parts.add(ConnectionReset.faults(network, victims, intervalSeconds, own));
-                case POWER_FAILURE, DISK_ERROR, DISK_SLOW, BIT_FLIP, TRUNCATION ->
-                    parts.add(DiskNemesis.faults(fault, disks, victims, intervalSeconds, own));
-                case DISK_FULL, CLOCK_JUMP ->
-                    parts.add(NodeNemesis.ofMachines(fault, control, victims, intervalSeconds, own));
-                case PAUSE, KILL, MEMBERSHIP -> {
-                    // The first two share a schedule. Nodes join last, since all others must run then.
-                }
-                default -> parts.add(PacketNemesis.faults(fault, network, nodes, intervalSeconds, own));
+        List<Fault> sharing = new ArrayList<>();
+        List<Faults> ofMembers = new ArrayList<>();
+        for (Fault fault : new TreeSet<>(chosen)) {
+            if (fault.has(FaultTrait.ENDS_BY_NODE)) {
+                sharing.add(fault);
+            } else {
+                Faults own = fault.definition().create(fault, test, test.seed().fork(fault.label()));
+                (fault.reach() == FaultReach.MEMBERS ? ofMembers : parts).add(own);
             }
         }
-        if (chosen.contains(Fault.PAUSE) || chosen.contains(Fault.KILL)) {
-            parts.add(NodeNemesis.ofNodes(chosen, control, disks, victims, intervalSeconds, seed.fork("nodes")));
+        if (!sharing.isEmpty()) {
+            parts.add(NodeNemesis.sharingSchedule(sharing, test, test.seed().fork("nodes")));
         }
-        if (chosen.contains(Fault.MEMBERSHIP)) {
-            parts.add(MembershipNemesis.faults(control, nodes, intervalSeconds, seed.fork(Fault.MEMBERSHIP.label())));
-        }
-        return compose(parts, seed.fork("any"));
+        // Nodes join last, since all others must run then.
+        parts.addAll(ofMembers);
+        return compose(parts, test.seed().fork("any"));
+    }
+
+    /** Begins a fault at random intervals, and ends it as soon as that op is complete. The end does nothing. */
+    static Faults momentary(
+            Fault fault, double intervalSeconds, Seed seed, Function<Seed, @Nullable Object> value, Nemesis nemesis) {
+        Plan end = Plan.nemesis(fault.ends(), null);
+        Generator begin = Generators.drawn(seed.fork("kind"), draw -> Plan.nemesis(fault.begins(), value.apply(draw)));
+        Map<String, Nemesis> nemeses = new LinkedHashMap<>();
+        nemeses.put(fault.begins(), nemesis);
+        nemeses.put(fault.ends(), (op, done) -> done.accept(Keyword.of("over")));
+        Generator staggered = Generators.stagger(seed.fork("interval"), intervalSeconds, begin);
+        return new Faults(Generators.flipFlop(staggered, Generators.repeat(end)), Generators.once(end), nemeses);
     }
 
     /** Begins and ends a fault in turns, at random intervals. Draws the value of each op that begins it. */
     static Faults alternating(
-            Fault fault, double intervalSeconds, Seed seed, Function<Seed, Object> value, Nemesis nemesis) {
+            Fault fault, double intervalSeconds, Seed seed, Function<Seed, @Nullable Object> value, Nemesis nemesis) {
         Plan end = Plan.nemesis(fault.ends(), null);
         Generator begin = Generators.drawn(seed.fork("kind"), draw -> Plan.nemesis(fault.begins(), value.apply(draw)));
         Map<String, Nemesis> nemeses = new LinkedHashMap<>();

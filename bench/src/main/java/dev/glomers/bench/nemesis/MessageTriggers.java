@@ -149,7 +149,9 @@ public final class MessageTriggers implements NetworkLog {
         String node = hit;
         boolean isPair = op.value() instanceof List<?> pair && ONE.equals(pair.get(0));
         // A corruption must stay within the nodes that may be corrupted.
-        boolean corrupts = Fault.begunBy(op.f()).filter(Fault::corruptsFiles).isPresent();
+        boolean corrupts = Fault.begunBy(op.f())
+                .filter(kind -> kind.has(FaultTrait.CORRUPTS_FILES))
+                .isPresent();
         if (node == null || corrupts || !(isPair || ONE.equals(op.value()))) {
             return op;
         }
@@ -161,7 +163,7 @@ public final class MessageTriggers implements NetworkLog {
         if (node == null) {
             return op;
         }
-        if (fault != null && fault.isPartition()) {
+        if (fault != null && fault.has(FaultTrait.PARTITIONS)) {
             Optional<Boolean> inbound =
                     op.value() instanceof List<?> pair ? Optional.of(Partition.isInbound(pair)) : Optional.empty();
             return (victims.isLimited(fault)

@@ -1,5 +1,7 @@
 package dev.glomers.bench.nemesis;
 
+import dev.glomers.bench.sim.EventLoop;
+import dev.glomers.bench.sim.TestNode;
 import dev.glomers.checkers.edn.Keyword;
 import java.time.Duration;
 import java.util.List;
@@ -12,15 +14,17 @@ public interface NodeControl {
     /** The nodes that are members at the beginning; empty if the members never change. */
     Optional<List<String>> initialMembers();
 
+    EventLoop loop();
+
+    TestNode node(String id);
+
     /**
-     * Begins or ends a fault of a node, or of its machine. Accepts nodes in any state, since faults mostly end for all
-     * nodes.
+     * Starts a node, unless it is running.
      *
-     * @param done takes the result for the history, such as {@code :killed}, {@code :already-running} or
-     *     {@code :not-supported}: once, now or when a node that starts has answered {@code init}, or its time is over.
-     *     A node that failed to start is not running
+     * @param done takes the result for the history, such as {@code :started} or {@code :already-running}: once, now or
+     *     when the node has answered {@code init}, or its time is over. A node that failed to start is not running
      */
-    void change(String id, Fault fault, boolean begins, Consumer<Keyword> done);
+    void start(String id, Consumer<Keyword> done);
 
     /**
      * Sends a node a request, and passes on the reply's body; empty if there is none in time. A later reply is no
@@ -28,5 +32,6 @@ public interface NodeControl {
      */
     void ask(String id, ObjectNode request, Duration timeout, Consumer<Optional<ObjectNode>> done);
 
-    void after(Duration delay, Runnable task);
+    /** Tells the user that something could not be done to a node. */
+    void warn(String id, String text);
 }

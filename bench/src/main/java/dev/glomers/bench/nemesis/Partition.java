@@ -2,12 +2,16 @@ package dev.glomers.bench.nemesis;
 
 import dev.glomers.bench.nemesis.Faults.Nemesis;
 import dev.glomers.bench.random.Seed;
-import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.Network.Blockade;
+import dev.glomers.bench.sim.NetworkStats;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -25,98 +29,106 @@ import org.jspecify.annotations.Nullable;
  * @see <a
  *     href="https://github.com/jepsen-io/jepsen/blob/main/jepsen/src/jepsen/nemesis/combined.clj">jepsen.nemesis.combined</a>
  */
-record Partition(Fault fault, Blockade blockade, Victims victims, RandomGenerator random) implements Nemesis {
+record Partition(boolean isOneWay) implements FaultDefinition {
+    static final Partition BOTH_WAYS = new Partition(false);
+    static final Partition ONE_WAY = new Partition(true);
+
     private static final List<Keyword> KINDS = List.of(
             Keyword.of("one"), Keyword.of("minority-third"), Keyword.of("majority"), Keyword.of("majorities-ring"));
     private static final List<Keyword> PARTS =
             List.of(Keyword.of("one"), Keyword.of("minority-third"), Keyword.of("majority"));
 
     /** Maelstrom lacks these two shapes, so only {@link Episodes} and scenarios use them. */
-    static final Keyword LINK = Keyword.of("link");
+    private static final Keyword LINK = Keyword.of("link");
 
-    static final Keyword BRIDGE = Keyword.of("bridge");
+    private static final Keyword BRIDGE = Keyword.of("bridge");
 
     private static final Keyword INBOUND = Keyword.of("inbound");
     private static final List<Keyword> DIRECTIONS = List.of(INBOUND, Keyword.of("outbound"));
 
-    static Faults faults(Fault fault, Network network, Victims victims, double intervalSeconds, Seed seed) {
-        return Faults.alternating(
-                fault,
-                intervalSeconds,
-                seed,
-                draw -> fault == Fault.PARTITION
-                        ? KINDS.get(draw.below(KINDS.size()))
-                        : List.of(
-                                PARTS.get(draw.fork("part").below(PARTS.size())),
-                                DIRECTIONS.get(draw.fork("direction").below(DIRECTIONS.size()))),
-                new Partition(fault, network.addBlockade(), victims, seed.fork("grudge").stream()));
+    private static final Keyword ISOLATED = Keyword.of("isolated");
+
+    /** The shapes of partitions, each as often as it is drawn. */
+    private static final List<Keyword> SHAPES =
+            List.of(Targets.ONE, Targets.ONE, Targets.ONE, Targets.MAJORITY, Targets.MAJORITY, LINK, LINK, BRIDGE);
+
+    @Override
+    public FaultProfile profile() {
+        return isOneWay
+                ? FaultProfile.of("partition-one-way", "one-way partition", FaultReach.LINKS, FaultTrait.PARTITIONS)
+                : FaultProfile.of(
+                        "partition", "partition", FaultReach.LINKS, FaultTrait.PARTITIONS, FaultTrait.IN_MAELSTROM);
     }
 
-    /** The values of the ops that begin such a partition, as EDN. */
-    static List<String> kinds(Fault fault) {
-        return fault == Fault.PARTITION
-                ? Stream.concat(KINDS.stream(), Stream.of(LINK, BRIDGE))
-                        .map(Edn::write)
-                        .toList()
-                : Stream.concat(PARTS.stream(), Stream.of(LINK))
+    @Override
+    public List<String> forms() {
+        return isOneWay
+                ? Stream.concat(PARTS.stream(), Stream.of(LINK))
                         .flatMap(part -> DIRECTIONS.stream().map(direction -> Edn.write(List.of(part, direction))))
+                        .toList()
+                : Stream.concat(KINDS.stream(), Stream.of(LINK, BRIDGE))
+                        .map(Edn::write)
                         .toList();
     }
 
     @Override
-    public void invoke(Op op, Consumer<Object> done) {
-        if (op.f().equals(fault.ends())) {
-            blockade.heal();
-            done.accept(Keyword.of("network-healed"));
-            return;
+    public Optional<String> problem(@Nullable Object value, boolean hasTarget) {
+        return hasTarget ? Optional.empty() : FaultDefinition.super.problem(value, false);
+    }
+
+    @Override
+    public Faults create(Fault fault, FaultContext test, Seed seed) {
+        Cuts cuts = new Cuts(fault, test.network().addBlockade(), test.victims(), seed.fork("grudge").stream());
+        return Faults.alternating(fault, test.intervalSeconds(), seed, this::draw, cuts);
+    }
+
+    private Object draw(Seed seed) {
+        return isOneWay
+                ? List.of(seed.fork("part").oneOf(PARTS), seed.fork("direction").oneOf(DIRECTIONS))
+                : seed.oneOf(KINDS);
+    }
+
+    /** A shape that the cluster or the fault's scope does not allow becomes the isolation of the node. */
+    @Override
+    public AimedOp aim(Fault fault, Aim aim) {
+        Victims victims = aim.test().victims();
+        RandomGenerator random = aim.random();
+        String node = aim.node(victims.of(fault));
+        boolean dropsInbound = !isOneWay || random.nextBoolean();
+        boolean dropsOutbound = !isOneWay || !dropsInbound;
+        List<String> all = victims.all();
+        boolean hasHalves = all.size() > 3 && !victims.isLimited(fault);
+        Keyword wanted = SHAPES.get(random.nextInt(SHAPES.size()));
+        if (wanted.equals(BRIDGE) && hasHalves && !isOneWay) {
+            return AimedOp.of(fault, wanted, Grudge.bridge(all, random), List.of());
         }
-        Grudge grudge = op.value() instanceof Grudge given
-                ? given
-                : victims.isLimited(fault)
-                        ? limited(op)
-                        : op.value() instanceof List<?> oneWay ? oneWay(oneWay) : grudge(op);
-        grudge.drops().forEach((receiver, senders) -> senders.forEach(sender -> blockade.drop(sender, receiver)));
-        done.accept(List.of(Keyword.of("isolated"), grudge.drops()));
+        boolean isHalf = wanted.equals(Targets.MAJORITY) && hasHalves;
+        List<String> part = isHalf ? aim.group(node, all, all.size() / 2) : List.of(node);
+        Keyword shape = isHalf ? Targets.MAJORITY : Targets.ONE;
+        Grudge grudge = victims.isolating(fault, part, dropsInbound, dropsOutbound);
+        List<String> peers = Targets.shuffled(grudge.peersOf(node), random);
+        if (wanted.equals(LINK) && peers.size() > 1) {
+            // A follower's link with the leader carries the most.
+            String peer = random.nextBoolean() ? aim.leader().among(peers).orElse(peers.get(0)) : peers.get(0);
+            shape = LINK;
+            grudge = grudge.within(List.of(node, peer));
+            // The node still reaches the others.
+            part = List.of();
+        }
+        return AimedOp.of(fault, isOneWay ? List.of(shape, DIRECTIONS.get(dropsInbound ? 0 : 1)) : shape, grudge, part);
     }
 
-    /** Cuts off one of the nodes that the fault may hit, or else a random part of them, which may be all. */
-    private Grudge limited(Op op) {
-        List<?> oneWay = op.value() instanceof List<?> pair ? pair : null;
-        boolean isOne = Targets.ONE.equals(oneWay == null ? op.value() : oneWay.get(0));
-        List<String> hit = new Targets(victims.of(fault), random).of(isOne ? Targets.ONE : null);
-        return victims.isolating(fault, hit, oneWay == null || isInbound(oneWay), oneWay == null || !isInbound(oneWay));
+    @Override
+    public boolean hasStruck(Op completion) {
+        return ISOLATED.equals(Edn.at(completion.value(), 0))
+                && Edn.at(completion.value(), 1) instanceof Map<?, ?> drops
+                && drops.values().stream()
+                        .anyMatch(senders -> senders instanceof Collection<?> some && !some.isEmpty());
     }
 
-    private Grudge grudge(Op op) {
-        List<String> nodes = victims.all();
-        return switch (name(op.value())) {
-            case "one" -> Grudge.one(nodes, random);
-            case "minority-third" -> Grudge.minorityThird(nodes, random);
-            case "majority" -> Grudge.majority(nodes, random);
-            case "majorities-ring" -> Grudge.majoritiesRing(nodes, random);
-            case "link" -> Grudge.one(anyLink(), random);
-            case "bridge" -> Grudge.bridge(nodes, random);
-            default -> throw new IllegalStateException("no such kind of partition: " + op.value());
-        };
-    }
-
-    private Grudge oneWay(List<?> partAndDirection) {
-        List<String> nodes = LINK.equals(partAndDirection.get(0)) ? anyLink() : victims.all();
-        int size = switch (name(partAndDirection.get(0))) {
-            case "one", "link" -> 1;
-            case "minority-third" -> (nodes.size() - 1) / 3;
-            case "majority" -> nodes.size() / 2;
-            default -> throw new IllegalStateException("no such part: " + partAndDirection);
-        };
-        return Grudge.oneWay(nodes, size, isInbound(partAndDirection), random);
-    }
-
-    private List<String> anyLink() {
-        return Targets.shuffled(victims.all(), random).stream().limit(2).toList();
-    }
-
-    static Keyword direction(boolean isInbound) {
-        return DIRECTIONS.get(isInbound ? 0 : 1);
+    @Override
+    public OptionalLong countMessages(NetworkStats network) {
+        return OptionalLong.of(network.dropped());
     }
 
     /** Whether the part does not receive messages of the others. If false, the others don't receive its messages. */
@@ -126,5 +138,61 @@ record Partition(Fault fault, Blockade blockade, Victims victims, RandomGenerato
 
     private static String name(@Nullable Object value) {
         return value instanceof Keyword keyword ? keyword.name() : "";
+    }
+
+    /** Cuts and heals the links of one test. */
+    private record Cuts(Fault fault, Blockade blockade, Victims victims, RandomGenerator random) implements Nemesis {
+        @Override
+        public void invoke(Op op, Consumer<Object> done) {
+            if (op.f().equals(fault.ends())) {
+                blockade.heal();
+                done.accept(Keyword.of("network-healed"));
+                return;
+            }
+            Grudge grudge = op.value() instanceof Grudge given
+                    ? given
+                    : victims.isLimited(fault)
+                            ? limited(op)
+                            : op.value() instanceof List<?> oneWay ? oneWay(oneWay) : grudge(op);
+            grudge.drops().forEach((receiver, senders) -> senders.forEach(sender -> blockade.drop(sender, receiver)));
+            done.accept(List.of(ISOLATED, grudge.drops()));
+        }
+
+        /** Cuts off one of the nodes that the fault may hit, or else a random part of them, which may be all. */
+        private Grudge limited(Op op) {
+            List<?> oneWay = op.value() instanceof List<?> pair ? pair : null;
+            boolean isOne = Targets.ONE.equals(oneWay == null ? op.value() : oneWay.get(0));
+            List<String> hit = new Targets(victims.of(fault), random).of(isOne ? Targets.ONE : null);
+            return victims.isolating(
+                    fault, hit, oneWay == null || isInbound(oneWay), oneWay == null || !isInbound(oneWay));
+        }
+
+        private Grudge grudge(Op op) {
+            List<String> nodes = victims.all();
+            return switch (name(op.value())) {
+                case "one" -> Grudge.one(nodes, random);
+                case "minority-third" -> Grudge.minorityThird(nodes, random);
+                case "majority" -> Grudge.majority(nodes, random);
+                case "majorities-ring" -> Grudge.majoritiesRing(nodes, random);
+                case "link" -> Grudge.one(anyLink(), random);
+                case "bridge" -> Grudge.bridge(nodes, random);
+                default -> throw new IllegalStateException("no such kind of partition: " + op.value());
+            };
+        }
+
+        private Grudge oneWay(List<?> partAndDirection) {
+            List<String> nodes = LINK.equals(partAndDirection.get(0)) ? anyLink() : victims.all();
+            int size = switch (name(partAndDirection.get(0))) {
+                case "one", "link" -> 1;
+                case "minority-third" -> (nodes.size() - 1) / 3;
+                case "majority" -> nodes.size() / 2;
+                default -> throw new IllegalStateException("no such part: " + partAndDirection);
+            };
+            return Grudge.oneWay(nodes, size, isInbound(partAndDirection), random);
+        }
+
+        private List<String> anyLink() {
+            return Targets.shuffled(victims.all(), random).stream().limit(2).toList();
+        }
     }
 }

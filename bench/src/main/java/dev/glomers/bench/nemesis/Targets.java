@@ -17,10 +17,12 @@ import org.jspecify.annotations.Nullable;
  */
 record Targets(List<String> nodes, RandomGenerator random) {
     static final Keyword ONE = Keyword.of("one");
+    static final Keyword MINORITY = Keyword.of("minority");
+    static final Keyword MAJORITY = Keyword.of("majority");
     static final Keyword ALL = Keyword.of("all");
 
-    private static final List<@Nullable Keyword> SPECS = Collections.unmodifiableList(Arrays.asList(
-            null, ONE, Keyword.of("minority-third"), Keyword.of("minority"), Keyword.of("majority"), ALL));
+    private static final List<@Nullable Keyword> SPECS = Collections.unmodifiableList(
+            Arrays.asList(null, ONE, Keyword.of("minority-third"), MINORITY, MAJORITY, ALL));
 
     static List<String> kinds() {
         return SPECS.stream().map(Edn::write).toList();
@@ -30,11 +32,11 @@ record Targets(List<String> nodes, RandomGenerator random) {
         return SPECS.get(seed.below(SPECS.size()));
     }
 
-    /** Draws a kind of target, but {@code :one} in place of a minority that has no node in this cluster. */
+    /** @param needsNode whether to draw {@code :one} in place of a minority that has no node in this cluster */
     @Nullable
-    Keyword drawNonEmpty(Seed seed) {
+    Keyword draw(boolean needsNode, Seed seed) {
         Keyword spec = draw(seed);
-        return new Targets(nodes, seed.stream()).of(spec).isEmpty() ? ONE : spec;
+        return needsNode && new Targets(nodes, seed.stream()).of(spec).isEmpty() ? ONE : spec;
     }
 
     /** Draws nodes by a kind of target, in the order of all nodes. If a list of nodes is given, returns these. */

@@ -1,7 +1,6 @@
 package dev.glomers.bench.picture;
 
 import dev.glomers.checkers.edn.Keyword;
-import dev.glomers.checkers.picture.FaultKind;
 import dev.glomers.checkers.picture.Operation;
 import dev.glomers.checkers.picture.Scene;
 import java.util.ArrayList;
@@ -41,8 +40,10 @@ public record Outage(String node, String what, boolean isPowerFailure, long from
                     all.add(new Outage(node, before.what, before.isPowerFailure, before.fromNanos, timeNanos));
                 }
                 if (begins) {
-                    boolean isPowerFailure =
-                            FaultKind.of(operation.invocation().f()).name().equals(FaultKind.POWER_FAILURE);
+                    boolean isPowerFailure = scene.faults().stream()
+                            .anyMatch(fault -> fault.cutsPower()
+                                    && fault.begins()
+                                            .equals(operation.invocation().f()));
                     open.put(node, new Outage(node, what, isPowerFailure, timeNanos, NEVER));
                 }
             }

@@ -1,5 +1,6 @@
 package dev.glomers.bench.random;
 
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
@@ -48,5 +49,9 @@ public record Seed(long value) {
         long y = (z ^ (z >>> 30)) * 0xbf58476d1ce4e5b9L;
         y = (y ^ (y >>> 27)) * 0x94d049bb133111ebL;
         return y ^ (y >>> 31);
+    }
+
+    public <T> T oneOf(List<T> choices) {
+        return choices.get(below(choices.size()));
     }
 }

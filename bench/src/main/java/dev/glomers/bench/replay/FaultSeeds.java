@@ -1,7 +1,9 @@
 package dev.glomers.bench.replay;
 
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.nemesis.FaultTiming;
+import dev.glomers.bench.nemesis.FaultTrait;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.plan.Role;
@@ -9,7 +11,6 @@ import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.session.Session;
 import dev.glomers.bench.workload.Workloads;
-import dev.glomers.checkers.remark.FaultEffects;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -38,7 +39,9 @@ public final class FaultSeeds {
     public static OptionalLong first(int nodes, Function<TestOption, String> values, LongStream seeds) {
         List<String> faults =
                 new ArrayList<>(TestOption.names(TestOption.NEMESIS.normal(values.apply(TestOption.NEMESIS))));
-        faults.removeIf(fault -> Fault.of(fault).filter(Fault::dependsOnNodes).isPresent());
+        faults.removeIf(fault -> Fault.of(fault)
+                .filter(kind -> kind.has(FaultTrait.DEPENDS_ON_NODES))
+                .isPresent());
         if (faults.isEmpty() || !values.apply(TestOption.NEMESIS_TIMING).equals(FaultTiming.CLOCK.label())) {
             return seeds.findFirst();
         }

@@ -2,6 +2,7 @@ package dev.glomers.bench.scenario;
 
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultTarget;
+import dev.glomers.bench.nemesis.FaultTrait;
 import dev.glomers.bench.races.HeldThread;
 import dev.glomers.bench.races.Preemption;
 import dev.glomers.checkers.edn.Keyword;
@@ -86,7 +87,7 @@ public record Event(
 
     /** Kills and pauses can end for one node at a time. Returns one that is left. */
     private static Optional<Event> unendedAtANode(Fault fault, List<Event> events) {
-        if (fault != Fault.KILL && fault != Fault.PAUSE) {
+        if (!fault.has(FaultTrait.ENDS_BY_NODE)) {
             return Optional.empty();
         }
         Map<String, Event> begun = new LinkedHashMap<>();

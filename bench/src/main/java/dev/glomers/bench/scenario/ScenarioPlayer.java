@@ -8,7 +8,9 @@ import dev.glomers.bench.generator.Plan;
 import dev.glomers.bench.generator.Step;
 import dev.glomers.bench.generator.Threads;
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.nemesis.FaultReach;
 import dev.glomers.bench.nemesis.FaultTarget;
+import dev.glomers.bench.nemesis.FaultTrait;
 import dev.glomers.bench.nemesis.Grudge;
 import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.EventLoop;
@@ -131,7 +133,8 @@ public final class ScenarioPlayer {
     public Set<Fault> faults() {
         Set<Fault> faults = EnumSet.noneOf(Fault.class);
         for (Fault fault : Fault.values()) {
-            boolean needsAnnouncement = !isDriven || fault.isOfMachine() || fault == Fault.MEMBERSHIP;
+            boolean needsAnnouncement =
+                    !isDriven || fault.has(FaultTrait.NEEDS_MACHINE) || fault.reach() == FaultReach.MEMBERS;
             if (!needsAnnouncement || scenario.events().stream().anyMatch(event -> event.isOf(fault))) {
                 faults.add(fault);
             }
@@ -149,7 +152,7 @@ public final class ScenarioPlayer {
                 || scenario.events().stream()
                         .anyMatch(event -> event.isFault()
                                 && Arrays.stream(Fault.values())
-                                        .anyMatch(fault -> fault.restartsNodes()
+                                        .anyMatch(fault -> fault.has(FaultTrait.RESTARTS_NODES)
                                                 && fault.ends().equals(event.f())));
     }
 

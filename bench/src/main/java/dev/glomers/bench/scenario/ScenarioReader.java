@@ -1,8 +1,9 @@
 package dev.glomers.bench.scenario;
 
-import dev.glomers.bench.nemesis.DiskParameters;
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.nemesis.FaultParameters;
 import dev.glomers.bench.nemesis.FaultTarget;
+import dev.glomers.bench.nemesis.FaultTrait;
 import dev.glomers.bench.nemesis.Grudge;
 import dev.glomers.bench.races.Preemption;
 import dev.glomers.bench.text.Nearest;
@@ -156,9 +157,10 @@ final class ScenarioReader {
                     + (hint.isEmpty() ? "faults are " + String.join(", ", FAULTS) : hint));
         }
         line.word("a fault");
+        Fault begun = Fault.begunBy(f).orElse(null);
         FaultTarget aim = null;
         if (!line.isAtEnd() && !isValue(line.peek())) {
-            boolean cuts = Fault.begunBy(f).filter(Fault::isPartition).isPresent();
+            boolean cuts = begun != null && begun.has(FaultTrait.PARTITIONS);
             aim = cuts ? grudge() : new FaultTarget.Nodes(ids("nodes"));
         }
         List<@Nullable Object> values = line.values();
@@ -167,13 +169,16 @@ final class ScenarioReader {
         }
         Object value = values.isEmpty() ? null : values.get(0);
         if (value instanceof Map<?, ?> parameters
-                && Fault.begunBy(f).filter(DiskParameters::existFor).isPresent()) {
+                && begun != null
+                && !begun.definition().parameters().isEmpty()) {
             // Parameters need no target before them.
-            value = new DiskParameters(parameters).valueFor(null);
+            value = new FaultParameters(parameters).valueFor(null);
         }
-        Fault.problem(f, value, aim != null).ifPresent(problem -> {
-            throw line.error(problem);
-        });
+        Optional<String> problem =
+                begun == null ? Optional.empty() : begun.definition().problem(value, aim != null);
+        if (problem.isPresent()) {
+            throw line.error(problem.get());
+        }
         return new Event(line.number(), time, Op.NEMESIS, f, value, Map.of(), aim);
     }
 

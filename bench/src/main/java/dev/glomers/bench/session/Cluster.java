@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -123,33 +122,7 @@ record Cluster(
     }
 
     @Override
-    public void change(String id, Fault fault, boolean begins, Consumer<Keyword> done) {
-        if (fault.restartsNodes() && !begins) {
-            start(id, done);
-            return;
-        }
-        done.accept(
-                switch (fault) {
-                    case KILL -> kill(id);
-
-                    case PAUSE -> setPaused(id, begins);
-                    default ->
-                        Keyword.of(
-                                !node(id).setFault(fault.label(), begins)
-                                        ? "not-supported"
-                                        : begins ? "begun" : "ended");
-                });
-    }
-
-    Keyword kill(String id) {
-        if (!node(id).isRunning()) {
-            return Keyword.of("not-running");
-        }
-        node(id).kill();
-        return Keyword.of("killed");
-    }
-
-    private void start(String id, Consumer<Keyword> done) {
+    public void start(String id, Consumer<Keyword> done) {
         TestNode node = node(id);
         if (node.isRunning()) {
             done.accept(Keyword.of("already-running"));
@@ -162,7 +135,8 @@ record Cluster(
         try {
             node.start();
         } catch (NodeFailure e) {
-            done.accept(failed(id, "start-failed", "Node " + id + " could not be started again: " + e.getMessage()));
+            warn(id, "Node " + id + " could not be started again: " + e.getMessage());
+            done.accept(Keyword.of("start-failed"));
             return;
         }
         if (!plan.roleOf(id).speaksMaelstrom()) {
@@ -197,22 +171,6 @@ record Cluster(
         });
     }
 
-    private Keyword setPaused(String id, boolean isPaused) {
-        TestNode node = node(id);
-        if (!node.isRunning()) {
-            return Keyword.of("not-running");
-        }
-        if (node.isPaused() == isPaused) {
-            return Keyword.of(isPaused ? "already-paused" : "not-paused");
-        }
-        try {
-            node.setPaused(isPaused);
-            return Keyword.of(isPaused ? "paused" : "resumed");
-        } catch (NodeFailure e) {
-            return failed(id, isPaused ? "pause-failed" : "resume-failed", e.getMessage());
-        }
-    }
-
     @Override
     public void ask(String id, ObjectNode request, Duration timeout, Consumer<Optional<ObjectNode>> done) {
         Client client = clients.open();
@@ -228,16 +186,12 @@ record Cluster(
     }
 
     @Override
-    public void after(Duration delay, Runnable task) {
-        loop.schedule(delay.toNanos(), task);
+    public void warn(String id, String text) {
+        warnings.accept(id, text);
     }
 
-    private Keyword failed(String id, String result, @Nullable String why) {
-        warnings.accept(id, String.valueOf(why));
-        return Keyword.of(result);
-    }
-
-    TestNode node(String id) {
+    @Override
+    public TestNode node(String id) {
         TestNode node = nodes.get(id);
         if (node == null) {
             throw new IllegalArgumentException("no node " + id + ", only " + nodes.keySet());

@@ -1,7 +1,9 @@
 package dev.glomers.bench.session;
 
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.nemesis.FaultReach;
 import dev.glomers.bench.nemesis.FaultScopes;
+import dev.glomers.bench.nemesis.FaultTrait;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestPlan;
@@ -237,13 +239,15 @@ final class NodeFactory implements AutoCloseable {
     }
 
     private boolean simulatesDisks() {
-        return faults.stream().anyMatch(Fault::isOfMachine)
+        return faults.stream().anyMatch(kind -> kind.has(FaultTrait.NEEDS_MACHINE))
                 || plan.faults().disk().syncDelayNanos() > 0;
     }
 
     private Optional<TracedDisk> disk(String id, Path storage, NodeTime time) {
         TracedDisk.Use use = new TracedDisk.Use(
-                simulatesDisks(), faults.stream().anyMatch(Fault::isOfDisk), faults.contains(Fault.KILL));
+                simulatesDisks(),
+                faults.stream().anyMatch(kind -> kind.has(FaultTrait.AFFECTS_STORAGE)),
+                faults.contains(Fault.KILL));
         if (!use.isSimulated() && !use.watchesChanges()) {
             return Optional.empty();
         }
@@ -271,7 +275,7 @@ final class NodeFactory implements AutoCloseable {
     private boolean areDeliveriesCertain() {
         return plan.nodeRoles().size() == 1
                 && !plan.hasServers()
-                && faults.stream().noneMatch(Fault::stopsNodes)
+                && faults.stream().noneMatch(fault -> fault.reach() == FaultReach.NODES)
                 && !simulatesDisks()
                 && !schedule.mayPreempt()
                 && !plan.latency().overtakes()

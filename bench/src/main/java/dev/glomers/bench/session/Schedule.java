@@ -6,11 +6,13 @@ import dev.glomers.bench.interpreter.Interpreter.Worker;
 import dev.glomers.bench.nemesis.Episodes;
 import dev.glomers.bench.nemesis.EventKinds;
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.nemesis.FaultContext;
 import dev.glomers.bench.nemesis.FaultTarget;
 import dev.glomers.bench.nemesis.FaultTiming;
+import dev.glomers.bench.nemesis.FaultTrait;
 import dev.glomers.bench.nemesis.Faults;
 import dev.glomers.bench.nemesis.Faults.Nemesis;
-import dev.glomers.bench.nemesis.MembershipNemesis;
+import dev.glomers.bench.nemesis.Membership;
 import dev.glomers.bench.nemesis.MessageTriggers;
 import dev.glomers.bench.plan.FaultPlan;
 import dev.glomers.bench.plan.TestPlan;
@@ -38,7 +40,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -73,7 +74,7 @@ final class Schedule {
     private long originNanos = Long.MAX_VALUE;
 
     /** Present after {@link #createFaults}. */
-    private @Nullable DiskFaults disks;
+    private @Nullable FaultContext faultContext;
 
     Schedule(
             TestPlan plan,
@@ -242,22 +243,23 @@ final class Schedule {
             return scenario.members();
         }
         return faults.contains(Fault.MEMBERSHIP)
-                ? Optional.of(MembershipNemesis.initialMembers(plan.nodes()))
+                ? Optional.of(Membership.initialMembers(plan.nodes()))
                 : Optional.empty();
     }
 
     /** Whether the nemesis may start a node again that has crashed. */
     boolean restartsNodes() {
-        return scenario == null ? faults.stream().anyMatch(Fault::restartsNodes) : scenario.restartsNodes();
+        return scenario == null
+                ? faults.stream().anyMatch(kind -> kind.has(FaultTrait.RESTARTS_NODES))
+                : scenario.restartsNodes();
     }
 
     /** Creates the nemesis, and the generators of its operations. A script can use every kind of fault. */
     Faults createFaults(Network network, Cluster cluster) {
-        Set<String> kinds = new LinkedHashSet<>(
-                isScripted() ? Fault.labels() : plan.faults().labels());
         double intervalSeconds = triggers == null ? plan.faults().intervalSeconds() : 0;
-        disks = new DiskFaults(cluster, this::originNanos);
-        return Faults.create(kinds, network, cluster, disks, plan.victims(), intervalSeconds, seed);
+        faultContext = new FaultContext(
+                network, cluster, plan.victims(), plan.faults().disk(), this::originNanos, intervalSeconds, seed);
+        return Faults.create(isScripted() ? List.of(Fault.values()) : faults, faultContext);
     }
 
     Worker nemesisWorker(Faults created) {
@@ -266,7 +268,7 @@ final class Schedule {
             created.nemesis().invoke(op, done);
         };
         Nemesis triggered = triggers == null ? noted : triggers.of(noted);
-        Nemesis nemesis = episodes == null ? triggered : episodes.of(noted, Objects.requireNonNull(disks));
+        Nemesis nemesis = episodes == null ? triggered : episodes.of(noted, Objects.requireNonNull(faultContext));
         return (op, done) ->
                 nemesis.invoke(script == null ? op : script.aimed(op), value -> done.accept(completion(value)));
     }

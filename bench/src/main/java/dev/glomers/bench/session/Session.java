@@ -1,6 +1,7 @@
 package dev.glomers.bench.session;
 
 import dev.glomers.bench.explain.Explanation;
+import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.plan.NetworkMode;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
@@ -32,7 +33,7 @@ import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Scene;
 import dev.glomers.checkers.remark.FaultEffects;
-import dev.glomers.checkers.remark.Remarks;
+import dev.glomers.checkers.remark.HistoryWarnings;
 import dev.glomers.checkers.remark.UncheckedAnomalies;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -236,7 +237,14 @@ public final class Session {
             add(all, Warning.Kind.IDLE_NODES, evidence.warnings());
         }
         Set<String> faults = new LinkedHashSet<>(plan.faults().labels());
-        add(all, Warning.Kind.REMARK, Remarks.of(history, faults, plan.nodes().size()));
+        add(all, Warning.Kind.REMARK, HistoryWarnings.of(history));
+        add(
+                all,
+                Warning.Kind.REMARK,
+                new FaultEffects(history)
+                        .missed(faults, plan.nodes().size()).stream()
+                                .map(FaultEffects.Missed::text)
+                                .toList());
         add(all, Warning.Kind.UNCHECKED_ANOMALY, new UncheckedAnomalies(history, workload.checker()).withFixes());
         MachineLoad load = machineLoad.orElse(null);
         if (load != null && load.isDisturbed()) {

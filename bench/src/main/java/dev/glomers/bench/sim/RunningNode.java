@@ -2,6 +2,7 @@ package dev.glomers.bench.sim;
 
 import dev.glomers.checkers.advice.Advice;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -40,8 +41,10 @@ public interface RunningNode {
         return false;
     }
 
-    /** Begins or ends a fault of the node's machine: {@code disk-full} or {@code clock-jump}. */
-    default void setFault(String fault, boolean isOn) {}
+    default void setDiskFull(boolean isFull) {}
+
+    /** Sets how far the wall clock is ahead. */
+    default void setClockOffset(Duration offset) {}
 
     /**
      * Stops a node on the wall clock, or lets it go on. In virtual time, it is enough that no message and no timer

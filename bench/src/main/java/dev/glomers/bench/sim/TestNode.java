@@ -5,9 +5,10 @@ import dev.glomers.checkers.advice.Warning;
 import dev.glomers.wire.Message;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +24,7 @@ public final class TestNode implements AskedNode {
     private final Network network;
     private final NodeContext context;
     private final NodeObservations observed = new NodeObservations();
-    private final Set<String> machineFaults = new TreeSet<>();
+    private final Map<String, BiConsumer<RunningNode, Boolean>> machineFaults = new TreeMap<>();
     private volatile @Nullable String awaitedText;
     private boolean isServer;
     private @Nullable ClientListener client;
@@ -126,7 +127,7 @@ public final class TestNode implements AskedNode {
         try {
             NodeLife begun = new NodeLife(context, observed, isServer, client);
             life = begun;
-            machineFaults.forEach(fault -> begun.node().setFault(fault, true));
+            machineFaults.values().forEach(setting -> setting.accept(begun.node(), true));
             network.attach(id, begun);
             network.connections().begin(id, begun);
             if (client != null) {
@@ -201,15 +202,15 @@ public final class TestNode implements AskedNode {
     }
 
     /** Begins or ends a fault of the machine, also for later lives. Returns false if nodes of this kind have none. */
-    public boolean setFault(String fault, boolean isOn) {
+    public boolean setFault(String fault, boolean isOn, BiConsumer<RunningNode, Boolean> setting) {
         if (isOn) {
-            machineFaults.add(fault);
+            machineFaults.put(fault, setting);
         } else {
             machineFaults.remove(fault);
         }
         NodeLife now = life;
         if (now != null && now.node().hasMachine()) {
-            now.doNowOrLater(() -> now.node().setFault(fault, isOn));
+            now.doNowOrLater(() -> setting.accept(now.node(), isOn));
         }
         return now == null ? disk().isPresent() : now.node().hasMachine();
     }

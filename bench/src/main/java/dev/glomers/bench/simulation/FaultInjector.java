@@ -1,8 +1,9 @@
 package dev.glomers.bench.simulation;
 
-import dev.glomers.bench.nemesis.DiskParameters;
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.nemesis.FaultParameters;
 import dev.glomers.bench.nemesis.FaultTarget;
+import dev.glomers.bench.nemesis.FaultTrait;
 import dev.glomers.bench.nemesis.Grudge;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
@@ -46,15 +47,15 @@ final class FaultInjector {
     }
 
     void begin(Fault fault, List<String> targets) {
-        begin(fault, targets, DiskParameters.NONE);
+        begin(fault, targets, FaultParameters.NONE);
     }
 
-    void begin(Fault fault, List<String> targets, DiskParameters parameters) {
-        Optional<String> problem = Fault.problem(fault.begins(), parameters.valueFor(null), true);
+    void begin(Fault fault, List<String> targets, FaultParameters parameters) {
+        Optional<String> problem = fault.definition().problem(parameters.valueFor(null), true);
         if (!parameters.values().isEmpty() && problem.isPresent()) {
             throw new IllegalArgumentException(problem.get() + ".");
         }
-        if (fault.isOfMachine() && !supportsMachineFaults) {
+        if (fault.has(FaultTrait.NEEDS_MACHINE) && !supportsMachineFaults) {
             throw loop.fail(new MachineFaultsNeeded());
         }
         begun.add(fault);
@@ -76,7 +77,7 @@ final class FaultInjector {
     /** Ends a kind of fault on all nodes, if it has begun since the last such call. */
     void endEverywhere(Fault fault) {
         if (begun.remove(fault)) {
-            boolean namesNodes = fault == Fault.KILL || fault == Fault.PAUSE;
+            boolean namesNodes = fault.has(FaultTrait.ENDS_BY_NODE);
             injector.inject(fault.ends(), namesNodes ? new FaultTarget.Nodes(nodes) : null);
         }
     }
@@ -84,7 +85,7 @@ final class FaultInjector {
     void endAll() {
         // Nodes restart last, so that they do not start with a full disk or behind a partition.
         for (Fault fault : Fault.values()) {
-            if (!fault.restartsNodes() || fault == Fault.DISK_ERROR) {
+            if (!fault.has(FaultTrait.TAKES_NODES_DOWN) && !fault.has(FaultTrait.CORRUPTS_FILES)) {
                 endEverywhere(fault);
             }
         }

@@ -1,9 +1,12 @@
 package dev.glomers.bench.simulation;
 
-import dev.glomers.bench.nemesis.DiskParameters;
-import dev.glomers.bench.nemesis.DiskParameters.Key;
+import dev.glomers.bench.nemesis.Corruption;
+import dev.glomers.bench.nemesis.DiskError;
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.nemesis.FaultParameters;
 import dev.glomers.bench.nemesis.Grudge;
+import dev.glomers.bench.nemesis.PowerFailure;
+import dev.glomers.bench.nemesis.SlowDisk;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.random.Seed;
@@ -294,8 +297,9 @@ public final class RunningSimulation {
      * @param sync counts the syncs that the nodes begin from now on, from 1
      */
     public void cutPowerDuringSync(int sync, String... nodes) {
-        DiskParameters parameters =
-                DiskParameters.NONE.with(Key.DURING_SYNC, sync).with(Key.SEED, survivors.nextInt(1, Integer.MAX_VALUE));
+        FaultParameters parameters = FaultParameters.NONE
+                .with(PowerFailure.DURING_SYNC, sync)
+                .with(FaultParameters.SEED, survivors.nextInt(1, Integer.MAX_VALUE));
         faults.begin(Fault.POWER_FAILURE, targets(nodes), parameters);
     }
 
@@ -327,12 +331,12 @@ public final class RunningSimulation {
 
     /** Lets every write to the storage directory fail with {@code EIO}, until {@link #repairDisks}. */
     public void failWrites(String... nodes) {
-        faults.begin(Fault.DISK_ERROR, targets(nodes), DiskParameters.NONE.with(Key.WRITE_PERCENT, 100));
+        faults.begin(Fault.DISK_ERROR, targets(nodes), FaultParameters.NONE.with(DiskError.WRITE_PERCENT, 100));
     }
 
     /** Lets every sync in the storage directory fail with {@code EIO}, until {@link #repairDisks}. */
     public void failSyncs(String... nodes) {
-        faults.begin(Fault.DISK_ERROR, targets(nodes), DiskParameters.NONE.with(Key.SYNC_PERCENT, 100));
+        faults.begin(Fault.DISK_ERROR, targets(nodes), FaultParameters.NONE.with(DiskError.SYNC_PERCENT, 100));
     }
 
     /** Delays each sync by this whole number of milliseconds, until {@link #repairDisks}. */
@@ -340,7 +344,7 @@ public final class RunningSimulation {
         if (!Duration.ofMillis(delay.toMillis()).equals(delay)) {
             throw new IllegalArgumentException("slowDisk expects whole milliseconds, but found " + delay + ".");
         }
-        faults.begin(Fault.DISK_SLOW, targets(nodes), DiskParameters.NONE.with(Key.DELAY_MS, delay.toMillis()));
+        faults.begin(Fault.DISK_SLOW, targets(nodes), FaultParameters.NONE.with(SlowDisk.DELAY_MS, delay.toMillis()));
     }
 
     /** Ends the I/O errors and the slowness of all disks, and restarts the nodes that have exited after an error. */
@@ -359,7 +363,7 @@ public final class RunningSimulation {
         faults.begin(
                 Fault.BIT_FLIP,
                 targets(node),
-                DiskParameters.NONE.withFile(file).with(Key.OFFSET, offset));
+                FaultParameters.NONE.with(Corruption.FILE, file).with(Corruption.OFFSET, offset));
     }
 
     /**
@@ -372,7 +376,7 @@ public final class RunningSimulation {
         faults.begin(
                 Fault.TRUNCATION,
                 targets(node),
-                DiskParameters.NONE.withFile(file).with(Key.OFFSET, length));
+                FaultParameters.NONE.with(Corruption.FILE, file).with(Corruption.OFFSET, length));
     }
 
     private long deadline(String method, Duration duration) {

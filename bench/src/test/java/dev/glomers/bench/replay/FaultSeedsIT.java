@@ -3,10 +3,10 @@ package dev.glomers.bench.replay;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
-import dev.glomers.checkers.remark.FaultEffects;
 import dev.glomers.wire.Json;
 import java.time.Duration;
 import java.util.List;

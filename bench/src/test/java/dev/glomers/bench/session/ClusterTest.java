@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.bench.client.Clients;
 import dev.glomers.bench.client.TestClients;
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.nemesis.FaultContext;
+import dev.glomers.bench.nemesis.Faults;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.EmbeddedProgram;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.Networks;
@@ -15,6 +18,7 @@ import dev.glomers.bench.sim.NodeTime;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.sim.VirtualEventLoop;
 import dev.glomers.bench.workload.Workloads;
+import dev.glomers.checkers.history.OpType;
 import dev.glomers.node.Protocol;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -65,7 +69,12 @@ class ClusterTest {
 
     private String change(Fault fault, boolean begins) throws InterruptedException {
         List<String> results = new ArrayList<>();
-        cluster.change("n0", fault, begins, result -> results.add(result.toString()));
+        FaultContext test =
+                new FaultContext(network, cluster, plan.victims(), plan.faults().disk(), () -> 0, 1, new Seed(1));
+        Op op = new Op(0, 0, OpType.INFO, Op.NEMESIS, begins ? fault.begins() : fault.ends(), List.of("n0"), Map.of());
+        Faults.create(List.of(fault), test)
+                .nemesis()
+                .invoke(op, byNode -> results.add(String.valueOf(((Map<?, ?>) byNode).get("n0"))));
         loop.runUntil(() -> !results.isEmpty());
         return results.get(0);
     }

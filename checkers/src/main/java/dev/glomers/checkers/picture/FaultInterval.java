@@ -44,7 +44,7 @@ public record FaultInterval(FaultKind fault, int place, Operation start, Optiona
 
     public long startNanos() {
         // A power failure can wait for a sync after its invocation, and strikes when its op completes.
-        return (fault.name().equals(FaultKind.POWER_FAILURE) ? start.last() : start.invocation()).timeNanos();
+        return (fault.cutsPower() ? start.last() : start.invocation()).timeNanos();
     }
 
     public long stopNanos(long endOfTestNanos) {

@@ -6,10 +6,13 @@ import dev.glomers.checkers.history.Op;
 /**
  * A fault such as {@code partition}, and the functions of the nemesis that begin and end it, such as
  * {@code start-partition}.
+ *
+ * @param cutsPower whether nodes lose their power, and with it changes that they have not synced
  */
-public record FaultKind(String name, String begins, String ends) {
-    /** The name of the fault that can lose unsynced changes, which pictures and remarks treat in their own way. */
-    public static final String POWER_FAILURE = "power-failure";
+public record FaultKind(String name, String begins, String ends, boolean cutsPower) {
+    public FaultKind(String name, String begins, String ends) {
+        this(name, begins, ends, false);
+    }
 
     /** Whether an op ends a kill or a pause for one node, while the fault goes on for others. */
     public static boolean endsForOneNode(Op invocation) {

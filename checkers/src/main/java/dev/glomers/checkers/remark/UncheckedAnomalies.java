@@ -73,7 +73,8 @@ public final class UncheckedAnomalies {
             missingFinalPoll().ifPresent(found::add);
         } else if (checker instanceof ListAppendChecker lists && !lists.isStrict()
                 || checker instanceof RwRegisterChecker registers && !registers.isStrict()) {
-            Remarks.onMismatchedAnswers(history).ifPresent(cause -> found.add(new Advice(cause, "", NEEDS_STRICT)));
+            HistoryWarnings.onMismatchedAnswers(history)
+                    .ifPresent(cause -> found.add(new Advice(cause, "", NEEDS_STRICT)));
         } else {
             emptyReads().ifPresent(found::add);
         }

@@ -1,8 +1,8 @@
 package dev.glomers.runner.hunt;
 
+import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.replay.StoredPlan;
 import dev.glomers.bench.session.AssertionCoverage;
-import dev.glomers.checkers.remark.FaultEffects;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.NodeStorage;
 import dev.glomers.runner.run.WatchedTest;

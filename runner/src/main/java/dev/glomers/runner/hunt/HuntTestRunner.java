@@ -1,7 +1,7 @@
 package dev.glomers.runner.hunt;
 
+import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.screen.ExitCodes;
-import dev.glomers.checkers.remark.FaultEffects;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.FileToRead;
 import dev.glomers.runner.archive.Grade;

@@ -1,7 +1,7 @@
 package dev.glomers.runner.hunt;
 
+import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.session.AssertionCoverage;
-import dev.glomers.checkers.remark.FaultEffects;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.run.CellTask;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.glomers.runner.results;
 
+import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.session.EvidenceGap;
-import dev.glomers.checkers.remark.FaultEffects;
 import dev.glomers.runner.archive.CellDetail;
 import dev.glomers.runner.archive.CellRecord.ExpectationResult;
 import dev.glomers.runner.archive.CellStatus;

@@ -1,6 +1,7 @@
 package dev.glomers.runner.results;
 
 import dev.glomers.bench.explain.VerdictText;
+import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.process.os.MachineLimits;
 import dev.glomers.bench.session.EvidenceGap;
 import dev.glomers.bench.session.TestEvidence;
@@ -8,7 +9,6 @@ import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.history.History;
-import dev.glomers.checkers.remark.FaultEffects;
 import dev.glomers.checkers.remark.UnsentValues;
 import dev.glomers.checkers.stored.StoredResults;
 import dev.glomers.runner.archive.CellDetail;

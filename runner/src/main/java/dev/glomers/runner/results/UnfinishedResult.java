@@ -8,7 +8,7 @@ import dev.glomers.checkers.advice.ControlCharacters;
 import dev.glomers.checkers.advice.Cut;
 import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.picture.Scene;
-import dev.glomers.checkers.remark.Remarks;
+import dev.glomers.checkers.remark.HistoryWarnings;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
 import java.util.List;
@@ -56,8 +56,7 @@ public record UnfinishedResult(Findings findings) implements ResultSource {
     /** A complete history may show why its analysis did not end. */
     private static void addRemarks(FindingsBuilder builder, UnfinishedTest test) {
         if (test.history().isPresent()) {
-            Remarks.of(test.history().get(), List.of(), test.plan().nodes().size())
-                    .forEach(remark -> builder.addRemark(CellWarning.other(remark)));
+            HistoryWarnings.of(test.history().get()).forEach(remark -> builder.addRemark(CellWarning.other(remark)));
         }
     }
 }

@@ -2,9 +2,9 @@ package dev.glomers.runner.run;
 
 import dev.glomers.bench.basis.VerdictBasis;
 import dev.glomers.bench.explain.Enumeration;
+import dev.glomers.bench.nemesis.FaultEffects.Missed;
 import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.remark.FaultEffects.Missed;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.archive.CellDetail;

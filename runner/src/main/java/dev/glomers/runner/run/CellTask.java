@@ -1,8 +1,8 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.replay.FaultSeeds;
-import dev.glomers.checkers.remark.FaultEffects;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.engine.HarnessTask;
 import dev.glomers.runner.engine.NodeUnderTest;

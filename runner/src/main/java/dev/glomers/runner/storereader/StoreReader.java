@@ -17,7 +17,7 @@ import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.picture.Scene;
-import dev.glomers.checkers.remark.Remarks;
+import dev.glomers.checkers.remark.HistoryWarnings;
 import dev.glomers.runner.archive.CellDetail;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
@@ -262,7 +262,7 @@ public final class StoreReader {
         List<String> remarks = new ArrayList<>(List.of(historyProblem));
         // What a test did not get to is no news if it ended early. Our bench has its remarks in the results.
         if (status != CellStatus.CRASHED && !isOfBench() && history.isPresent()) {
-            remarks.addAll(Remarks.of(history.get(), List.of(), observed.nodeCount()));
+            remarks.addAll(HistoryWarnings.of(history.get()));
             store.flatMap(directory -> SecondOpinion.history(directory, history))
                     .ifPresent(stored -> remarks.addAll(stored.uncheckedAnomalies()));
         }

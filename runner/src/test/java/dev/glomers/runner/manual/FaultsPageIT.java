@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.definition.WorkloadLoader;
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.nemesis.FaultTrait;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.Session;
@@ -74,7 +75,9 @@ final class FaultsPageIT {
     private static String ops(Fault fault) {
         List<Set<String>> parts = valueParts(fault);
         String value = parts.size() == 1 ? choice(parts.get(0)) : pair(parts);
-        String limit = fault.isOfMachine() ? " Nodes that are processes have this fault only in virtual time." : "";
+        String limit = fault.has(FaultTrait.NEEDS_MACHINE)
+                ? " Nodes that are processes have this fault only in virtual time."
+                : "";
         return "The op " + code(fault.begins()) + " begins the fault, and " + code(fault.ends()) + " ends it. The value"
                 + " of " + code(fault.begins()) + " is " + value + "." + limit + " A scenario can name the nodes:";
     }
@@ -84,7 +87,7 @@ final class FaultsPageIT {
     }
 
     private static String choice(Set<String> values) {
-        boolean isAnyTarget = values.equals(Set.copyOf(Fault.KILL.forms()));
+        boolean isAnyTarget = values.equals(Set.copyOf(Fault.KILL.definition().forms()));
         return isAnyTarget ? "any [target](#targets)" : Prose.series(Prose.codeSpans(values), "or");
     }
 
@@ -92,7 +95,7 @@ final class FaultsPageIT {
     private static List<Set<String>> valueParts(Fault fault) {
         Set<String> firsts = new LinkedHashSet<>();
         Set<String> seconds = new LinkedHashSet<>();
-        for (String form : fault.forms()) {
+        for (String form : fault.definition().forms()) {
             if (Edn.read(form) instanceof List<?> pair) {
                 firsts.add(Edn.write(pair.get(0)));
                 seconds.add(Edn.write(pair.get(1)));
@@ -108,7 +111,9 @@ final class FaultsPageIT {
     void eachTargetAndShapeHasARow(Fault fault) throws IOException {
         String page = Files.readString(Path.of("../docs").resolve(PAGE));
         String targets = page.substring(page.indexOf("\n## Targets\n"), page.indexOf("<!-- generated: faults -->"));
-        String rows = fault.isPartition() ? targets.substring(targets.indexOf("### Shapes of partitions")) : targets;
+        String rows = fault.has(FaultTrait.PARTITIONS)
+                ? targets.substring(targets.indexOf("### Shapes of partitions"))
+                : targets;
         for (String target : valueParts(fault).get(0)) {
             assertTrue(rows.contains("\n| `" + target + "` |"), "The section Targets needs a row for " + target);
         }

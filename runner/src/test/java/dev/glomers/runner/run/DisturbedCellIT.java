@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.process.load.MachineLoad;
-import dev.glomers.checkers.remark.FaultEffects;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellDetail;
 import dev.glomers.runner.archive.CellRecord;

@@ -2,8 +2,8 @@ package dev.glomers.runner.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.process.load.MachineLoad;
-import dev.glomers.checkers.remark.FaultEffects;
 import dev.glomers.runner.archive.CellDetail;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;

@@ -12,8 +12,11 @@ import dev.glomers.bench.races.Preemption;
 import dev.glomers.bench.sim.NodeLife;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.sim.RunningNode;
+import dev.glomers.bench.sim.RunningNode.Crash;
+import dev.glomers.bench.sim.RunningNode.Silence;
 import dev.glomers.bench.sim.Segment;
 import dev.glomers.node.Timer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -45,9 +48,6 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
      * for its events to be read, which would be a deadlock.
      */
     private static final int MAX_EARLY_BYTES = 4_000;
-
-    /** The fault {@code clock-jump} sets the wall clock this far ahead. */
-    private static final long CLOCK_JUMP_NANOS = 3_600_000_000_000L;
 
     /** Commands are numbered in the order of sending. The start of the tracer counts as the first. */
     private static final long START_COMMAND = 1;
@@ -382,13 +382,13 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
     }
 
     @Override
-    public void setFault(String fault, boolean isOn) {
-        execute(
-                switch (fault) {
-                    case "clock-jump" -> new TracerCommand.SetClockOffset(life.nowNanos(), isOn ? CLOCK_JUMP_NANOS : 0);
-                    case "disk-full" -> new TracerCommand.SetDiskFull(life.nowNanos(), isOn);
-                    default -> throw new IllegalArgumentException("The tracer cannot inject the fault " + fault);
-                });
+    public void setDiskFull(boolean isFull) {
+        execute(new TracerCommand.SetDiskFull(life.nowNanos(), isFull));
+    }
+
+    @Override
+    public void setClockOffset(Duration offset) {
+        execute(new TracerCommand.SetClockOffset(life.nowNanos(), offset.toNanos()));
     }
 
     @Override

@@ -16,27 +16,6 @@ final class FaultWords {
             return "the faults of the nemesis " + nemesis;
         }
         return EffectWords.list(
-                labels.stream().map(Fault::named).map(FaultWords::of).toList(), "and");
-    }
-
-    private static String of(Fault fault) {
-        return switch (fault) {
-            case PARTITION -> "partitions";
-            case PARTITION_ONE_WAY -> "one-way partitions";
-            case DUPLICATE -> "duplicated messages";
-            case LOSS -> "lost messages";
-            case SLOW -> "delayed messages";
-            case RESET -> "connection resets";
-            case PAUSE -> "pauses";
-            case KILL -> "kills";
-            case POWER_FAILURE -> "power failures";
-            case DISK_FULL -> "full disks";
-            case CLOCK_JUMP -> "clock jumps";
-            case DISK_ERROR -> "disk errors";
-            case DISK_SLOW -> "slow disks";
-            case BIT_FLIP -> "bit flips";
-            case TRUNCATION -> "truncated files";
-            case MEMBERSHIP -> "membership changes";
-        };
+                labels.stream().map(label -> Fault.named(label).noun() + "s").toList(), "and");
     }
 }

@@ -1,8 +1,7 @@
-package dev.glomers.bench.session;
+package dev.glomers.bench.nemesis;
 
-import dev.glomers.bench.nemesis.DiskParameters;
-import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.sim.DiskEvent;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -19,28 +18,30 @@ import java.util.stream.Stream;
  *
  * @param offset the byte whose bit is flipped, or the new length of the file
  */
-record FileCorruption(Fault fault, Path file, long offset, int bit) {
+record FileCorruption(DiskEvent.Kind damage, Path file, long offset, int bit) {
     private static final int MAX_TRUNCATED_BYTES = 4096;
     private static final int BUFFER_BYTES = 1 << 16;
 
     /** Empty if the directory has no file with data, or if the parameters name a file or a byte that does not exist. */
-    static Optional<FileCorruption> choose(Fault fault, Path directory, DiskParameters parameters, Seed fallback)
-            throws IOException {
-        Seed seed = new Seed(parameters.number(DiskParameters.Key.SEED).orElse(fallback.value()));
+    static Optional<FileCorruption> choose(
+            DiskEvent.Kind damage, Path directory, FaultParameters parameters, Seed fallback) throws IOException {
+        Seed seed = new Seed(parameters.number(FaultParameters.SEED).orElse(fallback.value()));
         List<Path> files = new ArrayList<>(regularFiles(directory));
-        parameters.file().ifPresent(name -> files.removeIf(file -> !name.equals("" + directory.relativize(file))));
+        if (parameters.get(Corruption.FILE) instanceof String name) {
+            files.removeIf(file -> !name.equals("" + directory.relativize(file)));
+        }
         for (Seed draw = seed.fork("file"); !files.isEmpty(); draw = draw.next()) {
             Path file = files.remove(draw.below(files.size()));
             long used = usedBytes(file);
             if (used == 0) {
                 continue;
             }
-            long range = fault == Fault.BIT_FLIP ? used : Math.min(used, MAX_TRUNCATED_BYTES);
+            long range = damage == DiskEvent.Kind.FLIPPED_BIT ? used : Math.min(used, MAX_TRUNCATED_BYTES);
             long drawn = used - 1 - seed.fork("offset").below(range);
-            long offset = parameters.number(DiskParameters.Key.OFFSET).orElse(drawn);
+            long offset = parameters.number(Corruption.OFFSET).orElse(drawn);
             if (offset < Files.size(file)) {
-                return Optional.of(
-                        new FileCorruption(fault, file, offset, seed.fork("bit").below(Byte.SIZE)));
+                return Optional.of(new FileCorruption(
+                        damage, file, offset, seed.fork("bit").below(Byte.SIZE)));
             }
         }
         return Optional.empty();
@@ -81,7 +82,7 @@ record FileCorruption(Fault fault, Path file, long offset, int bit) {
     void apply() throws IOException {
         var modified = Files.getLastModifiedTime(file);
         try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
-            if (fault == Fault.TRUNCATION) {
+            if (damage == DiskEvent.Kind.TRUNCATED) {
                 open.setLength(offset);
             } else {
                 open.seek(offset);

@@ -1,11 +1,11 @@
-package dev.glomers.checkers.remark;
+package dev.glomers.bench.nemesis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.glomers.bench.nemesis.FaultEffects.Missed;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.picture.FaultKind;
-import dev.glomers.checkers.remark.FaultEffects.Missed;
 import java.io.StringReader;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,8 @@ class FaultEffectsTest {
     }
 
     private static List<String> remarks(String ops, List<String> requested, int nodes) {
-        return Remarks.of(history(ops), requested, nodes);
+        return new FaultEffects(history(ops))
+                .missed(requested, nodes).stream().map(Missed::text).toList();
     }
 
     private static String fault(String f, String outcome) {

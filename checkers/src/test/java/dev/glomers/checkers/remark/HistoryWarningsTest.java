@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RemarksTest {
+class HistoryWarningsTest {
     private static History history(String ops) {
         StringBuilder lines = new StringBuilder();
         int[] index = {0};
@@ -35,7 +35,7 @@ class RemarksTest {
 
     /** The warnings that hold for any checker. */
     private static String remarks(String ops) {
-        return oneLineEach(Remarks.of(history(ops), List.of(), 1));
+        return oneLineEach(HistoryWarnings.of(history(ops)));
     }
 
     private static String unchecked(Checker checker, String ops) {

@@ -9,7 +9,6 @@ import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -19,26 +18,21 @@ import java.util.stream.IntStream;
  * Warns users if a verdict proves little, without changing the verdict. These warnings hold whichever checker judges
  * the history; {@link UncheckedAnomalies} has those that depend on the checker.
  */
-public final class Remarks {
+public final class HistoryWarnings {
     private static final int MAX_SHOWN = 120;
     /** One ok op in so many is few. */
     private static final int FEW = 20;
 
     private static final Pattern TIMEOUT = Pattern.compile("(?i)time.{0,2}out");
 
-    private Remarks() {}
+    private HistoryWarnings() {}
 
-    /**
-     * @param faults those that the test requested, by their names in {@code --nemesis}. Other faults in the history are
-     *     not remarked on, since each Jepsen test records the outcome of its faults in its own way
-     * @param nodes their number; the largest integer if it is unknown
-     */
-    public static List<String> of(History history, Collection<String> faults, int nodes) {
+    public static List<String> of(History history) {
         List<String> remarks = new ArrayList<>();
         MalformedReplies.of(history).ifPresent(remarks::add);
         UnsentValues.remark(history).ifPresent(remarks::add);
         onFewResults(history).ifPresent(remarks::add);
-        new FaultEffects(history).missed(faults, nodes).forEach(missed -> remarks.add(missed.text()));
+
         return remarks;
     }
 

@@ -1,0 +1,94 @@
+package dev.glomers.bench.nemesis;
+
+import dev.glomers.bench.nemesis.FaultDefinition.NoEffect;
+import dev.glomers.bench.nemesis.FaultParameters.Parameter;
+import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.sim.DiskEvent;
+import dev.glomers.bench.sim.NodeDisk;
+import dev.glomers.bench.sim.TestNode;
+import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.edn.Keyword;
+import dev.glomers.checkers.history.Op;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Writes or syncs fail with an I/O error. A node may react by exiting, and the end of the fault then starts it again. */
+public final class DiskError implements NodeFault {
+    public static final Parameter WRITE_PERCENT = Parameter.number("write-percent", 0, 100);
+    public static final Parameter SYNC_PERCENT = Parameter.number("sync-percent", 0, 100);
+
+    /** The fix if a fault found no files to work on. */
+    static final String USE_STORAGE =
+            "keep the data in the storage directory, which GLOMERS_STORAGE names, or test for longer";
+
+    private static final List<Long> PERCENTS = List.of(10L, 50L, 100L);
+
+    @Override
+    public FaultProfile profile() {
+        return FaultProfile.of(
+                "disk-error",
+                "I/O error",
+                FaultReach.NODES,
+                FaultTrait.RESTARTS_NODES,
+                FaultTrait.NEEDS_MACHINE,
+                FaultTrait.AFFECTS_STORAGE);
+    }
+
+    @Override
+    public List<Parameter> parameters() {
+        return List.of(WRITE_PERCENT, SYNC_PERCENT);
+    }
+
+    /** Most programs stop at a failed write, which would hide how they treat a failed sync. */
+    @Override
+    public FaultParameters drawParameters(Seed seed) {
+        Parameter calls = seed.fork("first").below(3) == 0 ? WRITE_PERCENT : SYNC_PERCENT;
+        return FaultParameters.NONE.with(calls, seed.fork("second").oneOf(PERCENTS));
+    }
+
+    @Override
+    public List<FaultParameters> simpler(FaultParameters parameters) {
+        return parameters().stream()
+                .filter(calls -> parameters.number(calls).orElse(0) > 0)
+                .map(calls -> parameters.with(calls, 100))
+                .toList();
+    }
+
+    @Override
+    public Keyword begin(FaultContext test, String id, FaultParameters parameters, Seed seed) {
+        NodeDisk disk = test.node(id).disk().orElse(null);
+        if (disk == null) {
+            return NodeResults.NOT_SUPPORTED;
+        }
+        long unnamed = parameters.values().isEmpty() ? 100 : 0;
+        int writes = (int) parameters.number(WRITE_PERCENT).orElse(unnamed);
+        int syncs = (int) parameters.number(SYNC_PERCENT).orElse(unnamed);
+        disk.setErrors(new NodeDisk.Errors(writes, syncs));
+        return NodeResults.BEGUN;
+    }
+
+    @Override
+    public void end(FaultContext test, String id, Consumer<Keyword> done) {
+        TestNode node = test.node(id);
+        node.disk().ifPresent(disk -> disk.setErrors(NodeDisk.Errors.NONE));
+        if (node.hasExitedAfterDiskError()) {
+            test.cluster().start(id, done);
+        } else {
+            done.accept(node.disk().isPresent() ? NodeResults.ENDED : NodeResults.NOT_SUPPORTED);
+        }
+    }
+
+    /** Only a write or a sync that fails counts. The next op that lists the events of that disk shows it. */
+    @Override
+    public long countEffects(Op op) {
+        return DiskEvent.of(op).stream().filter(event -> event.kind().isError()).count();
+    }
+
+    @Override
+    public Optional<NoEffect> explainNoEffect(List<Op> completions) {
+        return NodeFault.super
+                .explainNoEffect(completions)
+                .or(() -> Optional.of(new NoEffect(new Advice("no write or sync failed", USE_STORAGE), true)));
+    }
+}

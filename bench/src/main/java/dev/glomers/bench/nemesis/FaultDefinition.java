@@ -1,0 +1,86 @@
+package dev.glomers.bench.nemesis;
+
+import dev.glomers.bench.nemesis.FaultParameters.Parameter;
+import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.sim.NetworkStats;
+import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.history.Op;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Everything about one kind of fault: how it is drawn, how it begins and ends, and whether it took effect. A definition
+ * has no state. Most new faults implement {@link NodeFault}, which has the parts that all faults of nodes share.
+ */
+public interface FaultDefinition {
+    FaultProfile profile();
+
+    /** Creates the fault's schedule and its nemesis for one test. */
+    Faults create(Fault fault, FaultContext test, Seed seed);
+
+    /** Chooses the op that begins the fault in an episode, from the state of the test. */
+    AimedOp aim(Fault fault, Aim aim);
+
+    /** The values, as EDN and without parameters, that the op that begins the fault can have. */
+    default List<String> forms() {
+        return Targets.kinds();
+    }
+
+    /** The {@link FaultParameters} that the op that begins the fault can have. */
+    default List<Parameter> parameters() {
+        return List.of();
+    }
+
+    /** Variants of these parameters that are easier to understand or need fewer ops, for the shrinker. */
+    default List<FaultParameters> simpler(FaultParameters parameters) {
+        return List.of();
+    }
+
+    /** The parameter that says at which of its moments the fault strikes, if it can wait for one. */
+    default Optional<MomentCounter> counter() {
+        return Optional.empty();
+    }
+
+    /**
+     * Explains what is wrong with the value of an op that begins the fault. Empty if it is correct.
+     *
+     * @param hasTarget whether a scenario names the target. If not, the value says how to draw one
+     */
+    default Optional<String> problem(@Nullable Object value, boolean hasTarget) {
+        String f = profile().begins();
+        String form = Edn.write(parameters().isEmpty() ? value : FaultParameters.target(value));
+        if (!forms().contains(form)) {
+            return Optional.of(f + " expects " + String.join(", ", forms()) + ", found " + form);
+        }
+        return parameters().isEmpty()
+                ? Optional.empty()
+                : FaultParameters.of(value).problem(f, parameters());
+    }
+
+    /** Whether the completion of an op that begins the fault shows that it struck. */
+    boolean hasStruck(Op completion);
+
+    /** How many effects of the fault this op of the nemesis shows. It may be an op of another fault. */
+    default long countEffects(Op op) {
+        return op.f().equals(profile().begins()) && hasStruck(op) ? 1 : 0;
+    }
+
+    /** How many messages the fault has affected. Empty if it is no fault of the network. */
+    default OptionalLong countMessages(NetworkStats network) {
+        return OptionalLong.empty();
+    }
+
+    /** Why the fault had no effect, given the completions of the ops that began it. Empty if it may be mere chance. */
+    default Optional<NoEffect> explainNoEffect(List<Op> completions) {
+        return Optional.empty();
+    }
+
+    /** @param isChance whether another seed may help */
+    record NoEffect(Advice reason, boolean isChance) {}
+
+    /** @param perOp how many of the moments a client's op causes at most, as a rule */
+    record MomentCounter(Parameter parameter, int perOp) {}
+}

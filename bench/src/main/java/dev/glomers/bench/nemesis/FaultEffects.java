@@ -1,0 +1,75 @@
+package dev.glomers.bench.nemesis;
+
+import dev.glomers.bench.nemesis.FaultDefinition.NoEffect;
+import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.Op;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * Which faults of a test took effect. In a small cluster, Jepsen's nemesis often draws a minority without any node, and
+ * then a valid test shows nothing about the fault.
+ */
+public final class FaultEffects {
+    /** Of a test without faults. */
+    public static final FaultEffects NONE = new FaultEffects(new History(List.of()));
+
+    private final List<Op> ops;
+
+    /** @param history of a test by Maelstrom or the bench. Other Jepsen tests record faults in other forms */
+    public FaultEffects(History history) {
+        ops = List.copyOf(history.nemesisOps());
+    }
+
+    /** A fault of {@code --nemesis} that never took effect, the reason with its fix, and whether it may in another run. */
+    public record Missed(String name, String text, boolean isChance) {}
+
+    /** How often a fault took effect. The number of nodes is the largest integer if it is unknown. */
+    public long count(Fault fault, int nodes) {
+        // A single node has links with its clients, but no peers.
+        boolean isPossible = nodes > 1 || fault.reach() == FaultReach.NODES || fault.reach() == FaultReach.LINKS;
+        return isPossible
+                ? ops.stream().mapToLong(fault.definition()::countEffects).sum()
+                : 0;
+    }
+
+    /** Those of the faults with these names that never took effect. */
+    public List<Missed> missed(Collection<String> faults, int nodes) {
+        return faults.stream()
+                .flatMap(label -> Fault.of(label).stream())
+                .filter(fault -> count(fault, nodes) == 0)
+                .map(fault -> explain(fault, nodes))
+                .toList();
+    }
+
+    private Missed explain(Fault fault, int nodes) {
+        if (nodes <= 1 && fault.reach() != FaultReach.NODES) {
+            return missed(fault, new Advice(" needs more than one node", "test with two nodes or more"), false);
+        }
+        List<Op> completions = new ArrayList<>();
+        // The nemesis runs one op at a time, so every second op is a completion.
+        for (int i = 1; i < ops.size(); i += 2) {
+            if (ops.get(i).f().equals(fault.begins())) {
+                completions.add(ops.get(i));
+            }
+        }
+        if (completions.isEmpty()) {
+            return missed(fault, new Advice(" was requested but never began", "test for longer"), true);
+        }
+        NoEffect why = fault.definition().explainNoEffect(completions).orElse(null);
+        if (why == null) {
+            String cause = " began " + Plural.of(completions.size(), "time") + " but never affected a node";
+            return missed(fault, new Advice(cause, "test for longer, or with another seed"), true);
+        }
+        String beginning = why.reason().cause().isEmpty() ? " had no effect" : " had no effect: ";
+        return missed(fault, why.reason().after(beginning), why.isChance());
+    }
+
+    private static Missed missed(Fault fault, Advice advice, boolean isChance) {
+        return new Missed(
+                fault.label(), advice.after("The fault " + fault.label()).text(), isChance);
+    }
+}

@@ -1,0 +1,113 @@
+package dev.glomers.bench.nemesis;
+
+import dev.glomers.bench.random.Seed;
+import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.edn.Keyword;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The details of a fault. The value of the op that begins a fault is a target, or a pair of a target and these
+ * parameters: {@code [:one {:during-sync 2, :seed 17}]}. Since the op has all of them, a scenario can replay the fault,
+ * and the fault keeps its meaning while the shrinker moves and removes other events.
+ */
+public record FaultParameters(Map<?, ?> values) {
+    public static final FaultParameters NONE = new FaultParameters(Map.of());
+
+    /** Decides the random details of a fault. */
+    public static final Parameter SEED = Parameter.number("seed", 1, Integer.MAX_VALUE);
+
+    private static final int MAX_DRAWN_SEED = 9999;
+
+    /** @param expected describes the values that it accepts, for errors */
+    public record Parameter(Keyword keyword, String expected, Predicate<@Nullable Object> accepts) {
+        static Parameter number(String name, long min, long max) {
+            String expected = "a whole number from " + min + (max == Long.MAX_VALUE ? " on" : " to " + max);
+            return new Parameter(Keyword.of(name), expected, value -> value instanceof Long n && n >= min && n <= max);
+        }
+
+        static Parameter flag(String name) {
+            return new Parameter(Keyword.of(name), "true or false", Boolean.class::isInstance);
+        }
+    }
+
+    /** The parameters in the value of an op. */
+    public static FaultParameters of(@Nullable Object value) {
+        return isPair(value) && Edn.at(value, 1) instanceof Map<?, ?> map ? new FaultParameters(map) : NONE;
+    }
+
+    /** The target in the value of an op. */
+    public static @Nullable Object target(@Nullable Object value) {
+        return isPair(value) ? Edn.at(value, 0) : value;
+    }
+
+    private static boolean isPair(@Nullable Object value) {
+        return value instanceof List<?> pair && pair.size() == 2 && pair.get(1) instanceof Map;
+    }
+
+    /** The value of an op with this target. */
+    public @Nullable Object valueFor(@Nullable Object target) {
+        return values.isEmpty() ? target : Collections.unmodifiableList(Arrays.asList(target, values));
+    }
+
+    FaultParameters withDrawnSeed(Seed seed) {
+        return with(SEED, 1 + seed.fork("seed").below(MAX_DRAWN_SEED));
+    }
+
+    public OptionalLong number(Parameter key) {
+        return get(key) instanceof Long number ? OptionalLong.of(number) : OptionalLong.empty();
+    }
+
+    boolean isSet(Parameter key) {
+        return Boolean.TRUE.equals(get(key));
+    }
+
+    @Nullable
+    Object get(Parameter key) {
+        return values.get(key.keyword);
+    }
+
+    public FaultParameters with(Parameter key, long number) {
+        return with(key, (Object) number);
+    }
+
+    public FaultParameters with(Parameter key, Object value) {
+        Map<Object, Object> changed = new LinkedHashMap<>(values);
+        changed.put(key.keyword, value);
+        return new FaultParameters(changed);
+    }
+
+    FaultParameters without(Parameter key) {
+        Map<Object, Object> changed = new LinkedHashMap<>(values);
+        changed.remove(key.keyword);
+        return new FaultParameters(changed);
+    }
+
+    /** Explains what is wrong with these parameters of the op {@code f}. Empty if they are correct. */
+    Optional<String> problem(String f, List<Parameter> known) {
+        for (Map.Entry<?, ?> entry : values.entrySet()) {
+            Parameter key = known.stream()
+                    .filter(each -> each.keyword.equals(entry.getKey()))
+                    .findFirst()
+                    .orElse(null);
+            if (key == null) {
+                String names =
+                        known.stream().map(each -> Edn.write(each.keyword)).collect(Collectors.joining(", "));
+                return Optional.of(f + " has no parameter " + Edn.write(entry.getKey()) + "; it has " + names);
+            }
+            if (!key.accepts.test(entry.getValue())) {
+                return Optional.of(Edn.write(entry.getKey()) + " expects " + key.expected + ", found "
+                        + Edn.write(entry.getValue()));
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,25 @@
+package dev.glomers.bench.nemesis;
+
+/** A property of a fault that schedules, scenarios or the setup of a test must take into account. */
+public enum FaultTrait {
+    /** Its target is a {@link Grudge}. */
+    PARTITIONS,
+    /** Its targets are down until it ends, so episodes send them no requests. */
+    TAKES_NODES_DOWN,
+    /** It may start a node again that has exited. */
+    RESTARTS_NODES,
+    /** The op that ends it has a target too. All such faults share one schedule, as kills and pauses do in Jepsen. */
+    ENDS_BY_NODE,
+    /** Its targets lose their power, which diagrams and explanations say. */
+    CUTS_POWER,
+    /** Processes have it only with a simulated disk and clock, which the tracer sets up at their start. */
+    NEEDS_MACHINE,
+    /** It affects the files in the storage directories of nodes. */
+    AFFECTS_STORAGE,
+    /** It damages files, so it may only strike the nodes that the option {@code corrupt-nodes} allows. */
+    CORRUPTS_FILES,
+    /** Whether it has an effect depends on what the nodes do or support, and not only on the seed. */
+    DEPENDS_ON_NODES,
+    /** The newest Maelstrom has it. */
+    IN_MAELSTROM
+}

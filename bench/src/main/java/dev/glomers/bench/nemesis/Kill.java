@@ -1,0 +1,127 @@
+package dev.glomers.bench.nemesis;
+
+import dev.glomers.bench.nemesis.FaultParameters.Parameter;
+import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.sim.DiskMoment;
+import dev.glomers.bench.sim.NodeDisk;
+import dev.glomers.checkers.edn.Keyword;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Nodes lose their memory, and are started again. The files of a process keep even what it has not synced. */
+final class Kill implements NodeFault {
+    private static final Parameter BEFORE_CHANGE = Parameter.number("before-change", 1, 1_000_000);
+    private static final Parameter SKIP_WRITES = Parameter.flag("skip-writes");
+    private static final Parameter RESTART = Parameter.flag("restart");
+
+    /** Most updates take two to five calls. The first call after a random instant is usually the first of an update. */
+    private static final List<Long> CHANGE_NUMBERS = List.of(1L, 1L, 2L, 2L, 2L, 3L, 3L, 4L, 4L, 5L);
+
+    /** Some kills reach further, into long updates such as a checkpoint or a recovery. */
+    private static final int MAX_DRAWN_CHANGE = 24;
+
+    private static final int CHANGES_PER_OP = 5;
+
+    @Override
+    public FaultProfile profile() {
+        return FaultProfile.of(
+                        "kill",
+                        "kill",
+                        FaultReach.NODES,
+                        FaultTrait.TAKES_NODES_DOWN,
+                        FaultTrait.RESTARTS_NODES,
+                        FaultTrait.ENDS_BY_NODE,
+                        FaultTrait.IN_MAELSTROM)
+                .withOps("kill", "start");
+    }
+
+    @Override
+    public List<Parameter> parameters() {
+        return List.of(BEFORE_CHANGE, SKIP_WRITES, RESTART);
+    }
+
+    @Override
+    public Optional<String> problem(@Nullable Object value, boolean hasTarget) {
+        Optional<String> problem = NodeFault.super.problem(value, hasTarget);
+        FaultParameters given = FaultParameters.of(value);
+        if (problem.isEmpty()
+                && !given.values().isEmpty()
+                && given.number(BEFORE_CHANGE).isEmpty()) {
+            return Optional.of("the parameters of kill need :before-change, as in {:before-change 2, :restart true}");
+        }
+        return problem;
+    }
+
+    /** A kill would wait in vain for nodes that keep nothing in files. */
+    @Override
+    public boolean drawsParameters(Fault fault, FaultContext test) {
+        return candidates(fault, test).stream()
+                .flatMap(id -> test.node(id).disk().stream())
+                .anyMatch(NodeDisk::changesFiles);
+    }
+
+    /** A third of the kills are not aimed, because the moments that the schedule chooses find bugs of protocols. */
+    @Override
+    public FaultParameters drawParameters(Seed seed) {
+        Seed number = seed.fork("second");
+        long change = number.below(6) == 0
+                ? 1 + number.next().below(MAX_DRAWN_CHANGE)
+                : number.next().oneOf(CHANGE_NUMBERS);
+        FaultParameters aimed = FaultParameters.NONE.with(BEFORE_CHANGE, change);
+        return switch (seed.fork("first").below(12)) {
+            case 0, 1, 2 -> aimed;
+            // Among the many appends to a log, no other kill would hit the rare compaction.
+            case 3, 4, 5, 6 -> aimed.with(BEFORE_CHANGE, Math.max(2, change)).with(SKIP_WRITES, true);
+            case 7 -> aimed.with(RESTART, true);
+            default -> FaultParameters.NONE;
+        };
+    }
+
+    @Override
+    public List<FaultParameters> simpler(FaultParameters parameters) {
+        return List.of(FaultParameters.NONE, parameters.without(RESTART), parameters.without(SKIP_WRITES));
+    }
+
+    @Override
+    public Optional<MomentCounter> counter() {
+        return Optional.of(new MomentCounter(BEFORE_CHANGE, CHANGES_PER_OP));
+    }
+
+    @Override
+    public void awaitMoment(FaultContext test, List<String> nodes, FaultParameters parameters, Runnable task) {
+        OptionalLong change = parameters.number(BEFORE_CHANGE);
+        if (change.isEmpty()) {
+            task.run();
+            return;
+        }
+        List<String> watched = DiskMoments.watchable(test, nodes);
+        List<String> restarted = parameters.isSet(RESTART) ? watched : List.of();
+        restarted.forEach(id -> test.node(id).kill());
+        // Each node counts its own changes, and reports only the last one.
+        DiskMoments.await(
+                test, watched, new DiskMoment.Change(change.getAsLong(), parameters.isSet(SKIP_WRITES)), 1, task);
+        restarted.forEach(id -> test.cluster().start(id, result -> {}));
+    }
+
+    @Override
+    public Keyword struck() {
+        return NodeResults.KILLED;
+    }
+
+    @Override
+    public Keyword begin(FaultContext test, String id, FaultParameters parameters, Seed seed) {
+        if (!test.node(id).isRunning()) {
+            return NodeResults.NOT_RUNNING;
+        }
+        test.node(id).kill();
+        return struck();
+    }
+
+    @Override
+    public void end(FaultContext test, String id, Consumer<Keyword> done) {
+        test.cluster().start(id, done);
+    }
+}

@@ -1,0 +1,27 @@
+package dev.glomers.bench.nemesis;
+
+import dev.glomers.checkers.edn.Keyword;
+import dev.glomers.checkers.history.Op;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+
+/** The results of a fault for each node, which are the value {@code {node result}} of its completed op. */
+final class NodeResults {
+    static final Keyword BEGUN = Keyword.of("begun");
+    static final Keyword ENDED = Keyword.of("ended");
+    static final Keyword KILLED = Keyword.of("killed");
+    static final Keyword NOT_RUNNING = Keyword.of("not-running");
+    static final Keyword NOT_SUPPORTED = Keyword.of("not-supported");
+
+    private NodeResults() {}
+
+    /** Empty for an invocation, whose value is a target. */
+    static Collection<?> of(Op op) {
+        return op.value() instanceof Map<?, ?> byNode ? byNode.values() : List.of();
+    }
+
+    static boolean anyIs(List<Op> completions, Keyword result) {
+        return completions.stream().anyMatch(op -> of(op).contains(result));
+    }
+}

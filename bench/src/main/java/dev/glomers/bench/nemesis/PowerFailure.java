@@ -1,0 +1,105 @@
+package dev.glomers.bench.nemesis;
+
+import dev.glomers.bench.nemesis.FaultParameters.Parameter;
+import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.sim.DiskMoment;
+import dev.glomers.bench.sim.NodeDisk;
+import dev.glomers.bench.sim.TestNode;
+import dev.glomers.checkers.edn.Keyword;
+import dev.glomers.checkers.history.Op;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Nodes are killed, lose some or all of what they have not synced, and are started again. */
+public final class PowerFailure implements NodeFault {
+    public static final Parameter DURING_SYNC = Parameter.number("during-sync", 1, 1_000_000);
+
+    private static final Keyword POWERED_OFF = Keyword.of("powered-off");
+
+    /** A commit can take several syncs, and the first one after a random instant is usually the first of a commit. */
+    private static final List<Long> SYNC_NUMBERS = List.of(1L, 1L, 1L, 2L, 2L, 3L, 4L, 5L);
+
+    @Override
+    public FaultProfile profile() {
+        return FaultProfile.of(
+                "power-failure",
+                "power failure",
+                FaultReach.NODES,
+                FaultTrait.TAKES_NODES_DOWN,
+                FaultTrait.RESTARTS_NODES,
+                FaultTrait.CUTS_POWER,
+                FaultTrait.NEEDS_MACHINE,
+                FaultTrait.AFFECTS_STORAGE);
+    }
+
+    @Override
+    public List<Parameter> parameters() {
+        return List.of(DURING_SYNC, FaultParameters.SEED);
+    }
+
+    /** A random instant seldom falls into a sync, so two thirds are aimed. A third lose all unsynced data. */
+    @Override
+    public FaultParameters drawParameters(Seed seed) {
+        Seed sync = seed.fork("second");
+        FaultParameters moment = sync.below(3) == 0
+                ? FaultParameters.NONE
+                : FaultParameters.NONE.with(DURING_SYNC, sync.next().oneOf(SYNC_NUMBERS));
+        return seed.fork("first").below(3) == 0 ? moment : moment.withDrawnSeed(seed);
+    }
+
+    @Override
+    public @Nullable Keyword drawTarget(Targets targets, boolean needsNode, Seed seed) {
+        return targets.draw(true, seed);
+    }
+
+    @Override
+    public List<FaultParameters> simpler(FaultParameters parameters) {
+        return List.of(FaultParameters.NONE, parameters.without(DURING_SYNC), parameters.without(FaultParameters.SEED));
+    }
+
+    @Override
+    public Optional<MomentCounter> counter() {
+        return Optional.of(new MomentCounter(DURING_SYNC, 1));
+    }
+
+    @Override
+    public void awaitMoment(FaultContext test, List<String> nodes, FaultParameters parameters, Runnable task) {
+        OptionalLong sync = parameters.number(DURING_SYNC);
+        if (sync.isEmpty()) {
+            task.run();
+        } else {
+            DiskMoments.await(test, DiskMoments.watchable(test, nodes), new DiskMoment.Sync(), sync.getAsLong(), task);
+        }
+    }
+
+    @Override
+    public Keyword begin(FaultContext test, String id, FaultParameters parameters, Seed seed) {
+        TestNode node = test.node(id);
+        boolean wasRunning = node.isRunning();
+        if (!node.cutPower(parameters.number(FaultParameters.SEED).orElse(NodeDisk.LOSE_EVERYTHING))) {
+            return NodeResults.NOT_SUPPORTED;
+        }
+        if (wasRunning) {
+            node.kill();
+            return NodeResults.KILLED;
+        }
+        // The page cache of a machine outlives its processes.
+        return node.disk().isPresent() ? POWERED_OFF : NodeResults.NOT_RUNNING;
+    }
+
+    @Override
+    public void end(FaultContext test, String id, Consumer<Keyword> done) {
+        test.cluster().start(id, done);
+    }
+
+    /** At the time 0, nodes have nothing to lose yet. */
+    @Override
+    public boolean hasStruck(Op completion) {
+        Collection<?> results = NodeResults.of(completion);
+        return completion.timeNanos() != 0 && (results.contains(NodeResults.KILLED) || results.contains(POWERED_OFF));
+    }
+}
