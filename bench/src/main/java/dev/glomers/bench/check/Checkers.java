@@ -10,8 +10,8 @@ import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.OpType;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The checkers of the workloads, by name. The package description shows how to use them. */
@@ -39,7 +39,7 @@ public final class Checkers extends FormerCheckers {
 
     /** The same for ops with values of the form {@code [key value]}: judges each key by itself. */
     public static Checker ofKeys(String workload, CheckOptions options) {
-        Checker keys = LibraryChecker.forKeys(
+        Checker keys = CheckDefinition.forKeys(
                 workloadPart(workload, options), history -> history.clientOps().anyMatch(op -> op.isOk("read")));
         return Checks.all(keys, options.availability());
     }
@@ -61,30 +61,9 @@ public final class Checkers extends FormerCheckers {
 
     /** The functions that a workload's checker looks at; empty for all. */
     public static List<String> roles(String workload) {
-        return Stream.concat(judgedFunctions(workload).stream(), otherFunctions(workload).stream())
-                .toList();
-    }
-
-    /** The functions that a workload's checker judges, if it calls a history without any of them valid. */
-    private static List<String> judgedFunctions(String workload) {
-        return switch (workload) {
-            case "echo" -> List.of("echo");
-            case "unique-ids" -> List.of("generate");
-            case "g-counter", "pn-counter" -> List.of("read");
-            case "lin-kv" -> List.of("read", "write", "cas");
-            default -> List.of();
-        };
-    }
-
-    /** The other functions that a workload's checker looks at. */
-    private static List<String> otherFunctions(String workload) {
-        return switch (workload) {
-            case "broadcast" -> List.of("broadcast", "read");
-            case "g-set" -> List.of("add", "read");
-            case "g-counter", "pn-counter" -> List.of("add");
-            case "txn-list-append", "txn-rw-register" -> List.of("txn");
-            default -> List.of();
-        };
+        return CheckDefinition.named(workload)
+                .map(check -> check.roles(Map.of()))
+                .orElse(List.of());
     }
 
     private static boolean hasRead(@Nullable Object transaction) {
@@ -98,7 +77,9 @@ public final class Checkers extends FormerCheckers {
                 && history.clientOps().noneMatch(op -> op.type() == OpType.OK && hasRead(op.value()))) {
             return Optional.of("There was nothing to judge: no transaction with a read succeeded.");
         }
-        List<String> judged = judgedFunctions(workload);
+        List<String> judged = CheckDefinition.named(workload)
+                .map(check -> check.judged(Map.of()))
+                .orElse(List.of());
         return judged.isEmpty() || history.clientOps().anyMatch(op -> op.type() == OpType.OK && judged.contains(op.f()))
                 ? Optional.empty()
                 : Optional.of("There was nothing to judge: no " + String.join(" or ", judged) + " succeeded.");

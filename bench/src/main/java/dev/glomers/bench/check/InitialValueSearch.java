@@ -8,7 +8,6 @@ import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -87,11 +86,13 @@ public final class InitialValueSearch {
 
     /** For each key, the index of the first op that no order explains, or the largest number if there is no such op. */
     private Map<Object, Long> progress(Map<Object, Object> initialValues) {
-        Map<CheckerOption, String> all = new EnumMap<>(CheckerOption.class);
+        Map<CheckerOption, String> all = new LinkedHashMap<>();
         all.putAll(options);
         all.putAll(asOption(initialValues));
-        Verdict verdict =
-                LibraryChecker.LINEARIZABLE.judge(all, CheckOptions.DEFAULT).check(history);
+        Verdict verdict = LibraryChecker.LINEARIZABLE
+                .definition()
+                .judge(new CheckSettings(all, CheckOptions.DEFAULT))
+                .check(history);
         Map<Object, Long> progress = new LinkedHashMap<>();
         if (Edn.at(verdict.results(), "results") instanceof Map<?, ?> results) {
             results.forEach((key, result) ->

@@ -18,7 +18,7 @@ public final class InitialValues {
     private InitialValues() {}
 
     public static boolean isOption(CheckerOption option) {
-        return option == CheckerOption.INITIAL_VALUE || option == CheckerOption.INITIAL_VALUES;
+        return option.equals(CheckerOption.INITIAL_VALUE) || option.equals(CheckerOption.INITIAL_VALUES);
     }
 
     public static boolean areAmong(Map<CheckerOption, String> values) {
@@ -39,9 +39,9 @@ public final class InitialValues {
     }
 
     /** The checker with the initial values among these options, or the same checker if there are none. */
-    static Checker applied(Checker checker, Map<CheckerOption, String> values) {
-        if (!areAmong(values) || !(checker instanceof Linearizability<?, ?> objects)) {
-            return checker;
+    static Checker applied(Linearizability<?, ?> objects, Map<CheckerOption, String> values) {
+        if (!areAmong(values)) {
+            return objects;
         }
         Object common = read(values.getOrDefault(CheckerOption.INITIAL_VALUE, "nil"));
         Map<?, ?> byKey =

@@ -4,7 +4,7 @@ import dev.glomers.bench.check.CheckerOption;
 import dev.glomers.bench.check.LibraryChecker;
 import dev.glomers.bench.judgement.CheckRequest;
 import dev.glomers.bench.plan.TestOption;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -21,8 +21,8 @@ public final class CheckFlags {
         String checkers = String.join(", ", LibraryChecker.labels());
         String help = "Use this checker, for a history that belongs to no workload. The checkers are " + checkers + ".";
         command.addOption(option(String.class, "NAME", help, CHECKER));
-        for (CheckerOption option : CheckerOption.values()) {
-            String owners = option == CheckerOption.INDEPENDENT
+        for (CheckerOption option : LibraryChecker.allOptions()) {
+            String owners = option.equals(CheckerOption.INDEPENDENT)
                     ? ""
                     : "This flag applies to " + String.join(", ", CheckRequest.checkersWith(option)) + ". ";
             Class<?> type = option.isSwitch() ? Boolean.class : String.class;
@@ -42,8 +42,8 @@ public final class CheckFlags {
 
     /** The request of a parsed command line, to which {@link #addTo} has added the flags. */
     public static CheckRequest request(CommandSpec command, @Nullable String workload, Map<TestOption, String> common) {
-        Map<CheckerOption, String> own = new EnumMap<>(CheckerOption.class);
-        for (CheckerOption option : CheckerOption.values()) {
+        Map<CheckerOption, String> own = new LinkedHashMap<>();
+        for (CheckerOption option : LibraryChecker.allOptions()) {
             Object value = command.findOption("--" + option.label()).getValue();
             if (value != null) {
                 own.put(option, value.toString());

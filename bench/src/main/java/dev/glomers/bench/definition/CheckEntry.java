@@ -6,7 +6,6 @@ import dev.glomers.bench.text.Nearest;
 import dev.glomers.bench.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +44,7 @@ record CheckEntry(String name, Yaml.Place place, String found, Optional<Yaml> de
 
     /** Reads the checker's options: by name from a map, or else a single value for the first option. */
     Map<CheckerOption, String> readOptions(List<CheckerOption> options) {
-        Map<CheckerOption, String> values = new EnumMap<>(CheckerOption.class);
+        Map<CheckerOption, String> values = new LinkedHashMap<>();
         if (details.isEmpty()) {
             return values;
         }

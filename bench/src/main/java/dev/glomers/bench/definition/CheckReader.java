@@ -1,9 +1,9 @@
 package dev.glomers.bench.definition;
 
+import dev.glomers.bench.check.CheckDefinition;
+import dev.glomers.bench.check.CheckTrait;
+import dev.glomers.bench.check.CheckUse;
 import dev.glomers.bench.check.CheckerOption;
-import dev.glomers.bench.check.Checkers;
-import dev.glomers.bench.check.CounterOptions;
-import dev.glomers.bench.check.Guarantees;
 import dev.glomers.bench.check.LibraryChecker;
 import dev.glomers.bench.definition.WorkloadLoader.UnusableWorkloadException;
 import dev.glomers.bench.standin.DataType;
@@ -75,12 +75,9 @@ record CheckReader(Path directory, Yaml.Mapping declared, Map<String, Request> r
         if (jarClass.isPresent()) {
             return readUsersCheck(entry, jarClass.get());
         }
-        Optional<LibraryChecker> libraryChecker = LibraryChecker.of(entry.name());
-        if (libraryChecker.isPresent()) {
-            return readLibraryCheck(entry, libraryChecker.get(), isOnlyCheck);
-        }
-        if (Workloads.names().contains(entry.name())) {
-            return Optional.of(readMaelstromCheck(entry, isOnlyCheck));
+        Optional<CheckDefinition> definition = CheckDefinition.named(entry.name());
+        if (definition.isPresent()) {
+            return readDefinedCheck(entry, definition.get(), isOnlyCheck);
         }
         return entry.place()
                 .refuse(
@@ -90,7 +87,7 @@ record CheckReader(Path directory, Yaml.Mapping declared, Map<String, Request> r
                         Nearest.hint(entry.name(), checkerNames()));
     }
 
-    private Optional<Check> readLibraryCheck(CheckEntry entry, LibraryChecker checker, boolean isOnlyCheck) {
+    private Optional<Check> readDefinedCheck(CheckEntry entry, CheckDefinition checker, boolean isOnlyCheck) {
         String name = entry.name();
         Map<CheckerOption, String> options = entry.readOptions(checker.options());
         if (checker.options().contains(CheckerOption.MODEL) && !options.containsKey(CheckerOption.MODEL)) {
@@ -110,7 +107,8 @@ record CheckReader(Path directory, Yaml.Mapping declared, Map<String, Request> r
         Map<String, String> roles = entry.readRoles(knownRoles, requestNames());
 
         List<String> judgedRoles = checker.judged(options);
-        if (!judgedRoles.isEmpty() && Collections.disjoint(roles.values(), judgedRoles)) {
+        boolean isOfLibrary = LibraryChecker.of(name).isPresent();
+        if (isOfLibrary && !judgedRoles.isEmpty() && Collections.disjoint(roles.values(), judgedRoles)) {
             String example = "{" + name + ": {" + judgedRoles.get(0) + ": "
                     + requestNames().iterator().next() + "}}";
             return entry.place()
@@ -120,48 +118,35 @@ record CheckReader(Path directory, Yaml.Mapping declared, Map<String, Request> r
                             "say which one it is: " + example);
         }
 
-        if (checker == LibraryChecker.COUNTER) {
-            new CounterOptions(options)
-                    .contradiction()
-                    .ifPresent(found -> entry.place()
-                            .refuse(found, "a whole number as initial-value, from at-least to at-most", ""));
-        } else if (checker == LibraryChecker.NONE) {
-            refuseReadsWithoutResult(judgedRoles, roles);
+        checker.refuseContradiction(options, entry.place());
+        if (checker.has(CheckTrait.TAKES_QUERIES)) {
+            refuseReadsWithoutResult(name, judgedRoles, roles);
         }
-        FencingTokens tokens =
-                checker == LibraryChecker.LOCK ? FencingTokens.of(roles, requests, isKeyed) : FencingTokens.NONE;
-        Guarantees guarantees = new Guarantees(isKeyed, seesAllWrites(knownRoles, roles), isOnlyCheck);
-        Check check = Check.of(name, requestNames(), test -> guarantees.of(checker, options, test))
-                .withData(data(DataType.of(checker, options), knownRoles, roles, options))
+        FencingTokens tokens = checker.has(CheckTrait.USES_FENCING_TOKENS)
+                ? FencingTokens.of(roles, requests, isKeyed)
+                : FencingTokens.NONE;
+        boolean seesAllWrites = seesAllWrites(knownRoles, roles);
+        Check check = Check.of(
+                        name,
+                        requestNames(),
+                        test -> new CheckUse(checker, options, test, isKeyed, seesAllWrites, isOnlyCheck).guarantee())
+                .withData(data(checker.data(options), knownRoles, roles))
                 .withWarnings(tokens.warnings())
                 .withRoles(knownRoles, roles, tokens);
-        return Optional.of(checker.ignoresOthers() ? check : check.requiringRolesForAllRequests());
+        return Optional.of(checker.has(CheckTrait.NEEDS_ALL_REQUESTS) ? check.requiringRolesForAllRequests() : check);
     }
 
     /** Such a request would come back empty whatever the response is. */
-    private void refuseReadsWithoutResult(List<String> judgedRoles, Map<String, String> roles) {
+    private void refuseReadsWithoutResult(String check, List<String> judgedRoles, Map<String, String> roles) {
         for (Request request : requests.values()) {
             if (judgedRoles.contains(roles.getOrDefault(request.name(), "")) && !request.resultDependsOnResponse()) {
                 declared.key(request.name())
                         .refuse(
                                 "a request whose result does not depend on its response",
-                                "reply or result, since the check none examines it",
+                                "reply or result, since the check " + check + " examines it",
                                 "");
             }
         }
-    }
-
-    private Check readMaelstromCheck(CheckEntry entry, boolean isOnlyCheck) {
-        String workload = entry.name();
-        Map<CheckerOption, String> options = entry.readOptions(List.of());
-        List<String> knownRoles = Checkers.roles(workload);
-        entry.allowOnly(List.of(), knownRoles);
-        Map<String, String> roles = entry.readRoles(knownRoles, requestNames());
-
-        Guarantees guarantees = new Guarantees(isKeyed, seesAllWrites(knownRoles, roles), isOnlyCheck);
-        return Check.of(workload, requestNames(), test -> guarantees.ofMaelstrom(workload, test))
-                .withData(data(DataType.ofMaelstrom(workload), knownRoles, roles, options))
-                .withRoles(knownRoles, roles, FencingTokens.NONE);
     }
 
     private Optional<Check> readUsersCheck(CheckEntry entry, JarClass jarClass) {
@@ -180,16 +165,12 @@ record CheckReader(Path directory, Yaml.Mapping declared, Map<String, Request> r
     }
 
     /** Describes the data that a check is about. A checker without roles takes every request for a transaction. */
-    private Optional<CheckedData> data(
-            Optional<DataType> type,
-            List<String> knownRoles,
-            Map<String, String> roles,
-            Map<CheckerOption, String> options) {
+    private Optional<CheckedData> data(Optional<DataType> type, List<String> knownRoles, Map<String, String> roles) {
         Map<String, String> dataRoles = new LinkedHashMap<>(roles);
         if (knownRoles.isEmpty()) {
             requestNames().forEach(request -> dataRoles.put(request, DataType.TRANSACTION));
         }
-        return type.map(each -> new CheckedData(each, dataRoles, options));
+        return type.map(each -> new CheckedData(each, dataRoles));
     }
 
     private Collection<String> requestNames() {

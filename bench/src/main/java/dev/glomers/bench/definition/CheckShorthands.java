@@ -1,6 +1,7 @@
 package dev.glomers.bench.definition;
 
-import dev.glomers.bench.check.LibraryChecker;
+import dev.glomers.bench.check.CheckDefinition;
+import dev.glomers.bench.check.CheckTrait;
 import dev.glomers.bench.client.http.HttpProtocol;
 import dev.glomers.bench.yaml.Yaml;
 import java.util.ArrayList;
@@ -65,42 +66,48 @@ final class CheckShorthands {
 
     /** The options and roles of each check that an entry stands for. */
     private List<Yaml> details(String check, Yaml written) {
-        if (check.equals(LibraryChecker.SAME.label()) && written instanceof Yaml.Sequence lists) {
+        CheckDefinition definition = CheckDefinition.named(check).orElse(null);
+        if (definition == null) {
+            return List.of(written);
+        }
+        List<String> judged = definition.judged(Map.of());
+        if (definition.has(CheckTrait.TAKES_LIST_TO_COMPARE) && written instanceof Yaml.Sequence lists) {
             if (lists.items().size() < 2) {
                 lists.refuse("at least two requests or routes of mocks, such as [orders, events]", "");
             }
             return lists.items().stream()
                     .skip(1)
-                    .<Yaml>map(other -> entry("first", lists.items().get(0)).over(entry("second", other)))
+                    .<Yaml>map(
+                            other -> entry(judged.get(0), lists.items().get(0)).over(entry(judged.get(1), other)))
                     .toList();
         }
-        if (!check.equals(LibraryChecker.NONE.label())) {
+        if (!definition.has(CheckTrait.TAKES_QUERIES)) {
             return List.of(written);
         }
         if (written instanceof Yaml.Mapping map) {
-            return List.of(RequestReader.isForServer(map) ? defineRequest(map) : map);
+            return List.of(RequestReader.isForServer(map) ? defineRequest(check, judged.get(0), map) : map);
         }
         // Each request has a check of its own, so that each must succeed.
         List<Yaml> names =
                 written instanceof Yaml.Sequence list && !list.items().isEmpty() ? list.items() : List.of(written);
-        return names.stream().<Yaml>map(name -> entry("read", name)).toList();
+        return names.stream().<Yaml>map(name -> entry(judged.get(0), name)).toList();
     }
 
-    private Yaml defineRequest(Yaml.Mapping written) {
+    private Yaml defineRequest(String label, String role, Yaml.Mapping written) {
         Yaml.Place place = written.place();
         Yaml.Mapping defaults = entry("read-only", new Yaml.Scalar(place, "true", Yaml.Kind.BOOLEAN))
                 .over(entry("at-end", new Yaml.Scalar(place, "only", Yaml.Kind.TEXT)));
         if (written.has(HttpProtocol.KEY)) {
             defaults = defaults.over(entry("reply", new Yaml.Scalar(place, "any", Yaml.Kind.TEXT)));
         }
-        String label = LibraryChecker.NONE.label();
+
         String name = Stream.iterate(1, number -> number + 1)
                 .map(number -> number == 1 ? label : label + "-" + number)
                 .filter(each -> !requests.containsKey(each))
                 .findFirst()
                 .orElseThrow();
         requests.put(name, new Yaml.Entry(place, written.without(WRITE).over(defaults)));
-        return written.only(WRITE::equals).over(entry("read", new Yaml.Scalar(place, name, Yaml.Kind.TEXT)));
+        return written.only(WRITE::equals).over(entry(role, new Yaml.Scalar(place, name, Yaml.Kind.TEXT)));
     }
 
     private static Yaml.Mapping entry(String key, Yaml value) {

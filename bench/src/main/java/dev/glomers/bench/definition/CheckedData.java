@@ -1,22 +1,18 @@
 package dev.glomers.bench.definition;
 
-import dev.glomers.bench.check.CheckerOption;
 import dev.glomers.bench.standin.DataType;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * The data that a check is about, and the requests that read and write it.
  *
  * @param roles the role of each of these requests, by its name
- * @param options the options of the check
  */
-record CheckedData(DataType type, Map<String, String> roles, Map<CheckerOption, String> options) {
+record CheckedData(DataType type, Map<String, String> roles) {
     CheckedData {
         roles = Collections.unmodifiableMap(new LinkedHashMap<>(roles));
-        options = Collections.unmodifiableMap(new TreeMap<>(options));
     }
 
     boolean isReadBy(String request) {

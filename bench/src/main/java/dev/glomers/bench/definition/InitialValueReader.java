@@ -19,7 +19,7 @@ final class InitialValueReader {
 
     /** Reports a mistake, and returns nothing then. */
     static Optional<String> edn(CheckerOption option, Yaml given) {
-        if (option == CheckerOption.INITIAL_VALUE) {
+        if (option.equals(CheckerOption.INITIAL_VALUE)) {
             return Optional.of(Edn.write(value(given)));
         }
         return given.asMap("a map from keys to their initial values, such as {0: 5, 1: 7}")

@@ -63,7 +63,7 @@ record SelfTest(Definition definition, List<Check> checks, CheckedData data, Wor
         Map<String, String> roles = new LinkedHashMap<>();
         checks.forEach(check -> check.data().orElseThrow().roles().forEach(roles::putIfAbsent));
         CheckedData first = checks.get(0).data().orElseThrow();
-        return new CheckedData(first.type(), roles, first.options());
+        return new CheckedData(first.type(), roles);
     }
 
     private Optional<Advice> warning() {
@@ -103,10 +103,7 @@ record SelfTest(Definition definition, List<Check> checks, CheckedData data, Wor
 
     private Validity run(int trial, Optional<Defect> defect) {
         StandInRun run = StandInRun.of(definition, data, options, trial);
-        return run.judge(
-                defect.map(each -> data.type().broken(each, data.options()))
-                        .orElseGet(() -> data.type().correct(data.options())),
-                checks);
+        return run.judge(defect.map(data.type()::broken).orElseGet(data.type()::correct), checks);
     }
 
     private static String symptom(Defect defect) {

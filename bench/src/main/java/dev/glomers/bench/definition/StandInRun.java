@@ -61,8 +61,7 @@ record StandInRun(Definition definition, CheckedData data, WorkloadOptions optio
 
     Validity judge(StandIn standIn, List<Check> checks) {
         Checker checker = CombinedChecker.of(checks, options);
-        return Checks.allowingRefusals(
-                        options.strict() ? checker.strict() : checker, CheckOptions.DEFAULT.availability())
+        return Checks.allowingRefusals(checker, CheckOptions.DEFAULT.availability())
                 .check(history(standIn))
                 .validity();
     }

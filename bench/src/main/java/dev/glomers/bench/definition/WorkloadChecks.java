@@ -1,6 +1,7 @@
 package dev.glomers.bench.definition;
 
-import dev.glomers.bench.check.LibraryChecker;
+import dev.glomers.bench.check.CheckDefinition;
+import dev.glomers.bench.check.CheckTrait;
 import dev.glomers.bench.workload.CheckScope;
 import dev.glomers.bench.workload.ScopedChecker;
 import dev.glomers.bench.workload.WorkloadOptions;
@@ -64,8 +65,9 @@ record WorkloadChecks(List<Check> checks, List<String> ignored) {
     boolean recordsSentValue(Request request) {
         List<Check> judges = checks.stream()
                 .filter(check -> check.seen().contains(request.name()))
-                // This check finds the responses beside the op's value.
-                .filter(check -> !check.name().equals(LibraryChecker.IDEMPOTENT.label()))
+                .filter(check -> CheckDefinition.named(check.name())
+                        .filter(known -> known.has(CheckTrait.IGNORES_VALUES))
+                        .isEmpty())
                 .toList();
         return request.result().isEmpty()
                 && !judges.isEmpty()

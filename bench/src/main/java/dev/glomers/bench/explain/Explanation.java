@@ -1,7 +1,7 @@
 package dev.glomers.bench.explain;
 
+import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.checkers.history.Op;
-import dev.glomers.checkers.remark.FaultEffects;
 import java.util.List;
 
 /**

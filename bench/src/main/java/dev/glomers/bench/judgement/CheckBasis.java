@@ -1,6 +1,8 @@
 package dev.glomers.bench.judgement;
 
 import dev.glomers.bench.check.CheckOptions;
+import dev.glomers.bench.check.CheckSettings;
+import dev.glomers.bench.check.CheckTrait;
 import dev.glomers.bench.check.CheckerOption;
 import dev.glomers.bench.check.Checkers;
 import dev.glomers.bench.check.CompletionsOnly;
@@ -21,7 +23,7 @@ import dev.glomers.checkers.remark.UncheckedAnomalies;
 import dev.glomers.checkers.remark.UnsentValues;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -112,26 +114,28 @@ record CheckBasis(
                 found.history().clientOps().map(Op::f).distinct().sorted().collect(Collectors.joining(", "));
         return "expected a --checker, since several judge " + functions + "; choose one:"
                 + fitting.stream()
-                        .map(each -> "\n    --checker " + each.label() + ": " + each.claim())
+                        .map(each -> "\n    --checker " + each.label() + ": "
+                                + each.definition().claim())
                         .collect(Collectors.joining());
     }
 
     private static CheckBasis ofLibrary(
             LibraryChecker checker, boolean isGuessed, CheckRequest request, StoredHistory found, List<String> lines) {
-        Map<CheckerOption, String> values = new EnumMap<>(CheckerOption.class);
+        Map<CheckerOption, String> values = new LinkedHashMap<>();
         values.putAll(request.own());
         List<String> assumed = new ArrayList<>();
-        boolean isIndependent = !checker.knowsKeys() && isIndependent(request, found, lines);
+        boolean isIndependent =
+                !checker.definition().has(CheckTrait.KNOWS_KEYS) && isIndependent(request, found, lines);
         if (isIndependent) {
             values.put(CheckerOption.INDEPENDENT, "true");
         }
-        checker.assumed(found.values()).forEach((option, value) -> {
+        checker.definition().assumed(found.values()).forEach((option, value) -> {
             // The accounts of a bank, for example, can differ between keys.
-            if ((!isIndependent || option == CheckerOption.MODEL) && values.putIfAbsent(option, value) == null) {
+            if ((!isIndependent || option.equals(CheckerOption.MODEL)) && values.putIfAbsent(option, value) == null) {
                 assumed.add("--" + option.label() + " " + value);
             }
         });
-        if (checker.options().contains(CheckerOption.MODEL) && !values.containsKey(CheckerOption.MODEL)) {
+        if (checker.has(CheckerOption.MODEL) && !values.containsKey(CheckerOption.MODEL)) {
             throw new InvalidCheckException(found.name() + ": expected the ops of one object, found others; name it"
                     + " with --model: " + CheckerOption.MODEL.expected());
         }
@@ -139,10 +143,11 @@ record CheckBasis(
             lines.add("Assumed from the ops: " + String.join(", ", assumed) + ".");
         }
         CheckOptions options = request.over(defaults(found));
-        if (checker.options().contains(CheckerOption.ANOMALIES) && request.lacks(TestOption.CONSISTENCY_MODELS)) {
+        if (checker.definition().has(CheckTrait.USES_CONSISTENCY_MODELS)
+                && request.lacks(TestOption.CONSISTENCY_MODELS)) {
             lines.add("Assumed: --consistency-models " + String.join(",", options.consistencyModels()) + ".");
         }
-        Checker core = checker.checker(values, options);
+        Checker core = checker.definition().checker(new CheckSettings(values, options));
         Checker whole = found.history().hasOnlyCompletions()
                 ? CompletionsOnly.checker(checker.label(), core, options, values)
                 : core;

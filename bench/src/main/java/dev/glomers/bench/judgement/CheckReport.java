@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param operations how many operations the clients of the history completed or left open
  * @param notes what was assumed about the history and the options, a sentence each
  * @param warnings why the verdict may prove little
- * @param findings why the history is not valid, and which files were written
+ * @param explanations why the history is not valid, and which files were written
  */
 public record CheckReport(
         String kind,
@@ -28,14 +28,14 @@ public record CheckReport(
         Verdict verdict,
         List<String> notes,
         List<String> warnings,
-        List<String> findings) {
+        List<String> explanations) {
     /** The results as EDN, with the sentences as comments around them. */
     public String toEdn() {
         StringBuilder text = new StringBuilder();
         notes.forEach(note -> text.append(comment(note)));
         text.append(verdict.explain()).append('\n');
         warnings.forEach(warning -> text.append(comment("Warning: " + warning)));
-        findings.forEach(finding -> text.append(comment(finding)));
+        explanations.forEach(sentence -> text.append(comment(sentence)));
         return text.toString();
     }
 
@@ -49,7 +49,7 @@ public record CheckReport(
         json.put(kind, name);
         json.set("notes", EdnJson.of(notes));
         json.set("warnings", EdnJson.of(warnings));
-        json.set("findings", EdnJson.of(findings));
+        json.set("findings", EdnJson.of(explanations));
         json.set("results", EdnJson.of(verdict.toEdn()));
         return json;
     }

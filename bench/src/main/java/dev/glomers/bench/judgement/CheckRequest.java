@@ -10,7 +10,7 @@ import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestOption.Mistake;
 import dev.glomers.checkers.Availability;
 import java.util.Arrays;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +88,7 @@ public record CheckRequest(
 
     private void validate(CheckerOption option, String value) {
         String flag = "--" + option.label();
-        if (checker == null ? option != CheckerOption.INDEPENDENT : !checker.has(option)) {
+        if (checker == null ? !option.equals(CheckerOption.INDEPENDENT) : !checker.has(option)) {
             String fix = workload == null ? "; write that, too" : "; write that instead of --workload";
             throw new InvalidCheckException(
                     flag + " belongs to " + CHECKER + " " + String.join(" or ", checkersWith(option))
@@ -105,7 +105,7 @@ public record CheckRequest(
 
     /** This request with another checker, and with more of that checker's options. */
     CheckRequest with(@Nullable LibraryChecker other, Map<CheckerOption, String> more) {
-        Map<CheckerOption, String> all = new EnumMap<>(CheckerOption.class);
+        Map<CheckerOption, String> all = new LinkedHashMap<>();
         all.putAll(own);
         all.putAll(more);
         return new CheckRequest(workload, other, common, all);

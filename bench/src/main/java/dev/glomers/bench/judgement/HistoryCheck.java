@@ -1,17 +1,25 @@
 package dev.glomers.bench.judgement;
 
+import dev.glomers.bench.check.EvidenceFiles;
 import dev.glomers.bench.check.StoredHistory;
+import dev.glomers.bench.check.StoredSpacetime;
 import dev.glomers.bench.definition.WorkloadLoader;
+import dev.glomers.bench.explain.UnknownVerdict;
 import dev.glomers.checkers.BackgroundPart;
+import dev.glomers.checkers.Verdict;
+import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnException;
+import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.picture.Scene;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,9 +46,9 @@ public final class HistoryCheck {
         Judgement judgement = Judgement.of(first, request, found);
         Path whole = workingDirectory.resolve(file).toAbsolutePath();
         Path store = Files.isDirectory(whole) ? whole : Objects.requireNonNull(whole.getParent());
-        List<String> findings = new ArrayList<>(CheckFindings.of(judgement, store, out.isPresent()));
+        List<String> explanations = new ArrayList<>(explain(judgement, store, out.isPresent()));
         if (results.isPresent()) {
-            findings.addAll(results.get().write(judgement, store));
+            explanations.addAll(results.get().write(judgement, store));
         }
         CheckBasis basis = judgement.basis();
         return new CheckReport(
@@ -50,7 +58,7 @@ public final class HistoryCheck {
                 judgement.verdict(),
                 basis.notes(),
                 warnings.get(),
-                findings);
+                explanations);
     }
 
     private static long countOperations(History history) {
@@ -84,5 +92,44 @@ public final class HistoryCheck {
         } catch (IOException e) {
             throw new InvalidCheckException(file + ": expected a history, but it can't be read: " + e.getMessage());
         }
+    }
+
+    /**
+     * The sentences that explain a verdict that is not valid.
+     *
+     * @param store the directory of the history, which may also have the messages of its test
+     * @param hasPictures whether the sentences refer to the files of {@code --out}
+     */
+    private static List<String> explain(Judgement judgement, Path store, boolean hasPictures) {
+        Verdict verdict = judgement.verdict();
+        return switch (verdict.validity()) {
+            case VALID -> List.of();
+            case UNKNOWN -> List.of("Unknown: " + UnknownVerdict.explain(verdict));
+            case INVALID -> errors(judgement.basis(), verdict, store, hasPictures);
+        };
+    }
+
+    private static List<String> errors(CheckBasis basis, Verdict verdict, Path store, boolean hasPictures) {
+        History history = basis.history().history();
+        List<String> sentences = new ArrayList<>(StoredSpacetime.stories(store, verdict.toEdn(), history));
+        sentences.removeIf(String::isEmpty);
+        // The pictures of a history without times have made-up times, which a sentence must not quote.
+        Scene scene = new Scene(basis.name(), "", List.of(), 1, List.of(), history);
+        List<String> errors = EvidenceFiles.describe(scene, verdict, hasPictures);
+        sentences.addAll(errors);
+        if (errors.isEmpty()) {
+            String claim = basis.library()
+                    .map(checker ->
+                            ", which checks that " + checker.definition().claim())
+                    .orElse("");
+            sentences.add("Wrong: The history fails " + basis.flag() + claim + ". The results have the details.");
+        }
+        if (Edn.at(verdict.results(), "workload", "not") instanceof Collection<?> models && !models.isEmpty()) {
+            List<String> names = models.stream()
+                    .map(model -> model instanceof Keyword name ? name.name() : String.valueOf(model))
+                    .toList();
+            sentences.add("The anomalies rule out " + String.join(", ", names) + ", and all stronger models.");
+        }
+        return sentences;
     }
 }

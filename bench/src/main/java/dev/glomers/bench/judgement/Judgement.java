@@ -14,7 +14,7 @@ import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,7 +76,7 @@ record Judgement(CheckBasis basis, Verdict verdict) {
 
     private Optional<String> doubtAboutChecker(CheckRequest request, StoredHistory found) {
         List<String> known = basis.library()
-                .map(checker -> checker.roles(basis.values()))
+                .map(checker -> checker.definition().roles(basis.values()))
                 .orElseGet(() -> Checkers.roles(basis.name()));
         GuessMismatches misfits = new GuessMismatches(found);
         return doubtInResults()
@@ -146,7 +146,7 @@ record Judgement(CheckBasis basis, Verdict verdict) {
 
     /** Only Maelstrom's workload defines that registers start empty. For other histories, that is a guess, too. */
     private Judgement withBestInitialValues(CheckRequest request, StoredHistory found) {
-        Map<CheckerOption, String> options = new EnumMap<>(CheckerOption.class);
+        Map<CheckerOption, String> options = new LinkedHashMap<>();
         options.putAll(basis.values());
         if (isGuessedRegister()) {
             options.put(CheckerOption.MODEL, CAS_REGISTER);

@@ -32,7 +32,6 @@ import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Scene;
-import dev.glomers.checkers.remark.FaultEffects;
 import dev.glomers.checkers.remark.HistoryWarnings;
 import dev.glomers.checkers.remark.UncheckedAnomalies;
 import java.io.IOException;

@@ -3,7 +3,6 @@ package dev.glomers.bench.definition;
 import static dev.glomers.bench.standin.Defect.FORGETS;
 import static dev.glomers.bench.standin.Defect.STALE;
 
-import dev.glomers.bench.check.CheckerOption;
 import dev.glomers.bench.standin.DataType;
 import dev.glomers.bench.standin.Defect;
 import dev.glomers.bench.standin.Response;
@@ -312,17 +311,14 @@ final class CheckTable {
     }
 
     private static Row data(String check, Map<String, String> options, DataType type, Sends... requests) {
-        Map<CheckerOption, String> ofBank = Map.of(
-                CheckerOption.ACCOUNTS, options.getOrDefault("accounts", "").replace("\"", ""),
-                CheckerOption.TOTAL, options.getOrDefault("total", "0"));
         return new Row(
                 check,
                 options,
                 false,
                 List.of(requests),
                 valuesOf(List.of(requests)),
-                () -> type.correct(ofBank),
-                defect -> type.broken(defect, ofBank),
+                type::correct,
+                type::broken,
                 Set.of(),
                 false,
                 true);
@@ -331,7 +327,12 @@ final class CheckTable {
     private static Row bank(String accounts) {
         String transfer = "{from: $%s, to: $%1$s, amount: $1..5}".formatted(accounts);
         Map<String, String> options = Map.of("accounts", '"' + accounts.replace('|', ',') + '"', "total", "100");
-        return data("bank", options, DataType.BANK, writes("transfer", transfer), FINAL_READ);
+        return data(
+                "bank",
+                options,
+                DataType.bank(List.of(accounts.split("\\|")), 100),
+                writes("transfer", transfer),
+                FINAL_READ);
     }
 
     /** A check that is not about stored data, so that the self-test has no stand-in for it. */

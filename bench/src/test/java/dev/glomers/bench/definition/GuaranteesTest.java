@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.check.Guarantees;
+import dev.glomers.bench.check.CheckDefinition;
+import dev.glomers.bench.check.CheckUse;
 import dev.glomers.bench.shrink.FailureKind;
 import dev.glomers.bench.workload.WorkloadOptions;
 import dev.glomers.bench.workload.Workloads;
@@ -158,7 +159,9 @@ final class GuaranteesTest {
     void eachWorkloadOfMaelstromIsACheck() {
         WorkloadOptions options = WorkloadOptions.forChecker(List.of("serializable"), false);
         for (String workload : Workloads.names()) {
-            Checker checker = new Guarantees(false, true, true).ofMaelstrom(workload, options);
+            Checker checker = new CheckUse(
+                            CheckDefinition.named(workload).orElseThrow(), Map.of(), options, false, true, true)
+                    .guarantee();
             assertEquals(Validity.UNKNOWN, checker.check(new History(List.of())).validity(), workload);
         }
     }

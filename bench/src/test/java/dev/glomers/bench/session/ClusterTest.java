@@ -18,6 +18,7 @@ import dev.glomers.bench.sim.NodeTime;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.sim.VirtualEventLoop;
 import dev.glomers.bench.workload.Workloads;
+import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.node.Protocol;
 import java.util.ArrayList;

@@ -6,6 +6,8 @@ import static dev.glomers.runner.manual.SchemaNotation.described;
 import static dev.glomers.runner.manual.SchemaNotation.enumOf;
 import static dev.glomers.runner.manual.SchemaNotation.parse;
 
+import dev.glomers.bench.check.CheckDefinition;
+import dev.glomers.bench.check.CheckTrait;
 import dev.glomers.bench.check.CheckerOption;
 import dev.glomers.bench.check.Checkers;
 import dev.glomers.bench.check.LibraryChecker;
@@ -35,8 +37,8 @@ final class CheckSchemas {
         ObjectNode checks = withDetails.putObject("properties");
         List<String> names = new ArrayList<>();
         for (LibraryChecker checker : LibraryChecker.values()) {
-            checks.set(checker.label(), described(checker.claim(), detailsOf(checker)));
-            if (!checker.options().contains(CheckerOption.MODEL)) {
+            checks.set(checker.label(), described(checker.definition().claim(), detailsOf(checker.definition())));
+            if (!checker.has(CheckerOption.MODEL)) {
                 names.add(checker.label());
             }
         }
@@ -49,7 +51,7 @@ final class CheckSchemas {
         return anyOf(List.of(enumOf(names), parse("java-class"), withDetails));
     }
 
-    private static ObjectNode detailsOf(LibraryChecker checker) {
+    private static ObjectNode detailsOf(CheckDefinition checker) {
         Set<String> roles = new LinkedHashSet<>(checker.roles(Map.of()));
         if (checker.options().contains(CheckerOption.MODEL)) {
             MODELS.forEach(model -> roles.addAll(checker.roles(Map.of(CheckerOption.MODEL, model))));
@@ -58,10 +60,10 @@ final class CheckSchemas {
         if (checker.options().contains(CheckerOption.MODEL)) {
             details.putArray("required").add(CheckerOption.MODEL.label());
         }
-        if (checker == LibraryChecker.SAME) {
+        if (checker.has(CheckTrait.TAKES_LIST_TO_COMPARE)) {
             return anyOf(List.of(parse("[string]").put("minItems", 2), details));
         }
-        if (checker == LibraryChecker.NONE) {
+        if (checker.has(CheckTrait.TAKES_QUERIES)) {
             return anyOf(List.of(parse("string | [string]"), details, parse("names-a-protocol")));
         }
         if (checker.options().isEmpty()) {
@@ -86,10 +88,10 @@ final class CheckSchemas {
         if (option.isSwitch()) {
             return Json.object().put("const", true);
         }
-        return switch (option) {
-            case MODEL -> enumOf(MODELS);
-            case INITIAL_VALUE -> parse("any");
-            case INITIAL_VALUES -> parse("{any}");
+        return switch (option.label()) {
+            case "model" -> enumOf(MODELS);
+            case "initial-value" -> parse("any");
+            case "initial-values" -> parse("{any}");
             default -> option.placeholder().equals("NUM") ? SchemaNotation.ofType("integer") : parse("scalar");
         };
     }

@@ -5,8 +5,8 @@ import static dev.glomers.runner.manual.GeneratedSection.paragraph;
 import static dev.glomers.runner.manual.GeneratedSection.table;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.check.CheckDefinition;
 import dev.glomers.bench.check.CheckerOption;
-import dev.glomers.bench.check.Checkers;
 import dev.glomers.bench.check.LibraryChecker;
 import dev.glomers.bench.check.ObjectModel;
 import dev.glomers.bench.definition.WorkloadLoader;
@@ -48,7 +48,11 @@ final class ChecksPageIT {
 
     @Test
     void eachCheckHasASection() throws IOException {
-        CheckDescriptions.ALL.get("options").ofExactly(labels(CheckerOption.values()));
+        CheckDescriptions.ALL
+                .get("options")
+                .ofExactly(LibraryChecker.allOptions().stream()
+                        .map(CheckerOption::label)
+                        .toList());
         GeneratedSection.check(PAGE, "checks", sections(LibraryChecker.labels()));
         GeneratedSection.check(PAGE, "checks of Maelstrom", sections(Workloads.names()));
     }
@@ -84,8 +88,7 @@ final class ChecksPageIT {
     }
 
     private static String roles(String check) {
-        Optional<LibraryChecker> checker = LibraryChecker.of(check);
-        List<String> roles = checker.isPresent() ? checker.get().roles(Map.of()) : Checkers.roles(check);
+        List<String> roles = CheckDefinition.named(check).orElseThrow().roles(Map.of());
         if (roles.isEmpty()) {
             return "The check has no roles, and examines every request.";
         }
@@ -108,8 +111,7 @@ final class ChecksPageIT {
 
     private static String options(String check) {
         List<List<String>> rows = new ArrayList<>();
-        for (CheckerOption option :
-                LibraryChecker.of(check).map(LibraryChecker::options).orElse(List.of())) {
+        for (CheckerOption option : CheckDefinition.named(check).orElseThrow().options()) {
             Descriptions described = CheckDescriptions.ALL.get("options").get(option.label());
             String meaning = described.has("in") ? described.get("in").sentences(check) : described.sentences("text");
             rows.add(List.of(code(option.label()), described.text("type"), described.text("default"), meaning));
@@ -139,7 +141,7 @@ final class ChecksPageIT {
         Descriptions described = CheckDescriptions.ALL.get("models").ofExactly(models);
         List<List<String>> rows = new ArrayList<>();
         for (String model : models) {
-            List<String> ops = LibraryChecker.LINEARIZABLE.roles(Map.of(CheckerOption.MODEL, model));
+            List<String> ops = LibraryChecker.LINEARIZABLE.definition().roles(Map.of(CheckerOption.MODEL, model));
             rows.add(List.of(code(model), String.join(", ", Prose.codeSpans(ops)), described.sentences(model)));
         }
         GeneratedSection.check(PAGE, "models", table(List.of("model", "ops", "behaviour"), rows));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.check.CheckerOption;
+import dev.glomers.bench.check.LibraryChecker;
 import dev.glomers.bench.cli.Bench;
 import dev.glomers.bench.commandline.HelpText;
 import dev.glomers.bench.plan.TestOption;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -118,7 +118,7 @@ final class CommandsPageTest {
         }
         moveFlags(named(own, TestOption.labels()), "[Test options](options.md)", own, shared);
         List<String> checkerOptions =
-                Stream.of(CheckerOption.values()).map(CheckerOption::label).toList();
+                LibraryChecker.allOptions().stream().map(CheckerOption::label).toList();
         moveFlags(named(own, checkerOptions), "[Options of checkers](checks.md)", own, shared);
 
         String text = CommandMarkdown.introduction(command) + CommandMarkdown.flags(own);

@@ -159,8 +159,8 @@ public final class CheckCommand extends ArchiveCommand {
         terminal().println();
         String failure = verdict.validity() == Validity.INVALID ? ": " + FailureKind.of(verdict) : "";
         screen.headline(verdict.validity(), verdict.validity().name().toLowerCase(Locale.ROOT) + failure);
-        report.findings().forEach(screen::paragraph);
-        screen.anomalies(verdict.anomalies(), report.findings());
+        report.explanations().forEach(screen::paragraph);
+        screen.anomalies(verdict.anomalies(), report.explanations());
         if (verdict.validity() != Validity.VALID && out == null) {
             terminal().println();
             terminal().text("--out DIR draws the ops and the anomalies. --format edn prints the checker's results.");
