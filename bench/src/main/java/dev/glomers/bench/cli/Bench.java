@@ -6,6 +6,8 @@ import dev.glomers.bench.commandline.Version;
 import dev.glomers.bench.definition.WorkloadLoader;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.process.tracer.Handover;
+import dev.glomers.bench.replay.InvalidTestException;
+import dev.glomers.bench.replay.OptionFlags;
 import dev.glomers.bench.screen.Abort;
 import dev.glomers.bench.screen.ConsoleOutput;
 import dev.glomers.bench.screen.ExitCodes;
@@ -56,13 +58,10 @@ public final class Bench {
      */
     public static int run(List<String> argv, Path workingDirectory, PrintStream console) {
         ConsoleOutput out = new ConsoleOutput(console);
-        return report(workingDirectory, out, directory -> {
-            Optional<List<String>> ofStore = StoredTest.withFlagsOfTheStore(argv, directory);
-            ofStore.ifPresent(
-                    flags -> out.println("The test of this store: " + Launchers.shell(flags.subList(1, flags.size()))));
-            List<String> whole = ScenarioFlags.withFlagsOfTheFile(ofStore.orElse(argv), directory);
-            return runCommand(whole, directory, out);
-        });
+        return report(
+                workingDirectory,
+                out,
+                directory -> runCommand(StoredTest.withFlagForPath(argv, directory), directory, out));
     }
 
     private interface Action {
@@ -124,7 +123,7 @@ public final class Bench {
                 return BAD_ARGUMENTS;
             }
             return ((BenchCommand) parsed.subcommand().commandSpec().userObject()).run(directory, out);
-        } catch (BadArguments | ParameterException e) {
+        } catch (BadArguments | InvalidTestException | ParameterException e) {
             // Print the warnings first, since they explain most errors.
             words.all().forEach(out::println);
             if (e instanceof ParameterException error) {
@@ -144,7 +143,7 @@ public final class Bench {
         CommandSpec spec = CommandSpec.create().name("bench");
         spec.usageMessage().description(DESCRIPTION).exitCodeList(exitCodeMeanings());
         BenchCommand.addHelp(spec);
-        CommandLine bench = BenchCommand.commandLine(spec, List.of());
+        CommandLine bench = OptionFlags.parser(spec, List.of());
         Map<String, Supplier<BenchCommand>> commands = new LinkedHashMap<>();
         commands.put("test", TestCommand::new);
         commands.put("check", CheckCommand::new);

@@ -7,6 +7,7 @@ import dev.glomers.bench.judgement.HistoryCheck;
 import dev.glomers.bench.judgement.InvalidCheckException;
 import dev.glomers.bench.judgement.InvalidCheckException.WrongValue;
 import dev.glomers.bench.plan.TestOption;
+import dev.glomers.bench.replay.OptionFlags;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ final class CheckCommand implements BenchCommand {
                 + " directory must be new or empty.";
         spec.addOption(CheckFlags.option(Path.class, "DIR", out, "--out"));
         BenchCommand.addHelp(spec);
-        CommandLine command = BenchCommand.commandLine(spec, CheckRequest.COMMON_OPTIONS);
+        CommandLine command = OptionFlags.parser(spec, CheckRequest.COMMON_OPTIONS);
         CheckFlags.addTo(spec);
         return command;
     }
@@ -72,7 +73,7 @@ final class CheckCommand implements BenchCommand {
         }
         CheckReport report;
         try {
-            CheckRequest request = CheckFlags.request(spec, value("--workload"), BenchCommand.values(spec));
+            CheckRequest request = CheckFlags.request(spec, value("--workload"), OptionFlags.checked(spec));
             report = HistoryCheck.run(file, request, Optional.ofNullable(value("--out")), baseDirectory);
         } catch (InvalidCheckException e) {
             throw inMaelstromsWords(e);

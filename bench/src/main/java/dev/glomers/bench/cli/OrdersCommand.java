@@ -9,6 +9,7 @@ import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.replay.BenchHints;
 import dev.glomers.bench.replay.PreparedTest;
+import dev.glomers.bench.replay.TestFlags;
 import dev.glomers.checkers.Validity;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -29,10 +29,7 @@ final class RepeatedFlags {
                         .add(value);
             }
         }
-        if (values.containsKey(ScenarioFlags.PLAY)) {
-            // The words begin with the flags of the scenario's file, which the command line is meant to override.
-            return List.of();
-        }
+
         List<String> warnings = new ArrayList<>();
         values.forEach((flag, given) -> {
             String last = given.get(given.size() - 1);

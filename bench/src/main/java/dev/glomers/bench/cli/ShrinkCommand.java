@@ -8,6 +8,7 @@ import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.replay.BenchHints;
 import dev.glomers.bench.replay.PreparedTest;
+import dev.glomers.bench.replay.TestFlags;
 import dev.glomers.bench.shrink.ShrinkOptions;
 import dev.glomers.bench.shrink.ShrinkResult;
 import dev.glomers.bench.shrink.Shrinker;

@@ -2,6 +2,7 @@ package dev.glomers.bench.cli;
 
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.replay.PreparedTest;
+import dev.glomers.bench.replay.TestFlags;
 import dev.glomers.bench.run.StoreDetail;
 import dev.glomers.bench.screen.ExitCodes;
 import dev.glomers.bench.screen.TestScreen;

@@ -37,7 +37,7 @@ public final class RegressionDraft {
             TestPlan plan, Scenario scenario, String bug, int variations, String build, Path directory)
             throws IOException {
         Path scratch = Files.createTempFile(directory, ".", ".tmp");
-        String script = ScenarioFile.text(scratch, plan, scenario);
+        String script = ScenarioFile.textWithFlags(scratch, plan, scenario);
         PreparedTest test;
         try {
             Files.writeString(scratch, script);

@@ -14,16 +14,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads and validates the ids of a test's nodes. */
-public final class NodeIds {
+final class NodeIds {
     private static final String OF_CLIENTS = "ids that begin with c belong to clients";
-    private static final List<String> JEPSEN_NODES = List.of("n1", "n2", "n3", "n4", "n5");
+    static final List<String> JEPSEN_NODES = List.of("n1", "n2", "n3", "n4", "n5");
     private static final Pattern VALID = Pattern.compile("[\\p{L}\\p{N}.:_-]+");
     private static final int MAX_FILE_BYTES = 1 << 20;
 
     private NodeIds() {}
 
     /** Reads a file with one id on each line. A relative path starts in the directory. */
-    public static List<String> read(Path file, Path directory) {
+    static List<String> read(Path file, Path directory) {
         try {
             return TextFile.withPlainBlanks(TextFile.read(directory.resolve(file), MAX_FILE_BYTES))
                     .lines()

@@ -80,13 +80,9 @@ final class PlanChanges {
         return roles.indexOf(serving.get(0));
     }
 
-    TestPlan apply() {
+    PlanBuilder apply() {
         PlanBuilder plan = before.toBuilder().workload(workload).roles(roles);
         nodeIds.ifPresent(plan::nodeIds);
-        try {
-            return plan.build();
-        } catch (IllegalArgumentException e) {
-            throw new InvalidTestException(String.valueOf(e.getMessage()));
-        }
+        return plan;
     }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A validated test that is ready to run.
+ * A plan, with what else is needed to run it once.
  *
  * @param scenario decides the ops, faults and message delays; empty if the seed decides them
  * @param scenarioOut where to write a scenario that reproduces the run
@@ -88,6 +88,29 @@ public record PreparedTest(
             throw InvalidTestException.ofFlag("--clock", "virtual", problem.get());
         }
         return problem.map(why -> "This runs on the real clock, because " + why);
+    }
+
+    /** @param name {@code virtual}, {@code real} or {@value TestDraft#AUTO_CLOCK} */
+    public PreparedTest withClock(String name) {
+        if (!List.of("virtual", "real", TestDraft.AUTO_CLOCK).contains(name)) {
+            throw InvalidTestException.ofFlag("--clock", name, "Must be virtual, real or auto");
+        }
+        TestPlan timed = plan.toBuilder()
+                .clock(name.equals("real") ? TestPlan.Clock.REAL : TestPlan.Clock.VIRTUAL)
+                .build();
+        return new PreparedTest(
+                timed, scenario, scenarioOut, name.equals(TestDraft.AUTO_CLOCK), notes, recordsSyscalls);
+    }
+
+    /**
+     * Settles an automatic clock.
+     *
+     * @throws InvalidTestException if the simulator cannot run the test on this machine
+     */
+    public PreparedTest onThisMachine() {
+        TestPlan here = plan.toBuilder().clock(MachineRules.clockOf(this)).build();
+        MachineRules.check(here);
+        return withPlan(here);
     }
 
     /** Adds notes after the existing ones. */

@@ -1,7 +1,10 @@
 package dev.glomers.bench.replay;
 
+import dev.glomers.bench.compat.LegacyStore;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.checkers.history.StoreFile;
+import dev.glomers.wire.Json;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,32 +25,20 @@ public final class SavedTests {
 
     /** The same, with settings that replace the saved ones. */
     public static PreparedTest load(Path path, Path workingDirectory, TestDraft overrides) {
-        Optional<PreparedTest> planned = readPlan(path, workingDirectory);
-        if (planned.isPresent()) {
-            return overrides.applyTo(planned.get(), workingDirectory);
-        }
-        Path whole = workingDirectory.resolve(path);
-        if (Files.isDirectory(whole)) {
-            return ofFlags(LegacyStore.flags(path.toString(), whole), workingDirectory, overrides);
-        }
-        return ofTestLine(path.toString(), workingDirectory, overrides);
+        return read(path, workingDirectory, overrides).onThisMachine();
     }
 
-    /**
-     * Reads the plan at a path that {@link #load} accepts, without checking that it can run on this machine. Empty if
-     * the test is described by flags: in a store of an earlier release, or in the {@code test} line of a scenario.
-     */
-    public static Optional<PreparedTest> readPlan(Path path, Path workingDirectory) {
+    /** The same, without checking that the test can run on this machine. */
+    public static PreparedTest read(Path path, Path workingDirectory, TestDraft overrides) {
         Path whole = workingDirectory.resolve(path);
         if (Files.isDirectory(whole)) {
-            return findPlan(whole)
-                    .map(file ->
-                            PlanFile.read(path.resolve(whole.relativize(file)).toString(), file, workingDirectory));
+            Optional<Path> plan = findPlan(whole);
+            return plan.isPresent()
+                    ? ofPlan(path.resolve(whole.relativize(plan.get())), workingDirectory, overrides)
+                    : ofLegacyStore(path, workingDirectory, overrides);
         }
-        if (path.toString().endsWith(".json") || path.toString().endsWith(".json" + StoreFile.PACKED)) {
-            return Optional.of(PlanFile.read(path.toString(), whole, workingDirectory));
-        }
-        return ScenarioFile.plannedTest(ScenarioFile.read(path.toString(), workingDirectory), whole, workingDirectory);
+        boolean isPlan = path.toString().endsWith(".json") || path.toString().endsWith(".json" + StoreFile.PACKED);
+        return isPlan ? ofPlan(path, workingDirectory, overrides) : ofScenario(path, workingDirectory, overrides);
     }
 
     /** Reads a command line of the bench that begins with the command: {@code test -w echo --program echo ...}. */
@@ -57,7 +48,9 @@ public final class SavedTests {
 
     /** The same, with settings that replace those of the command line. */
     public static PreparedTest fromCommandLine(List<String> argv, Path workingDirectory, TestDraft overrides) {
-        return ofFlags(argv.subList(1, argv.size()), workingDirectory, overrides);
+        return TestFlags.parse(argv.subList(1, argv.size()))
+                .read(workingDirectory, overrides)
+                .onThisMachine();
     }
 
     /** Finds the store in a directory: the directory itself, or {@code store/} in that of a cell or a failure. */
@@ -73,33 +66,53 @@ public final class SavedTests {
         return findStore(directory).flatMap(store -> StoreFile.find(store.resolve(StoredPlan.FILE)));
     }
 
-    private static PreparedTest ofFlags(List<String> flags, Path workingDirectory, TestDraft overrides) {
-        FlagParser.Parsed parsed = FlagParser.parse(flags, workingDirectory);
-        TestDraft draft = parsed.settings().overrideWith(overrides);
-        if (parsed.scenario().isEmpty()) {
-            return draft.toTest(workingDirectory);
+    /** Whether the store in a directory has the plan of a test in virtual time. This loads none of the test's files. */
+    public static boolean isInVirtualTime(Path directory) {
+        Optional<Path> plan = findPlan(directory);
+        try {
+            return plan.isPresent()
+                    && Json.parse(PlanFile.text(StoredPlan.FILE, plan.get()))
+                            .path("clock")
+                            .asString("")
+                            .equals("virtual");
+        } catch (IllegalArgumentException e) {
+            // A damaged plan cannot be replayed.
+            return false;
         }
-        String name = parsed.scenario().get();
-        Scenario scenario = ScenarioFile.read(name, workingDirectory);
-        Optional<PreparedTest> planned =
-                ScenarioFile.plannedTest(scenario, workingDirectory.resolve(name), workingDirectory);
-        return planned.isPresent()
-                ? draft.applyTo(planned.get(), workingDirectory)
-                : ofTestLine(name, workingDirectory, draft);
     }
 
-    private static PreparedTest ofTestLine(String name, Path workingDirectory, TestDraft overrides) {
-        Scenario scenario = ScenarioFile.read(name, workingDirectory);
-        ScenarioFile.Flags flags = ScenarioFile.flags(scenario, workingDirectory.resolve(name), workingDirectory);
+    private static PreparedTest ofPlan(Path file, Path workingDirectory, TestDraft overrides) {
+        return overrides.applyTo(
+                PlanFile.read(file.toString(), workingDirectory.resolve(file), workingDirectory), workingDirectory);
+    }
+
+    private static PreparedTest ofLegacyStore(Path store, Path workingDirectory, TestDraft overrides) {
+        List<String> flags;
+        try {
+            flags = LegacyStore.flags(store.toString(), workingDirectory.resolve(store));
+        } catch (IllegalArgumentException e) {
+            throw new InvalidTestException(String.valueOf(e.getMessage()));
+        }
+        return TestFlags.parse(flags).read(workingDirectory, overrides);
+    }
+
+    static PreparedTest ofScenario(Path file, Path workingDirectory, TestDraft overrides) {
+        Scenario scenario = ScenarioFile.read(file.toString(), workingDirectory);
+        Path whole = workingDirectory.resolve(file);
+        Optional<PreparedTest> planned = ScenarioFile.plannedTest(scenario, whole, workingDirectory);
+        if (planned.isPresent()) {
+            return overrides.applyTo(planned.get(), workingDirectory);
+        }
+        ScenarioFile.Flags flags = ScenarioFile.flags(scenario, whole, workingDirectory);
         TestDraft draft;
         try {
-            draft = FlagParser.parse(flags.words(), workingDirectory).settings();
+            draft = TestFlags.parse(flags.words()).draft(workingDirectory);
         } catch (InvalidTestException e) {
-            throw new InvalidTestException(name + ", in the line \"test\": " + e.getMessage());
+            throw new InvalidTestException(file + ", in the line \"test\": " + e.getMessage());
         }
         scenario.seed().ifPresent(draft::seed);
         return draft.overrideWith(overrides)
-                .toTest(workingDirectory)
+                .describe(workingDirectory)
                 .withScenario(scenario)
                 .withNotes(flags.notes());
     }

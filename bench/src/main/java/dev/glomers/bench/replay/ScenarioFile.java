@@ -15,17 +15,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Reads and writes scenario files together with the test that they describe. Paths are relative to the file. */
 public final class ScenarioFile {
-    private static final List<String> FLAGS_WITH_FILES = List.of("--bin", "--nodes-file", "-w", "--workload");
+    private static final List<String> FLAGS_WITH_FILES =
+            List.of("--bin", "--system", "--cwd", "--env", "--nodes-file", "-w", "--workload");
 
     private ScenarioFile() {}
 
     /** The flags of a scenario's {@code test} line with usable paths, and warnings about how files were found. */
-    public record Flags(List<String> words, List<String> notes) {}
+    record Flags(List<String> words, List<String> notes) {}
 
     /**
      * Reads a scenario. A relative name starts in the working directory.
@@ -70,7 +70,12 @@ public final class ScenarioFile {
      */
     public static String text(Path file, TestPlan plan, Scenario scenario) {
         PathWriter paths = new PathWriter(file);
-        Optional<List<String>> flags = PlanFlags.forScenario(plan, paths);
+        // Flags cannot say how a node is built, which a regression test that is made from this file has to know.
+        boolean isBuilt =
+                plan.origin().filter(origin -> !origin.build().isEmpty()).isPresent();
+        Optional<List<String>> flags = PlanFlags.canExpress(plan) && !isBuilt
+                ? Optional.of(PlanFlags.forScenario(plan, paths))
+                : Optional.empty();
         boolean hasUnnamedNodes = plan.roles().stream()
                 .anyMatch(role -> role.launch() instanceof Launch.InThisJvm java
                         && java.command().isEmpty());
@@ -86,6 +91,17 @@ public final class ScenarioFile {
                 .text();
     }
 
+    /**
+     * The text for a file that follows later changes of the system: it names the experiment of the plan's services.
+     *
+     * @param plan one that flags can express, or whose services are as its origin describes them
+     */
+    public static String textWithFlags(Path file, TestPlan plan, Scenario scenario) {
+        return scenario.withPlan(Optional.empty())
+                .withFlags(PlanFlags.forScenario(plan, new PathWriter(file)))
+                .text();
+    }
+
     /** The test of a scenario that was read from this file. Empty if the scenario contains no plan. */
     static Optional<PreparedTest> plannedTest(Scenario scenario, Path file, Path workingDirectory) {
         if (scenario.plan().isEmpty()) {
@@ -98,24 +114,37 @@ public final class ScenarioFile {
     }
 
     /** Resolves the paths in the flags of a scenario that was read from this file. */
-    public static Flags flags(Scenario scenario, Path file, Path workingDirectory) {
+    static Flags flags(Scenario scenario, Path file, Path workingDirectory) {
         List<String> words = withSeparateFiles(scenario.flags());
         int end = words.contains("--") ? words.indexOf("--") : words.size();
         PathReader paths = new PathReader(scenario.name(), file, workingDirectory, Optional.empty());
-        List<Integer> withFiles = IntStream.range(1, end)
-                .filter(i -> FLAGS_WITH_FILES.contains(words.get(i - 1)))
-                .boxed()
-                .toList();
-        for (int i : withFiles) {
-            paths.expect(List.of(WorkloadFiles.file(words.get(i)).orElse(words.get(i))));
+        int cwd = words.subList(0, end).lastIndexOf("--cwd");
+        List<Integer> withFiles = new ArrayList<>();
+        List<Integer> withText = new ArrayList<>();
+        for (int i = 1; i < words.size(); i++) {
+            String flag = words.get(i - 1);
+            // Beside --cwd, a relative executable starts in that directory, and not in that of the file.
+            if (i > end || flag.equals("--env") || (flag.equals("--bin") && cwd >= 0)) {
+                withText.add(i);
+            } else if (i < end && FLAGS_WITH_FILES.contains(flag)) {
+                withFiles.add(i);
+            }
         }
-        paths.expectArguments(words.subList(end, words.size()));
+        List<String> texts = withText.stream().map(words::get).toList();
+        for (int i : withFiles) {
+            if (i == cwd + 1) {
+                paths.expectIn(words.get(i), texts);
+            } else {
+                paths.expect(List.of(WorkloadFiles.file(words.get(i)).orElse(words.get(i))));
+            }
+        }
+        paths.expectArguments(texts);
         UnaryOperator<String> resolve = saved -> resolve(saved, paths, file, workingDirectory);
         for (int i : withFiles) {
             boolean isWorkload = List.of("-w", "--workload").contains(words.get(i - 1));
             words.set(i, isWorkload ? WorkloadFiles.mapFile(words.get(i), resolve) : resolve.apply(words.get(i)));
         }
-        words.subList(end, words.size()).replaceAll(paths::text);
+        withText.forEach(i -> words.set(i, paths.text(words.get(i))));
         return new Flags(List.copyOf(words), paths.notes());
     }
 

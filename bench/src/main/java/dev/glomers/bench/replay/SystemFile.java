@@ -16,17 +16,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A YAML file with the key {@code services} or {@code compose}, which a test can have in place of an executable. Its arguments change the
- * services, as in {@code --app.count 3}.
+ * A YAML file with the key {@code services} or {@code compose}. Arguments change the services, as in
+ * {@code --app.count 3}. Each variant of the system is read once, however many tests it has.
  */
 public final class SystemFile {
-    private SystemFile() {}
+    private final Path file;
+    private final Map<List<Object>, List<Role>> variants = new LinkedHashMap<>();
 
-    /** Whether a node with this path is a system, and not a program. */
-    public static boolean isOne(Path node) {
-        return node.toString().endsWith(".yaml") || node.toString().endsWith(".yml");
+    public SystemFile(Path file) {
+        this.file = file.toAbsolutePath().normalize();
+    }
+
+    public Path path() {
+        return file;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof SystemFile system && file.equals(system.file);
+    }
+
+    @Override
+    public int hashCode() {
+        return file.hashCode();
     }
 
     /**
@@ -34,7 +49,11 @@ public final class SystemFile {
      *
      * @throws InvalidTestException with all mistakes of the file and the arguments
      */
-    public static List<Role> roles(Path file, List<String> arguments, NamedWorkload workload) {
+    public synchronized List<Role> roles(List<String> arguments, NamedWorkload workload) {
+        return variants.computeIfAbsent(List.of(arguments, workload.flag()), variant -> read(arguments, workload));
+    }
+
+    private List<Role> read(List<String> arguments, NamedWorkload workload) {
         Problems problems = new Problems(file.toString());
         List<Role> services = new YamlReader(problems)
                 .read(text(file))

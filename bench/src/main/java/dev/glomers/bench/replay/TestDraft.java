@@ -2,15 +2,14 @@ package dev.glomers.bench.replay;
 
 import dev.glomers.bench.definition.WorkloadLoader.UnusableWorkloadException;
 import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.plan.Origin;
 import dev.glomers.bench.plan.PlanBuilder;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
-import dev.glomers.bench.process.os.UserAccount;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.process.tracer.LinuxContainer;
-import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.Workloads;
 import java.nio.file.Files;
@@ -25,7 +24,7 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings that a user chose for a test, each of which is optional. {@link #toTest} validates them and adds the
+ * The settings that a user chose for a test, each of which is optional. {@link #describe} validates them and adds the
  * defaults. {@link SavedTests} also uses a draft to override a saved test.
  */
 public final class TestDraft {
@@ -36,9 +35,7 @@ public final class TestDraft {
 
     private final Map<TestOption, String> values = new EnumMap<>(TestOption.class);
     private @Nullable String workload;
-    private @Nullable Launch launch;
-    private @Nullable Path executable;
-    private @Nullable String program;
+    private @Nullable NodeChoice node;
     private List<String> arguments = List.of();
     private List<String> nodeIds = List.of();
     private @Nullable Long seed;
@@ -51,21 +48,8 @@ public final class TestDraft {
         return this;
     }
 
-    /** Sets how nodes start, in place of {@link #executable} or {@link #program} and their {@link #arguments}. */
-    public TestDraft launch(@Nullable Launch how) {
-        launch = how;
-        return this;
-    }
-
-    /** Sets the file that runs a node. A plain name is also looked up in the PATH. */
-    public TestDraft executable(@Nullable Path file) {
-        executable = file;
-        return this;
-    }
-
-    /** Sets the name of one of the {@link BuiltInPrograms}. */
-    public TestDraft program(@Nullable String name) {
-        program = name;
+    public TestDraft node(@Nullable NodeChoice choice) {
+        node = choice;
         return this;
     }
 
@@ -107,18 +91,12 @@ public final class TestDraft {
         return this;
     }
 
-    private boolean namesNode() {
-        return launch != null || executable != null || program != null;
-    }
-
     /** Replaces these settings with those that the others have. Another node does not inherit these arguments. */
     TestDraft overrideWith(TestDraft others) {
-        if (others.namesNode()) {
-            launch(others.launch).executable(others.executable).program(others.program);
-        }
-        if (others.namesNode() || !others.arguments.isEmpty()) {
+        if (others.node != null || !others.arguments.isEmpty()) {
             arguments = others.arguments;
         }
+        node = others.node != null ? others.node : node;
         if (others.namesNodeIds()) {
             values.remove(TestOption.NODE_COUNT);
             nodeIds = others.nodeIds;
@@ -134,47 +112,35 @@ public final class TestDraft {
         return !nodeIds.isEmpty() || values.containsKey(TestOption.NODE_COUNT);
     }
 
+    /** Like {@link #describe}, and checks that the test can run on this machine. */
+    public PreparedTest toTest(Path directory) {
+        return describe(directory).onThisMachine();
+    }
+
     /**
      * Creates a new test. Without a seed, it gets a fresh one with which each fault hits a node.
      *
      * @param directory where relative paths start
      * @throws InvalidTestException if the settings are wrong or incomplete
      */
-    public PreparedTest toTest(Path directory) {
+    public PreparedTest describe(Path directory) {
         validate(values);
+        if (node == null) {
+            throw noNode(directory);
+        }
         List<String> notes = new ArrayList<>();
-        Launch how = chooseLaunch(directory, notes);
-        List<String> ids = ids();
         NamedWorkload found = findWorkload(workload != null ? workload : DEFAULT_WORKLOAD, directory);
-        PlanBuilder builder = TestPlan.builder(found).equalNodes(how, ids);
-        if (how instanceof Launch.AsProcess file && SystemFile.isOne(file.program())) {
-            List<Role> roles = SystemFile.roles(file.program(), file.arguments(), found);
-            builder.roles(roles)
-                    .nodeIds(roles.stream()
-                            .flatMap(role -> role.namedIds().stream())
-                            .toList());
-        }
-        TestPlan system = built(builder);
+        PlanBuilder builder = TestPlan.builder(found);
+        TestPlan system = built(
+                node instanceof NodeChoice.Services services
+                        ? withServices(builder, services, found)
+                        : builder.equalNodes(launch(node, directory, notes), ids()));
         String concurrency = values.getOrDefault(TestOption.CONCURRENCY, TestOption.CONCURRENCY.defaultValue());
-        int clients = clients(concurrency, system.clients().nodes().size(), found);
-        String wantedClock = clock != null ? clock : AUTO_CLOCK;
-        TestPlan plan = builder.concurrency(clients)
-                .options(values)
-                .seed(chooseSeed(system.nodes().size()))
-                .clock(chooseClock(wantedClock, how instanceof Launch.AsProcess))
-                .build();
-        return validated(plan, wantedClock.equals(AUTO_CLOCK)).withNotes(notes);
+        return finish(system.withSeed(chooseSeed(system.nodes().size())), concurrency, values, AUTO_CLOCK)
+                .withNotes(notes);
     }
 
-    private static TestPlan built(PlanBuilder builder) {
-        try {
-            return builder.build();
-        } catch (IllegalArgumentException e) {
-            throw new InvalidTestException(String.valueOf(e.getMessage()));
-        }
-    }
-
-    /** Overrides a saved test with these settings, and checks that the result can run on this machine. */
+    /** Overrides a saved test with these settings. */
     PreparedTest applyTo(PreparedTest saved, Path directory) {
         TestPlan before = saved.plan();
         Map<TestOption, String> options = new EnumMap<>(TestOption.class);
@@ -182,30 +148,43 @@ public final class TestDraft {
         options.putAll(values);
         validate(options);
         List<String> notes = new ArrayList<>(saved.notes());
-        NamedWorkload chosenWorkload = workload == null ? before.workload() : findWorkload(workload, directory);
-        PlanChanges changes = new PlanChanges(before).workload(chosenWorkload);
-        if (namesNode()) {
-            changes.launch(chooseLaunch(directory, notes));
-        } else if (!arguments.isEmpty()) {
-            changes.arguments(arguments);
+        NamedWorkload found = workload == null ? before.workload() : findWorkload(workload, directory);
+        PlanChanges changes = new PlanChanges(before).workload(found);
+        PlanBuilder builder;
+        if (node instanceof NodeChoice.Services services) {
+            builder = withServices(changes.apply(), services, found);
+        } else {
+            if (node != null) {
+                changes.launch(launch(node, directory, notes));
+            } else if (!arguments.isEmpty()) {
+                changes.arguments(arguments);
+            }
+            if (namesNodeIds()) {
+                changes.nodes(ids());
+            }
+            // Another node is not the one that the experiment describes and builds.
+            builder = changes.apply().origin(node == null ? before.origin() : Optional.empty());
         }
-        if (namesNodeIds()) {
-            changes.nodes(ids());
-        }
-        TestPlan plan = changes.apply();
+        TestPlan plan = built(builder.seed(seed != null ? seed : before.seed()));
         String concurrency = values.getOrDefault(TestOption.CONCURRENCY, Integer.toString(before.concurrency()));
         String savedClock = saved.isClockAutomatic() ? AUTO_CLOCK : before.clock() == Clock.REAL ? "real" : "virtual";
         // On macOS, a test with the automatic clock moves to a container, which loads it again with its saved clock.
         boolean isForContainer = plan.clock() == Clock.VIRTUAL && plan.hasProcesses() && LinuxContainer.isNeeded();
-        String wantedClock = clock != null ? clock : isForContainer ? AUTO_CLOCK : savedClock;
-        plan = plan.toBuilder()
-                .concurrency(clients(concurrency, plan.clients().nodes().size(), chosenWorkload))
-                .options(options)
-                .seed(seed != null ? seed : before.seed())
-                .clock(chooseClock(wantedClock, plan.hasProcesses()))
-                .build();
-        PreparedTest test = validated(plan, wantedClock.equals(AUTO_CLOCK)).withNotes(notes);
+        PreparedTest test = finish(plan, concurrency, options, isForContainer ? AUTO_CLOCK : savedClock)
+                .withNotes(notes);
         return saved.scenario().map(test::withScenario).orElse(test);
+    }
+
+    private PreparedTest finish(
+            TestPlan system, String concurrency, Map<TestOption, String> options, String defaultClock) {
+        TestPlan plan = system.toBuilder()
+                .concurrency(clients(concurrency, system.clients().nodes().size(), system.workload()))
+                .options(options)
+                .build();
+        String note = "With --rate 0, clients make only the final reads. Write --rate 10 for ten ops a second.";
+        return PreparedTest.of(plan)
+                .withClock(clock != null ? clock : defaultClock)
+                .withNotes(plan.rate() == 0 ? List.of(note) : List.of());
     }
 
     private List<String> ids() {
@@ -215,16 +194,12 @@ public final class TestDraft {
     private static void validate(Map<TestOption, String> values) {
         values.forEach((option, value) -> {
             if (!value.isEmpty()) {
-                option.mistake(value).ifPresent(mistake -> refuse(option, mistake));
+                option.mistake(value).ifPresent(mistake -> OptionFlags.refuse(option, mistake));
             }
         });
         for (TestOption option : values.keySet()) {
-            option.conflict(values).ifPresent(mistake -> refuse(option, mistake));
+            option.conflict(values).ifPresent(mistake -> OptionFlags.refuse(option, mistake));
         }
-    }
-
-    private static void refuse(TestOption option, TestOption.Mistake mistake) {
-        throw InvalidTestException.ofFlag("--" + option.label(), mistake.found(), mistake.expected(), mistake.fix());
     }
 
     private static NamedWorkload findWorkload(String flag, Path directory) {
@@ -247,49 +222,6 @@ public final class TestDraft {
         return clients;
     }
 
-    private static PreparedTest validated(TestPlan plan, boolean isClockAutomatic) {
-        for (TestOption option : List.of(TestOption.JITTER, TestOption.STALL, TestOption.CLOCK_DRIFT)) {
-            if (plan.clock() == Clock.REAL && plan.values().containsKey(option)) {
-                throw InvalidTestException.ofFlag(
-                        "--" + option.label(),
-                        plan.value(option),
-                        "needs virtual time: on the real clock, nodes are as late as the machine is");
-            }
-        }
-        if (plan.values().containsKey(TestOption.SYNC_DELAY) && (plan.clock() == Clock.REAL || !plan.hasProcesses())) {
-            throw InvalidTestException.ofFlag(
-                    "--sync-delay",
-                    plan.value(TestOption.SYNC_DELAY),
-                    "needs nodes that are processes in virtual time: only these have a simulated disk");
-        }
-        if (plan.lacksRequiredIsolation()) {
-            throw InvalidTestException.ofFlag(
-                    "--network", "isolated", "needs virtual time: on the real clock, nodes use this machine's network");
-        }
-        for (Role role : plan.nodeRoles()) {
-            // The user of an image is not one of this machine.
-            if (role.launch() instanceof Launch.AsProcess process
-                    && process.container().isEmpty()) {
-                plan.userOf(role).ifPresent(user -> validateUser(user, plan.clock()));
-            }
-        }
-        String note = "With --rate 0, clients make only the final reads. Write --rate 10 for ten ops a second.";
-        List<String> notes = plan.rate() == 0 ? List.of(note) : List.of();
-        return new PreparedTest(plan, Optional.empty(), Optional.empty(), isClockAutomatic, notes);
-    }
-
-    private static void validateUser(String user, Clock clock) {
-        if (clock == Clock.REAL) {
-            throw InvalidTestException.ofFlag(
-                    "--user", user, "needs virtual time: on the real clock, nodes run as the current user");
-        }
-        try {
-            UserAccount.find(user);
-        } catch (UserAccount.UnknownException e) {
-            throw InvalidTestException.ofFlag("--user", user, String.valueOf(e.getMessage()));
-        }
-    }
-
     private long chooseSeed(int nodeCount) {
         if (seed != null) {
             return seed;
@@ -305,22 +237,39 @@ public final class TestDraft {
                 .orElseGet(() -> random.nextLong(Integer.MAX_VALUE));
     }
 
-    private Launch chooseLaunch(Path directory, List<String> notes) {
-        if (launch != null) {
-            return launch;
+    private PlanBuilder withServices(PlanBuilder plan, NodeChoice.Services services, NamedWorkload found) {
+        List<Role> roles = services.file().roles(arguments, found);
+        return plan.roles(roles)
+                .nodeIds(
+                        roles.stream().flatMap(role -> role.namedIds().stream()).toList())
+                .origin(Optional.of(new Origin(services.file().path(), "", true, arguments, "")));
+    }
+
+    private Launch launch(NodeChoice choice, Path directory, List<String> notes) {
+        if (choice instanceof NodeChoice.Program program) {
+            return BuiltInPrograms.launch(program.name(), arguments);
         }
-        if (executable != null && program != null) {
-            throw new InvalidTestException("Expected either --bin FILE or --program NAME, found both");
+        if (choice instanceof NodeChoice.Executable executable) {
+            Optional<Path> own = executable
+                    .directory()
+                    .map(path -> directory.resolve(path).toAbsolutePath().normalize());
+            Path file = own.isPresent() ? executable.file() : findExecutable(executable.file(), directory, notes);
+            return new Launch.AsProcess(file, arguments, own, executable.environment(), directory.toAbsolutePath());
         }
-        if (executable != null) {
-            Path file = findExecutable(executable, directory, notes);
-            return Launch.process(file, arguments).withNamedIn(directory.toAbsolutePath());
+        return ((NodeChoice.Given) choice).launch();
+    }
+
+    private static TestPlan built(PlanBuilder builder) {
+        try {
+            return builder.build();
+        } catch (IllegalArgumentException e) {
+            throw new InvalidTestException(String.valueOf(e.getMessage()));
         }
-        if (program != null) {
-            return BuiltInPrograms.launch(program, arguments);
-        }
+    }
+
+    private InvalidTestException noNode(Path directory) {
         boolean isFile = !arguments.isEmpty() && Files.isRegularFile(directory.resolve(arguments.get(0)));
-        throw new InvalidTestException("Expected a --bin PATH_TO_BINARY to test, "
+        return new InvalidTestException("Expected a --bin PATH_TO_BINARY to test, "
                 + (isFile ? "found the file " + arguments.get(0) + " without --bin in front of it; " : "")
                 + "or the --program NAME of an example node: " + BuiltInPrograms.names());
     }
@@ -336,26 +285,5 @@ public final class TestDraft {
         }
         // Don't resolve links: a launcher may find its files by the path with which it was called.
         return directory.resolve(name).toAbsolutePath().normalize();
-    }
-
-    private static Clock chooseClock(String wanted, boolean hasProcesses) {
-        if (wanted.equals("real")) {
-            return Clock.REAL;
-        }
-        if (!wanted.equals(AUTO_CLOCK) && !wanted.equals("virtual")) {
-            throw InvalidTestException.ofFlag("--clock", wanted, "Must be virtual, real or auto");
-        }
-        if (wanted.equals("virtual") && LinuxContainer.isNeeded()) {
-            // The command moves to a container before the test starts.
-            return Clock.VIRTUAL;
-        }
-        Optional<String> problem = hasProcesses ? TracerProgram.ourProblem() : Optional.empty();
-        if (problem.isEmpty()) {
-            return Clock.VIRTUAL;
-        }
-        if (wanted.equals(AUTO_CLOCK)) {
-            return Clock.REAL;
-        }
-        throw InvalidTestException.ofFlag("--clock", wanted, problem.get());
     }
 }

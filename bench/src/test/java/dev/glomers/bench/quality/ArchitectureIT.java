@@ -98,10 +98,10 @@ class ArchitectureIT {
     }
 
     @Test
-    void onlyTheCommandLineUsesPicocli() {
+    void onlyParsersOfFlagsUsePicocli() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(BENCH + "cli..", BENCH + "commandline..")
+                .resideOutsideOfPackages(BENCH + "cli..", BENCH + "commandline..", BENCH + "replay..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("picocli..")

@@ -35,7 +35,6 @@ class DeterminismRulesIT {
             new Exemption("dev.glomers.bench.client.SchemaReader", HASH_ORDER),
             new Exemption("dev.glomers.bench.plan.OptionType", HASH_ORDER),
             new Exemption("dev.glomers.bench.process.TestThreads", HASH_ORDER),
-            new Exemption("dev.glomers.bench.replay.FlagParser", HASH_ORDER),
             new Exemption("dev.glomers.bench.yaml.YamlReader", HASH_ORDER),
             // The thread only reads the history, and its result is used at the same point as without a thread.
             new Exemption("dev.glomers.checkers.BackgroundPart", THREADS),

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.junit.Regressions;
 import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.replay.NodeChoice;
 import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.replay.SavedTests;
 import dev.glomers.bench.replay.TestDraft;
@@ -88,8 +89,8 @@ final class RegressionIT {
 
     private Regression.Decision decide(String text, Supplier<Protocol> protocol) throws IOException {
         Path file = Files.writeString(directory.resolve("kept.txt"), text);
-        PreparedTest test =
-                SavedTests.load(file, directory, new TestDraft().launch(new Launch.InThisJvm(List.of(), protocol)));
+        PreparedTest test = SavedTests.load(
+                file, directory, new TestDraft().node(new NodeChoice.Given(new Launch.InThisJvm(List.of(), protocol))));
         return Regression.decide(test).orElseThrow();
     }
 

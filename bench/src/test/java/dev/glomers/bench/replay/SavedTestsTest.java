@@ -169,7 +169,7 @@ final class SavedTestsTest {
     void overridesChangeOnlyTheRoleThatServesClients() throws IOException {
         save();
         TestDraft overrides = new TestDraft()
-                .executable(Path.of("/bin/cat"))
+                .node(new NodeChoice.Executable(Path.of("/bin/cat")))
                 .values(Map.of(TestOption.NODE_COUNT, "3"))
                 .seed(8);
         TestPlan plan = SavedTests.load(store, root, overrides).plan();
@@ -236,7 +236,7 @@ final class SavedTestsTest {
                    "readiness": {"type": "log", "text": "The readiness command has succeeded.", "timeoutMs": 5000}},
                   {"name": "app", "nodes": ["app"], "launch": {"type": "process", "executable": "/bin/cat"}}]}
                 """.formatted("0".repeat(64)));
-        Role db = SavedTests.readPlan(store, root).orElseThrow().plan().roleOf("db");
+        Role db = SavedTests.read(store, root, new TestDraft()).plan().roleOf("db");
         Launch.AsProcess launch = (Launch.AsProcess) db.launch();
         assertEquals(Map.of("A", "1"), launch.environment());
         assertEquals(Optional.of(Path.of("/srv")), launch.directory());

@@ -44,7 +44,11 @@ public record Hunt(Path directory, HuntManifest manifest, List<Tally> cells, Lis
     }
 
     public Path findsFolder() {
-        return directory.resolve(FINDS);
+        return findsFolder(directory);
+    }
+
+    public static Path findsFolder(Path hunt) {
+        return hunt.resolve(FINDS);
     }
 
     public static Hunt read(Path directory) {

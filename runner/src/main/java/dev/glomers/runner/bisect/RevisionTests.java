@@ -78,7 +78,7 @@ public final class RevisionTests implements AutoCloseable {
         if (cell.node() instanceof NodeSpec.Missing missing) {
             return new Result(trial, false, missing.status(), FileToRead.withoutLogs(missing.why()));
         }
-        long seed = CellTask.of(cell, trial.seed()).seed();
+        long seed = CellTask.seedOf(cell, trial.seed());
         Optional<HuntFailure> find = pool.inDirectory(directory -> new HuntTestRunner(pool)
                 .run(cell, seed, HuntManifest.SEEDS, directory)
                 .find());

@@ -8,8 +8,10 @@ import com.github.dockerjava.api.model.LogConfig;
 import com.github.dockerjava.api.model.Mount;
 import com.github.dockerjava.api.model.MountType;
 import com.github.dockerjava.api.model.Ulimit;
+import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.load.LoadMonitor;
 import dev.glomers.bench.process.os.DryRun;
+import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.store.WarningsFile;
 import dev.glomers.checkers.advice.Warning;
 import dev.glomers.runner.unpack.Unpacker;
@@ -188,18 +190,13 @@ public final class DockerEngine implements Engine {
     }
 
     @Override
-    public Optional<Path> mountedDirectory(NodeUnderTest node) {
-        return node instanceof NodeUnderTest.Executable users
-                ? Optional.of(ImageConditions.directoryOf(users))
-                : Optional.empty();
+    public Optional<Path> mountedDirectory(TestPlan plan) {
+        return MaelstromCommand.nodeDirectory(plan);
     }
 
     @Override
-    public List<String> argv(HarnessTask task) {
-        NodeUnderTest node = task.node() instanceof NodeUnderTest.Executable users
-                ? ImageConditions.mounted(users)
-                : task.node().launchedBy(Path.of(ImagePaths.NODE_LAUNCHER));
-        return task.with(node).argv(isSeeded());
+    public List<String> argv(PreparedTest test) {
+        return MaelstromCommand.argv(test, Path.of(ImagePaths.NODE_LAUNCHER), true, isSeeded());
     }
 
     /** The working directory of the harness. */
@@ -208,14 +205,14 @@ public final class DockerEngine implements Engine {
     }
 
     @Override
-    public HarnessOutcome run(HarnessTask task, Attempt attempt) throws InterruptedException {
-        return maelstrom.run(task, tracer -> {
+    public HarnessOutcome run(PreparedTest test, Attempt attempt) throws InterruptedException {
+        return maelstrom.run(test.plan().seed(), tracer -> {
             String script = "mkdir -p \"$0\" && cd \"$0\" && exec \"$@\" >" + CONSOLE + " 2>&1";
             // shell: runs a fixed script; the command stays a list of arguments
             List<String> harness = new ArrayList<>(List.of("/bin/sh", "-c", script, directory()));
             harness.addAll(tracer);
             harness.addAll(isTraced() ? ImageConditions.command() : List.of(ImagePaths.MAELSTROM));
-            return run(attempt, container(task, attempt, harness));
+            return run(attempt, container(test, attempt, harness));
         });
     }
 
@@ -255,21 +252,21 @@ public final class DockerEngine implements Engine {
                         || cause instanceof ClosedByInterruptException);
     }
 
-    private CommandContainer container(HarnessTask task, Attempt attempt, List<String> harness) {
+    private CommandContainer container(PreparedTest test, Attempt attempt, List<String> harness) {
         HostConfig host = host();
-        mountedDirectory(task.node()).ifPresent(directory -> mount(directory, host));
+        mountedDirectory(test.plan()).ifPresent(directory -> mount(directory, host));
         CommandContainer container = new CommandContainer(imageOfTests(), harness, host)
-                .withCommand(argv(task).toArray(String[]::new))
+                .withCommand(argv(test).toArray(String[]::new))
                 .withLabel(RUN_LABEL, attempt.runId())
                 .withLabel(Docker.CELL_LABEL, attempt.label())
                 .withEnv(Maelstrom.HEAP, Long.toString(maelstrom.memory().harness()));
-        host.withExtraHosts(ImageConditions.hosts(task).stream()
+        host.withExtraHosts(ImageConditions.hosts(test).stream()
                 .map(node -> node.name() + ":" + node.address())
                 .toArray(String[]::new));
         maelstrom.patch().variables().forEach(container::addEnv);
         if (isTraced()) {
-            ImageConditions.variables(maelstrom, task, Path.of(directory())).forEach(container::addEnv);
-        } else if (task.restartsNodes()) {
+            ImageConditions.variables(maelstrom, test, Path.of(directory())).forEach(container::addEnv);
+        } else if (Maelstrom.restartsNodes(test)) {
             container.addEnv(Maelstrom.STORAGE, "/tmp/storage");
         }
         return container;

@@ -1,15 +1,18 @@
 package dev.glomers.runner.engine;
 
 import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.os.OrphanedProcesses;
 import dev.glomers.bench.process.tracer.TracerProgram;
-import dev.glomers.bench.replay.BuiltInPrograms;
+import dev.glomers.bench.replay.PlanFlags;
 import dev.glomers.bench.replay.PreparedTest;
-import dev.glomers.bench.replay.SavedTests;
 import dev.glomers.bench.replay.TestDraft;
 import dev.glomers.bench.run.StoreDetail;
 import dev.glomers.bench.session.Session;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,7 +23,7 @@ import java.util.Optional;
 public final class EmbeddedEngine implements Engine {
     private final StoreDetail detail;
     private Optional<Path> nodeLauncher = Optional.empty();
-    private String clock = "auto";
+    private String clock = TestDraft.AUTO_CLOCK;
 
     /** Also kills processes that killed runs left behind. The detail says which files tests leave. */
     public EmbeddedEngine(StoreDetail detail) {
@@ -48,49 +51,41 @@ public final class EmbeddedEngine implements Engine {
     }
 
     @Override
-    public boolean isVirtual(NodeUnderTest node) {
+    public boolean isVirtual(boolean hasProcesses) {
         return nodeLauncher.isEmpty()
-                && (node instanceof NodeUnderTest.Program
-                        || TracerProgram.ourProblem().isEmpty());
+                && (!hasProcesses || TracerProgram.ourProblem().isEmpty());
     }
 
-    private NodeUnderTest launched(NodeUnderTest node) {
-        return nodeLauncher.<NodeUnderTest>map(node::launchedBy).orElse(node);
+    /** The test on this engine's clock. On the wall clock, our programs are processes, too. */
+    public PreparedTest adapt(PreparedTest test) {
+        TestPlan plan = test.plan();
+        if (nodeLauncher.isPresent()) {
+            List<Role> roles = new ArrayList<>(plan.roles());
+            roles.replaceAll(role -> role.launch() instanceof Launch.InThisJvm program
+                    ? role.withLaunch(Launch.process(nodeLauncher.get(), program.command()))
+                    : role);
+            plan = plan.toBuilder().roles(roles).nodeIds(plan.nodes()).build();
+        }
+        return clock.equals(TestDraft.AUTO_CLOCK)
+                ? test.withPlan(plan)
+                : test.withPlan(plan).withClock(clock);
     }
 
     @Override
-    public List<String> argv(HarnessTask task) {
-        List<String> argv = task.with(launched(task.node())).argv(true);
-        if (!clock.equals("auto")) {
-            argv.addAll(argv.contains("--") ? argv.indexOf("--") : argv.size(), List.of("--clock", clock));
+    public List<String> argv(PreparedTest test) {
+        List<String> flags =
+                new ArrayList<>(List.of("--seed", Long.toString(test.plan().seed())));
+        if (!clock.equals(TestDraft.AUTO_CLOCK)) {
+            Collections.addAll(flags, "--clock", clock);
         }
-        return argv;
-    }
-
-    /** The test that this engine runs for a task. Relative paths start in the directory. */
-    public PreparedTest prepare(HarnessTask task, Path directory) {
-        if (task.options().containsKey(HarnessTask.SCENARIO)) {
-            // The file can have any flags.
-            return SavedTests.fromCommandLine(argv(task), directory);
-        }
-        NodeUnderTest node = launched(task.node());
-        Launch launch = node instanceof NodeUnderTest.Program program
-                ? BuiltInPrograms.launch(program.name(), program.arguments())
-                : Launch.process(((NodeUnderTest.Executable) node).path(), node.arguments())
-                        .withNamedIn(directory);
-        return new TestDraft()
-                .workload(task.workload())
-                .launch(launch)
-                .values(task.values())
-                .seed(task.seed())
-                .clock(clock)
-                .toTest(directory);
+        PreparedTest adapted = adapt(test);
+        return PlanFlags.forHarness(adapted, PlanFlags.node(adapted.plan()), flags);
     }
 
     @Override
-    public HarnessOutcome run(HarnessTask task, Attempt attempt) throws InterruptedException {
+    public HarnessOutcome run(PreparedTest test, Attempt attempt) throws InterruptedException {
         StoreDetail stored = attempt.isReplay() ? StoreDetail.FOR_HUNT : detail;
         StoreDetail kept = attempt.isForFailures() ? StoreDetail.ONLY_FAILURES : stored;
-        return new EmbeddedTest(() -> prepare(task, attempt.directory().toAbsolutePath()), kept, attempt).run();
+        return new EmbeddedTest(() -> adapt(test).onThisMachine(), kept, attempt).run();
     }
 }

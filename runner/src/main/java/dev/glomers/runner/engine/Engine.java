@@ -1,7 +1,9 @@
 package dev.glomers.runner.engine;
 
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.load.LoadMonitor;
+import dev.glomers.bench.replay.PreparedTest;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -56,8 +58,12 @@ public interface Engine extends AutoCloseable {
         return isBench(harness());
     }
 
-    /** Whether a node runs in virtual time, where other programs can't disturb it. */
-    default boolean isVirtual(NodeUnderTest node) {
+    /**
+     * Whether a test runs in virtual time, where other programs can't disturb it.
+     *
+     * @param hasProcesses whether its nodes are the user's programs, and not ours
+     */
+    default boolean isVirtual(boolean hasProcesses) {
         return false;
     }
 
@@ -69,24 +75,24 @@ public interface Engine extends AutoCloseable {
         return maelstrom().filter(Maelstrom::isTraced).isPresent();
     }
 
-    default Optional<Tracer.Report> traced(HarnessTask task, Path directory) {
-        return isTraced() ? Tracer.Report.read(directory, argv(task)) : Optional.empty();
+    default Optional<Tracer.Report> traced(PreparedTest test, Path directory) {
+        return isTraced() ? Tracer.Report.read(directory, argv(test)) : Optional.empty();
     }
 
-    /** The directory that a test of this node has as {@code /node}; empty if the node runs where it is. */
-    default Optional<Path> mountedDirectory(NodeUnderTest node) {
+    /** The directory that this test has as {@code /node}; empty if the node runs where it is. */
+    default Optional<Path> mountedDirectory(TestPlan plan) {
         return Optional.empty();
     }
 
-    /** The argument list for a task, {@code test} first. */
-    List<String> argv(HarnessTask task);
+    /** The arguments with which the harness runs a test, {@code test} first. */
+    List<String> argv(PreparedTest test);
 
     /**
      * Runs a test to its end or its time limit. A test that fails or crashes is an outcome, not an exception.
      *
      * @throws InterruptedException after cleaning up, if the thread was interrupted
      */
-    HarnessOutcome run(HarnessTask task, Attempt attempt) throws InterruptedException;
+    HarnessOutcome run(PreparedTest test, Attempt attempt) throws InterruptedException;
 
     /** Whether tasks run on this machine, where other programs can disturb them. */
     default boolean runsHere() {

@@ -1,11 +1,9 @@
 package dev.glomers.runner.engine;
 
+import dev.glomers.bench.replay.PreparedTest;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -36,14 +34,14 @@ final class ImageConditions {
     }
 
     /** The variables to add to those of the image. */
-    static SortedMap<String, String> variables(Maelstrom maelstrom, HarnessTask task, Path directory) {
+    static SortedMap<String, String> variables(Maelstrom maelstrom, PreparedTest test, Path directory) {
         SortedMap<String, String> variables = new TreeMap<>();
         // The runner's launcher sets this, too.
         variables.put("LC_ALL", "C.UTF-8");
         variables.put(
                 "MAELSTROM_OPTIONS",
                 String.join(" ", TracedJvm.harnessOptions(maelstrom.memory().harness())));
-        if (task.restartsNodes()) {
+        if (Maelstrom.restartsNodes(test)) {
             variables.put(Maelstrom.STORAGE, directory.resolve("storage").toString());
         }
         return variables;
@@ -63,25 +61,9 @@ final class ImageConditions {
     /** The host names of nodes, for those that start servers and talk to each other over TCP. */
     record Host(String name, String address) {}
 
-    static List<Host> hosts(HarnessTask task) {
-        return IntStream.range(0, task.nodeCount())
+    static List<Host> hosts(PreparedTest test) {
+        return IntStream.range(0, test.plan().nodes().size())
                 .mapToObj(node -> new Host("n" + node, "127.0." + (1 + node / 250) + "." + (1 + node % 250)))
                 .toList();
-    }
-
-    /** The directory that holds the node, which a container has as {@link ImagePaths#USER_NODE}. */
-    static Path directoryOf(NodeUnderTest.Executable node) {
-        return node.folder().orElseGet(() -> node.path().resolveSibling(""));
-    }
-
-    /** The same node, with the paths that it has once its directory is mounted. */
-    static NodeUnderTest.Executable mounted(NodeUnderTest.Executable node) {
-        if (node.folder().isEmpty()) {
-            Path name = Objects.requireNonNull(node.path().getFileName(), "an executable is a file");
-            return new NodeUnderTest.Executable(ImagePaths.USER_NODE.resolve(name), node.arguments());
-        }
-        List<String> arguments = new ArrayList<>(node.arguments());
-        Collections.replaceAll(arguments, node.folder().get().toString(), ImagePaths.USER_NODE.toString());
-        return new NodeUnderTest.Executable(node.path(), arguments);
     }
 }

@@ -1,5 +1,6 @@
 package dev.glomers.runner.engine;
 
+import dev.glomers.bench.replay.PreparedTest;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -26,9 +27,9 @@ record ImageDirectory(Path path) implements AutoCloseable {
     }
 
     /** Writes the container's /etc/hosts with the names of the nodes, and returns the file. */
-    Path writeHosts(HarnessTask task) throws IOException {
+    Path writeHosts(PreparedTest test) throws IOException {
         StringBuilder text = new StringBuilder(Files.readString(Path.of("/etc/hosts")));
-        for (ImageConditions.Host host : ImageConditions.hosts(task)) {
+        for (ImageConditions.Host host : ImageConditions.hosts(test)) {
             text.append('\n').append(host.address()).append('\t').append(host.name());
         }
         return Files.writeString(path.resolve("hosts"), text.append('\n'));

@@ -1,8 +1,10 @@
 package dev.glomers.runner.engine;
 
+import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.os.OrphanedProcesses;
 import dev.glomers.bench.process.os.ProcessFamily;
 import dev.glomers.bench.process.program.TerminalVariables;
+import dev.glomers.bench.replay.PreparedTest;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -115,35 +117,34 @@ public final class LocalEngine implements Engine {
      * engine.
      */
     @Override
-    public Optional<Path> mountedDirectory(NodeUnderTest node) {
-        if (!isInImage() || !(node instanceof NodeUnderTest.Executable users)) {
+    public Optional<Path> mountedDirectory(TestPlan plan) {
+        Optional<Path> directory = MaelstromCommand.nodeDirectory(plan);
+        if (!isInImage() || directory.isEmpty()) {
             return Optional.empty();
         }
         try {
             // Of some directories, such as /tmp, only the node's file is mounted at its own path.
-            boolean isMounted = users.folder().isPresent()
-                    ? Files.isSameFile(users.folder().get(), ImagePaths.USER_NODE)
-                    : Files.isSameFile(
-                            users.path(), ImageConditions.mounted(users).path());
-            return isMounted ? Optional.of(ImageConditions.directoryOf(users)) : Optional.empty();
+            Path own = MaelstromCommand.nodeFile(plan).orElse(directory.get());
+            boolean isMounted = Files.isSameFile(
+                    own, ImagePaths.USER_NODE.resolve(directory.get().relativize(own)));
+            return isMounted ? directory : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
         }
     }
 
     @Override
-    public List<String> argv(HarnessTask task) {
-        NodeUnderTest.Executable node = task.node().launchedBy(nodeLauncher);
-        boolean isMounted = mountedDirectory(task.node()).isPresent();
-        return task.with(isMounted ? ImageConditions.mounted(node) : node).argv(isSeeded());
+    public List<String> argv(PreparedTest test) {
+        return MaelstromCommand.argv(
+                test, nodeLauncher, mountedDirectory(test.plan()).isPresent(), isSeeded());
     }
 
     @Override
-    public HarnessOutcome run(HarnessTask task, Attempt attempt) throws InterruptedException {
-        return maelstrom.run(task, tracer -> {
+    public HarnessOutcome run(PreparedTest test, Attempt attempt) throws InterruptedException {
+        return maelstrom.run(test.plan().seed(), tracer -> {
             try {
                 int exitCode =
-                        isTraced() && isInImage() ? runInImage(task, attempt, tracer) : run(task, attempt, tracer);
+                        isTraced() && isInImage() ? runInImage(test, attempt, tracer) : run(test, attempt, tracer);
                 return outcome(exitCode, attempt);
             } catch (TimeoutException e) {
                 return new HarnessOutcome.TimedOut(attempt.store(), Tracer.Report.lastSeen(attempt.directory()));
@@ -162,16 +163,16 @@ public final class LocalEngine implements Engine {
     }
 
     /** Returns the harness's exit code. */
-    private int run(HarnessTask task, Attempt attempt, List<String> tracer)
+    private int run(PreparedTest test, Attempt attempt, List<String> tracer)
             throws IOException, InterruptedException, TimeoutException {
         ProcessBuilder process = process(attempt, attempt.directory());
-        if (task.restartsNodes()) {
+        if (Maelstrom.restartsNodes(test)) {
             Path storage = Files.createDirectories(
                     attempt.directory().resolve("storage").toAbsolutePath());
             process.environment().put(Maelstrom.STORAGE, storage.toString());
         }
         List<String> command = new ArrayList<>(tracer);
-        command.addAll(command(task, process.environment()));
+        command.addAll(command(test, process.environment()));
         return await(process.command(command), attempt);
     }
 
@@ -179,18 +180,18 @@ public final class LocalEngine implements Engine {
      * Runs a test in virtual time under the same {@link ImageConditions} as the docker engine, so that it has the same
      * history.
      */
-    private int runInImage(HarnessTask task, Attempt attempt, List<String> tracer)
+    private int runInImage(PreparedTest test, Attempt attempt, List<String> tracer)
             throws IOException, InterruptedException, TimeoutException {
         if (!Files.isWritable(Path.of(ImagePaths.WORK))) {
             throw new IOException(ImagePaths.WORK + " can't be written; with --read-only, add --tmpfs /work:mode=1777");
         }
         try (ImageDirectory directory = ImageDirectory.create()) {
             ProcessBuilder process = process(attempt, directory.path());
-            process.environment().putAll(ImageConditions.variables(maelstrom, task, directory.path()));
+            process.environment().putAll(ImageConditions.variables(maelstrom, test, directory.path()));
             List<String> command = new ArrayList<>(tracer);
-            command.addAll(List.of("-f", directory.writeHosts(task).toString()));
+            command.addAll(List.of("-f", directory.writeHosts(test).toString()));
             command.addAll(ImageConditions.command());
-            command.addAll(argv(task));
+            command.addAll(argv(test));
             try {
                 return await(process.command(command), attempt);
             } finally {
@@ -226,7 +227,7 @@ public final class LocalEngine implements Engine {
     }
 
     /** The command line. Changes the environment if that is the only way to set options of Maelstrom's JVM. */
-    private List<String> command(HarnessTask task, Map<String, String> environment) {
+    private List<String> command(PreparedTest test, Map<String, String> environment) {
         List<String> options = new ArrayList<>();
         if (!isSeeded()) {
             options.addAll(processorOptions(isTraced() ? 1 : processors, environment));
@@ -237,7 +238,7 @@ public final class LocalEngine implements Engine {
             environment.merge(
                     "JAVA_TOOL_OPTIONS", String.join(" ", TracedJvm.EVERYWHERE), (users, ours) -> users + " " + ours);
         }
-        List<String> argv = argv(task);
+        List<String> argv = argv(test);
         if (jar.isEmpty() && !options.isEmpty()) {
             return command(List.of(), onlyForHarness(options, argv, environment));
         }

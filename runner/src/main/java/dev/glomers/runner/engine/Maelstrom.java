@@ -1,5 +1,7 @@
 package dev.glomers.runner.engine;
 
+import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.replay.PreparedTest;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -68,8 +70,13 @@ public final class Maelstrom {
         patch = newPatch;
     }
 
-    HarnessOutcome run(HarnessTask task, Tracer.Test test) throws InterruptedException {
-        return tracer.isEmpty() ? test.run(List.of()) : tracer.get().run(task.seed(), test);
+    /** Whether nodes may be killed and started again, and so need {@link #STORAGE}. */
+    static boolean restartsNodes(PreparedTest test) {
+        return test.plan().faults().kinds().contains(Fault.KILL);
+    }
+
+    HarnessOutcome run(long seed, Tracer.Test test) throws InterruptedException {
+        return tracer.isEmpty() ? test.run(List.of()) : tracer.get().run(seed, test);
     }
 
     /** Asks for them if this is the first call. */

@@ -1,6 +1,10 @@
 package dev.glomers.runner.experiment;
 
+import dev.glomers.bench.plan.Origin;
 import dev.glomers.bench.plan.TestOption;
+import dev.glomers.bench.replay.PreparedTest;
+import dev.glomers.bench.replay.SavedTests;
+import dev.glomers.bench.replay.TestDraft;
 import dev.glomers.bench.yaml.Location;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.DirectoryName;
@@ -8,6 +12,7 @@ import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.RunManifest.PlannedCell;
 import dev.glomers.runner.archive.RunManifest.PublishedRecord;
 import dev.glomers.runner.text.LookalikeNames;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,9 +32,11 @@ import java.util.stream.Stream;
  * {@code nemesis: none}. The parameters are all values of the cell: the options, the node's arguments,
  * {@code workload}, {@code program}. The hard limit is on wall time, and the origins are places in the file.
  *
+ * @param experiment the absolute path of the file that describes the cell
  * @param unjudged the limits that {@link #underConditions} has taken out of the expectations
  */
 public record Cell(
+        Path experiment,
         String id,
         String name,
         String workload,
@@ -59,6 +66,7 @@ public record Cell(
 
     /** A cell as its experiment describes it. */
     public Cell(
+            Path experiment,
             String id,
             String name,
             String workload,
@@ -72,6 +80,7 @@ public record Cell(
             SortedMap<String, Location> origins,
             List<Tunable> tunables) {
         this(
+                experiment,
                 id,
                 name,
                 workload,
@@ -85,6 +94,37 @@ public record Cell(
                 origins,
                 tunables,
                 UnjudgedLimits.NONE);
+    }
+
+    /**
+     * The test of this cell with a seed, for any engine. The node must have been built.
+     *
+     * @throws InvalidTestException if the options do not fit the node or the workload
+     */
+    public PreparedTest test(long testSeed) {
+        Map<TestOption, String> values = new EnumMap<>(TestOption.class);
+        options.forEach((label, value) -> TestOption.of(label).ifPresent(option -> values.put(option, value)));
+        TestDraft draft = new TestDraft()
+                .workload(workload)
+                .node(node.choice())
+                .arguments(node.arguments())
+                .values(values)
+                .seed(testSeed);
+        Path here = Path.of("").toAbsolutePath();
+        String scenario = options.get(CaseScenario.KEY);
+        PreparedTest test = scenario == null ? draft.describe(here) : SavedTests.read(Path.of(scenario), here, draft);
+        return test.withPlan(
+                test.plan().toBuilder().origin(Optional.of(origin())).build());
+    }
+
+    private Origin origin() {
+        if (node instanceof NodeSpec.Services services) {
+            return new Origin(services.file().path(), id, true, services.arguments(), "");
+        }
+        String build = node instanceof NodeSpec.Command command
+                ? command.workplace().map(NodeSetup::builtBy).orElse("")
+                : "";
+        return new Origin(experiment.normalize(), id, false, List.of(), build);
     }
 
     public PlannedCell planned() {
@@ -106,6 +146,7 @@ public record Cell(
             Optional<Long> newSeed,
             List<Expectation> newExpectations) {
         return new Cell(
+                experiment,
                 newId,
                 name,
                 workload,
@@ -147,6 +188,7 @@ public record Cell(
         UnjudgedLimits left = UnjudgedLimits.of(expectations, parameters, values);
         Cell changed = withOptions(values);
         return new Cell(
+                experiment,
                 id,
                 name,
                 workload,
@@ -210,6 +252,7 @@ public record Cell(
         tunables.forEach(tunable -> all.remove(tunable.name()));
         all.putAll(varying);
         return new Cell(
+                experiment,
                 idOf("", varying, workload),
                 "",
                 workload,

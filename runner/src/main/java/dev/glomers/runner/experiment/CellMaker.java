@@ -38,6 +38,7 @@ final class CellMaker {
     private static final String WORKLOADS =
             "one of " + String.join(", ", WorkloadLoader.names()) + "; or a YAML file with one of your own";
 
+    private final Path file;
     private final Path directory;
     private final Yaml.Place experiment;
     private final Optional<Map<String, Submission>> nodes;
@@ -56,13 +57,14 @@ final class CellMaker {
 
     /** @param unknown names of parameters that are reported already */
     CellMaker(
-            Path directory,
+            Path file,
             Yaml.Place experiment,
             Optional<Map<String, Submission>> nodes,
             Optional<SystemKeys> system,
             Set<String> unknown) {
         this.system = system;
-        this.directory = directory;
+        this.file = file;
+        this.directory = file.resolveSibling("");
         this.experiment = experiment;
         this.nodes = nodes;
         this.unknown = unknown;
@@ -234,6 +236,7 @@ final class CellMaker {
         SortedMap<String, Location> origins = new TreeMap<>();
         values.parameters.forEach((name, value) -> origins.put(name, value.at()));
         return Optional.of(new Cell(
+                file,
                 Cell.idOf(its.name(), varying, workloadName),
                 its.name(),
                 workload.get().flag(),
@@ -303,8 +306,10 @@ final class CellMaker {
         // One of several nodes has a name of its own.
         if (nodes.isEmpty() && node.spec() instanceof NodeSpec.Program) {
             values.parameters.put(Parameters.PROGRAM, node.written());
-        } else if (nodes.isEmpty() && node.spec() instanceof NodeSpec.Command command) {
-            values.parameters.put("command", new Yaml.Scalar(node.written().place(), command.label(), Yaml.Kind.TEXT));
+        } else if (nodes.isEmpty() && node.spec().hasProcesses()) {
+            values.parameters.put(
+                    "command",
+                    new Yaml.Scalar(node.written().place(), node.spec().label(), Yaml.Kind.TEXT));
         }
         its.options().forEach((name, value) -> values.put(Parameters.named(name), value));
         node.arguments().forEach((name, value) -> values.put(Parameters.argument(name), value));
@@ -399,8 +404,8 @@ final class CellMaker {
         }
         List<String> arguments = new ArrayList<>(node.spec().arguments());
         values.arguments.forEach((name, value) -> arguments.addAll(List.of("--" + name, value.text())));
-        if (node.spec() instanceof NodeSpec.Command command) {
-            return Optional.of(new NodeSpec.Command(command.executable(), arguments, command.workplace()));
+        if (node.spec().hasProcesses()) {
+            return Optional.of(node.spec().withArguments(arguments));
         }
         Yaml.Scalar program = values.parameters.getOrDefault(Parameters.PROGRAM, node.written());
         List<String> names = Programs.names();

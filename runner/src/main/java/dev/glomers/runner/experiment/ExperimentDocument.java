@@ -77,8 +77,8 @@ final class ExperimentDocument {
                 new Experiment.MemoryRequest(amount(amounts, "harness"), amount(amounts, "nodes"));
         List<Case> cases = cases(entries.only(ExperimentKeys::isOfCases));
         matrixReader.reportUnknownNames();
-        List<Cell> cells =
-                new CellMaker(directory, entries.place(), nodes, system, matrixReader.unknown()).cells(cases);
+        List<Cell> cells = new CellMaker(file.toAbsolutePath(), entries.place(), nodes, system, matrixReader.unknown())
+                .cells(cases);
         String scenarios = cases.stream()
                 .flatMap(each -> each.scenario().stream())
                 .map(CaseScenario::comment)

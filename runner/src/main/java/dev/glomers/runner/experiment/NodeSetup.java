@@ -13,18 +13,29 @@ import java.util.stream.Stream;
  * Where a node is built and runs, and with which environment variables. The directory is absolute.
  *
  * @param user becomes the option {@code user} of the node's cells
+ * @param builtBy the script that has built the node in its own directory; empty before that
  */
 public record NodeSetup(
         String node,
         Path folder,
         SortedMap<String, String> environment,
         Optional<NodeBuild> build,
-        Optional<String> user) {
+        Optional<String> user,
+        String builtBy) {
     /** The name of a node that an experiment writes as {@code node}, and so does not name. */
     static final String UNNAMED = "node";
 
     public NodeSetup {
         environment = Collections.unmodifiableSortedMap(new TreeMap<>(environment));
+    }
+
+    public NodeSetup(
+            String node,
+            Path folder,
+            SortedMap<String, String> environment,
+            Optional<NodeBuild> build,
+            Optional<String> user) {
+        this(node, folder, environment, build, user, "");
     }
 
     public NodeSetup(String node, Path folder, SortedMap<String, String> environment, Optional<NodeBuild> build) {
@@ -42,7 +53,15 @@ public record NodeSetup(
     }
 
     public NodeSetup with(Path otherDirectory, Optional<NodeBuild> otherBuild) {
-        return new NodeSetup(node, otherDirectory, environment, otherBuild, user);
+        return new NodeSetup(node, otherDirectory, environment, otherBuild, user, builtBy);
+    }
+
+    /** The node after its build, which has left it in this directory. */
+    public NodeSetup builtIn(Path directory) {
+        String script = build.filter(its -> its.revision().isEmpty())
+                .map(NodeBuild::script)
+                .orElse("");
+        return new NodeSetup(node, directory, environment, Optional.empty(), user, script);
     }
 
     /**

@@ -1,11 +1,14 @@
 package dev.glomers.runner.experiment;
 
 import dev.glomers.bench.process.program.SearchPath;
+import dev.glomers.bench.replay.NodeChoice;
+import dev.glomers.bench.replay.SystemFile;
 import dev.glomers.runner.archive.CellStatus;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The node that a cell tests. */
@@ -16,14 +19,21 @@ public sealed interface NodeSpec {
 
     String label();
 
+    /** Whether its nodes are programs of the user. */
+    default boolean hasProcesses() {
+        return this instanceof Command || this instanceof Services;
+    }
+
+    /** The same node with these arguments in place of its own. */
+    NodeSpec withArguments(List<String> others);
+
     /** The same node with further arguments after its own. */
     default NodeSpec withMoreArguments(List<String> more) {
-        List<String> all = Stream.concat(arguments().stream(), more.stream()).toList();
-        if (this instanceof Command command) {
-            return new Command(command.executable(), all, command.workplace());
-        }
-        return this instanceof Program program ? new Program(program.name(), all) : this;
+        return withArguments(Stream.concat(arguments().stream(), more.stream()).toList());
     }
+
+    /** How the bench finds the node, once that is built. */
+    NodeChoice choice();
 
     /** One of our node programs: {@code broadcast} with {@code --strategy star}. */
     record Program(String name, List<String> arguments) implements NodeSpec {
@@ -34,6 +44,38 @@ public sealed interface NodeSpec {
         @Override
         public String label() {
             return name;
+        }
+
+        @Override
+        public Program withArguments(List<String> others) {
+            return new Program(name, others);
+        }
+
+        @Override
+        public NodeChoice choice() {
+            return new NodeChoice.Program(name);
+        }
+    }
+
+    /** The services of an experiment. Its arguments change them, as in {@code --app.count 3}. */
+    record Services(SystemFile file, List<String> arguments) implements NodeSpec {
+        public Services {
+            arguments = List.copyOf(arguments);
+        }
+
+        @Override
+        public String label() {
+            return String.valueOf(file.path().getFileName());
+        }
+
+        @Override
+        public Services withArguments(List<String> others) {
+            return new Services(file, others);
+        }
+
+        @Override
+        public NodeChoice choice() {
+            return new NodeChoice.Services(file);
         }
     }
 
@@ -53,6 +95,19 @@ public sealed interface NodeSpec {
         @Override
         public String label() {
             return String.valueOf(executable.getFileName());
+        }
+
+        @Override
+        public Command withArguments(List<String> others) {
+            return new Command(executable, others, workplace);
+        }
+
+        @Override
+        public NodeChoice choice() {
+            return new NodeChoice.Executable(
+                    executable,
+                    workplace.map(NodeSetup::folder),
+                    workplace.map(NodeSetup::environment).orElseGet(TreeMap::new));
         }
 
         private boolean isName() {
@@ -89,6 +144,16 @@ public sealed interface NodeSpec {
         @Override
         public String label() {
             return status.label();
+        }
+
+        @Override
+        public Missing withArguments(List<String> others) {
+            return this;
+        }
+
+        @Override
+        public NodeChoice choice() {
+            throw new IllegalStateException("a cell without a node has no test: " + why);
         }
     }
 }

@@ -16,16 +16,25 @@ public final class NodeYaml {
 
     /** For example {@code node: {program: broadcast, args: {strategy: star}}}. */
     public static String of(NodeSpec node) {
+        if (node instanceof NodeSpec.Services) {
+            return named(node.arguments()).entrySet().stream()
+                    .map(each -> word("args." + each.getKey()) + ": [" + word(each.getValue()) + "]")
+                    .collect(Collectors.joining(", ", "matrix: {", "}"));
+        }
         return node instanceof NodeSpec.Command command ? ofCommand(command) : ofProgram(node);
     }
 
     private static String ofProgram(NodeSpec program) {
-        List<String> arguments = program.arguments();
+        Map<String, String> named = named(program.arguments());
+        return "node: {program: " + program.label() + (named.isEmpty() ? "" : ", args: " + map(named)) + "}";
+    }
+
+    private static Map<String, String> named(List<String> arguments) {
         Map<String, String> named = new LinkedHashMap<>();
         for (int i = 0; i + 1 < arguments.size(); i += 2) {
             named.put(arguments.get(i).replaceFirst("^--", ""), arguments.get(i + 1));
         }
-        return "node: {program: " + program.label() + (named.isEmpty() ? "" : ", args: " + map(named)) + "}";
+        return named;
     }
 
     private static String ofCommand(NodeSpec.Command command) {

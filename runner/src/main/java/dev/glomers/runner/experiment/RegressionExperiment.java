@@ -1,9 +1,14 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.bench.process.program.DirectoryShell;
+import dev.glomers.bench.compat.DisguisedNodes;
+import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.plan.Origin;
+import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.regression.RegressionFile;
 import dev.glomers.bench.replay.InvalidTestException;
-import dev.glomers.bench.replay.ScenarioFile;
+import dev.glomers.bench.replay.SavedTests;
+import dev.glomers.bench.replay.SystemFile;
+import dev.glomers.bench.replay.TestDraft;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.runner.archive.CellStatus;
@@ -18,16 +23,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Reads a directory of regression tests as an experiment that has one cell for each file. */
 public final class RegressionExperiment {
     /** A cell runs many tests, so the usual limit, which follows from the length of one test, is too short. */
     private static final Duration LIMIT = Duration.ofMinutes(30);
-
-    /** The index of the node's directory among the arguments of a {@link DirectoryShell}. */
-    private static final int DIRECTORY_ARGUMENT = 3;
 
     private RegressionExperiment() {}
 
@@ -74,7 +75,10 @@ public final class RegressionExperiment {
                 Scenario scenario = Scenario.read(file);
                 cells.add(cell(file, scenario, settings, nodeName(settings.build(), builds)));
                 source.append(CaseScenario.comment("The regression test " + file.getFileName(), scenario.text()));
-            } catch (ScenarioException | InvalidTestException e) {
+            } catch (InvalidTestException e) {
+                String why = String.valueOf(e.getMessage());
+                throw new UserError(why.contains(String.valueOf(file.getFileName())) ? why : file + ": " + why);
+            } catch (ScenarioException e) {
                 throw new UserError(String.valueOf(e.getMessage()));
             } catch (IOException e) {
                 throw new UserError(ExperimentFiles.unreadable(file, e).toString());
@@ -100,31 +104,35 @@ public final class RegressionExperiment {
     }
 
     private static Cell cell(Path file, Scenario scenario, RegressionFile settings, String nodeName) {
+        if (scenario.flags().isEmpty()) {
+            throw new UserError(
+                    file + ": found no line \"test\"; expected a line such as: test -w broadcast --bin ../node.py");
+        }
         Path whole = file.toAbsolutePath().normalize();
         String name = RegressionFile.nameOf(file);
-        List<String> words =
-                ScenarioFile.flags(scenario, whole, whole.resolveSibling("")).words();
-        int end = words.contains("--") ? words.indexOf("--") : words.size();
-        List<String> flags = words.subList(0, end);
-        List<String> arguments = words.subList(Math.min(end + 1, words.size()), words.size());
-        String workload =
-                value(flags, "-w").or(() -> value(flags, "--workload")).orElseThrow(() -> lacks(file, "-w"));
-        NodeSpec node = value(flags, "--program")
-                .<NodeSpec>map(program -> new NodeSpec.Program(program, arguments))
-                .or(() -> value(flags, "--bin").map(program -> new NodeSpec.Command(Path.of(program), arguments)))
-                .orElseThrow(() -> lacks(file, "--bin"));
+        TestPlan plan = SavedTests.read(whole, whole.resolveSibling(""), new TestDraft().defaultSeed(0))
+                .plan();
+        String workload = plan.workload().flag();
+        NodeSpec node = node(plan, nodeName, settings.build());
+        if (!settings.build().isEmpty()
+                && !(node instanceof NodeSpec.Command command
+                        && command.workplace().isPresent())) {
+            throw new UserError(file + ": found a line \"#: build\", but a node without a directory of its own;"
+                    + " add --cwd to the line \"test\", or build the node before the run");
+        }
         return new Cell(
+                whole,
                 DirectoryName.of(name),
                 name,
                 workload,
-                settings.build().isEmpty() ? node : withBuild(file, node, nodeName, settings.build()),
+                node,
                 new TreeMap<>(Map.of(CaseScenario.KEY, whole.toString())),
                 new TreeMap<>(Map.of(
                         CaseScenario.KEY,
                         String.valueOf(file.getFileName()),
                         Parameters.WORKLOAD,
                         workload.substring(workload.lastIndexOf('/') + 1))),
-                Optional.of(scenario.seed().orElse(0)),
+                Optional.of(plan.seed()),
                 Optional.of(LIMIT),
                 List.of(new Expectation.Verdict(CellStatus.VALID)),
                 List.of(),
@@ -132,33 +140,30 @@ public final class RegressionExperiment {
                 List.of());
     }
 
-    private static Optional<String> value(List<String> flags, String flag) {
-        int index = flags.indexOf(flag);
-        return index < 0 || index + 1 == flags.size() ? Optional.empty() : Optional.of(flags.get(index + 1));
-    }
-
-    private static UserError lacks(Path file, String flag) {
-        return new UserError(file + ": found no line \"test\" with " + flag
-                + "; expected a line such as: test -w broadcast --bin ../node.py");
-    }
-
-    /** A node that has a build runs in its own directory, so its command is that of a {@link DirectoryShell}. */
-    private static NodeSpec withBuild(Path file, NodeSpec node, String name, String script) {
-        List<String> words = node.arguments();
-        SortedMap<String, String> environment = new TreeMap<>();
-        for (int first = DIRECTORY_ARGUMENT + 1; first < words.size(); first++) {
-            Path directory = Path.of(words.get(DIRECTORY_ARGUMENT));
-            List<String> command = words.subList(first, words.size());
-            if (DirectoryShell.arguments(directory, environment, command).equals(words)) {
-                NodeSetup.NodeBuild build = new NodeSetup.NodeBuild(Optional.empty(), script, LIMIT);
-                NodeSetup setup = new NodeSetup(name, directory.normalize(), environment, Optional.of(build));
-                return new NodeSpec.Command(
-                        Path.of(command.get(0)), command.subList(1, command.size()), Optional.of(setup));
-            }
-            String[] variable = words.get(first).split("=", 2);
-            environment.put(variable[0], variable[variable.length - 1]);
+    /** @param script builds the node; empty if nothing does */
+    private static NodeSpec node(TestPlan plan, String name, String script) {
+        Optional<Origin> system = plan.origin().filter(Origin::hasServices);
+        if (system.isPresent()) {
+            return new NodeSpec.Services(
+                    new SystemFile(system.get().experiment()), system.get().arguments());
         }
-        throw new UserError(file + ": found a line \"#: build\", but a node without a directory of its own;"
-                + " remove the line, and build the node before the run");
+        Launch launch = plan.nodeRoles().get(0).launch();
+        if (launch instanceof Launch.InThisJvm program) {
+            List<String> command = program.command();
+            return new NodeSpec.Program(command.get(0), command.subList(1, command.size()));
+        }
+        Launch.AsProcess process = (Launch.AsProcess) launch;
+        Optional<NodeSetup.NodeBuild> build = Optional.empty();
+        if (!script.isEmpty()) {
+            process = DisguisedNodes.withoutShell(process);
+            build = Optional.of(new NodeSetup.NodeBuild(Optional.empty(), script, LIMIT));
+        }
+        if (process.directory().isEmpty()
+                && (build.isPresent() || process.environment().isEmpty())) {
+            return new NodeSpec.Command(process.program(), process.arguments());
+        }
+        Path directory = process.directory().orElse(process.program().resolveSibling(""));
+        NodeSetup setup = new NodeSetup(name, directory, process.environment(), build);
+        return new NodeSpec.Command(process.program(), process.arguments(), Optional.of(setup));
     }
 }

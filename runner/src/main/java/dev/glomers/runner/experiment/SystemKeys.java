@@ -4,6 +4,7 @@ import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultScopes;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestOption;
+import dev.glomers.bench.replay.SystemFile;
 import dev.glomers.bench.system.SystemDescription;
 import dev.glomers.bench.text.Nearest;
 import dev.glomers.bench.workload.NamedWorkload;
@@ -20,8 +21,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The keys {@code compose}, {@code services} and {@code faults} of an experiment. The node of its cells is the file itself, which the
- * bench reads again for each test.
+ * The keys {@code compose}, {@code services} and {@code faults} of an experiment.
  *
  * @param nodeCounts the number of nodes for each combination of arguments and workload that has been checked
  */
@@ -41,7 +41,7 @@ record SystemKeys(Path file, SystemDescription description, Map<List<Object>, In
 
     Case.Node node() {
         Yaml.Scalar written = new Yaml.Scalar(description.services().place(), file.toString(), Yaml.Kind.TEXT);
-        return new Case.Node(written, new NodeSpec.Command(file, List.of()), new TreeMap<>());
+        return new Case.Node(written, new NodeSpec.Services(new SystemFile(file), List.of()), new TreeMap<>());
     }
 
     /** Reports the mistakes that the services have with a cell's arguments, and sets the cell's number of nodes. */

@@ -62,14 +62,8 @@ public record Tunable(String name, List<String> values, boolean isRange) {
                 arguments.addAll(List.of(flag, value));
             }
         });
-        if (node instanceof NodeSpec.Program program) {
-            return new NodeSpec.Program(program.name(), arguments);
-        }
-        if (!(node instanceof NodeSpec.Command command)) {
-            return node;
-        }
-        if (environment.isEmpty()) {
-            return new NodeSpec.Command(command.executable(), arguments, command.workplace());
+        if (environment.isEmpty() || !(node instanceof NodeSpec.Command command)) {
+            return node.withArguments(arguments);
         }
         // Without a workplace, the executable's path is absolute.
         NodeSetup place = command.workplace()
@@ -77,7 +71,8 @@ public record Tunable(String name, List<String> values, boolean isRange) {
                         command.label(), command.executable().resolveSibling(""), new TreeMap<>(), Optional.empty()));
         SortedMap<String, String> all = new TreeMap<>(place.environment());
         all.putAll(environment);
-        NodeSetup changed = new NodeSetup(place.node(), place.folder(), all, place.build(), place.user());
+        NodeSetup changed =
+                new NodeSetup(place.node(), place.folder(), all, place.build(), place.user(), place.builtBy());
         return new NodeSpec.Command(command.executable(), arguments, Optional.of(changed));
     }
 }

@@ -200,11 +200,16 @@ public final class HuntRun {
 
     /** Whether an earlier cell has the same test, since the two differ only in conditions that the hunt varies. */
     private boolean repeatsAnother(Cell cell, long seed) {
+        List<Cell> similar = cells.subList(0, cells.indexOf(cell)).stream()
+                .filter(other ->
+                        other.workload().equals(cell.workload()) && other.node().equals(cell.node()))
+                .toList();
+        if (similar.isEmpty()) {
+            return false;
+        }
         HuntTest planned = HuntTest.of(cell, seed, method);
         return planned.isVaried()
-                && cells.subList(0, cells.indexOf(cell)).stream()
-                        .filter(other -> other.workload().equals(cell.workload())
-                                && other.node().equals(cell.node()))
+                && similar.stream()
                         .anyMatch(other -> HuntTest.of(other, seed, method).isSameTest(planned));
     }
 

@@ -41,7 +41,7 @@ public record HuntTestRunner(TestPool pool) {
         if (CellTask.isVirtual(cell, engine) && isSettledByTheVerdict(planned.expected())) {
             attempt = attempt.onlyForFailures();
         }
-        WatchedTest test = pool.run(cell, planned.task(), attempt);
+        WatchedTest test = pool.run(cell, planned.test(), attempt);
         ResultSource result = test.result(cell, attempt);
         HuntTestResult.Output output = new HuntTestResult.Output(test, attempt.console());
         if (attempt.isForFailures() && isValidWithoutStore(test.outcome())) {
@@ -72,7 +72,7 @@ public record HuntTestRunner(TestPool pool) {
                 hasPassed
                         ? "The test was not valid at first, but passed when it ran again to write its files."
                         : FileToRead.withoutLogs(grading.explanation()),
-                engine.argv(planned.task()),
+                engine.argv(planned.test()),
                 CellTask.isRepeatable(cell, engine),
                 planned.conditions());
         return new HuntTestResult(
@@ -97,7 +97,7 @@ public record HuntTestRunner(TestPool pool) {
         Attempt attempt =
                 Attempt.in(directory.resolve("replay"), find.name(), "hunt", Timing.limit(cell, pool.engine()));
         WatchedTest second =
-                pool.run(cell, HuntTest.of(cell, find.seed(), method).task(), attempt.asReplay());
+                pool.run(cell, HuntTest.of(cell, find.seed(), method).test(), attempt.asReplay());
         HuntFailure replayed = SecondRun.compare(outcome.store().orElseThrow(), second.outcome())
                 .map(comparison -> find.withReplay(SecondRun.toReplay(comparison)))
                 .orElse(find);

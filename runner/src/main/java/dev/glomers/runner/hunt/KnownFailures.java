@@ -55,10 +55,11 @@ public final class KnownFailures {
             // On the wall clock, a test can't be repeated.
             try {
                 Optional<String> failure = entry.scenario()
-                        .map(file -> played(cell, List.of("test", "--scenario", file.toString())))
+                        .map(file ->
+                                played(cell, SavedTests.load(file, Path.of("").toAbsolutePath())))
                         .orElseGet(() -> {
                             HuntTest planned = HuntTest.of(cell, entry.seed().orElseThrow(), method);
-                            return played(planned.expected(), engine.argv(planned.task()));
+                            return played(planned.expected(), planned.test().onThisMachine());
                         });
                 all.add(new Meant(entry, cell.id(), failure));
             } catch (IllegalArgumentException e) {
@@ -67,8 +68,7 @@ public final class KnownFailures {
         }
     }
 
-    private static Optional<String> played(Cell cell, List<String> argv) {
-        PreparedTest test = SavedTests.fromCommandLine(argv, Path.of("").toAbsolutePath());
+    private static Optional<String> played(Cell cell, PreparedTest test) {
         FailureKind kind = FailureShrinker.kind(cell, Session.run(test.plan(), test.scenario()));
         return kind.isFailure() ? Optional.of(CsvText.line(kind.toString())) : Optional.empty();
     }

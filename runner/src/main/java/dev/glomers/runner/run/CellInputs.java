@@ -1,7 +1,6 @@
 package dev.glomers.runner.run;
 
 import dev.glomers.bench.process.tracer.NodeInputs;
-import dev.glomers.bench.replay.SystemFile;
 import dev.glomers.bench.system.SystemInputs;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.NodeSpec;
@@ -12,16 +11,13 @@ public final class CellInputs {
     private CellInputs() {}
 
     public static NodeInputs of(List<Cell> cells) {
-        return cells.stream()
-                .map(Cell::node)
-                .distinct()
-                .map(node -> node instanceof NodeSpec.Command command ? of(command) : NodeInputs.NONE)
-                .reduce(NodeInputs.NONE, NodeInputs::and);
+        return cells.stream().map(Cell::node).distinct().map(CellInputs::of).reduce(NodeInputs.NONE, NodeInputs::and);
     }
 
-    private static NodeInputs of(NodeSpec.Command command) {
-        return SystemFile.isOne(command.program())
-                ? SystemInputs.of(command.program(), command.arguments())
-                : NodeInputs.ofProgram(command.program());
+    private static NodeInputs of(NodeSpec node) {
+        if (node instanceof NodeSpec.Services services) {
+            return SystemInputs.of(services.file().path(), services.arguments());
+        }
+        return node instanceof NodeSpec.Command command ? NodeInputs.ofProgram(command.program()) : NodeInputs.NONE;
     }
 }

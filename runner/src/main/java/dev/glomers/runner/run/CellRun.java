@@ -4,6 +4,7 @@ import dev.glomers.bench.basis.VerdictBasis;
 import dev.glomers.bench.explain.Enumeration;
 import dev.glomers.bench.nemesis.FaultEffects.Missed;
 import dev.glomers.bench.process.load.MachineLoad;
+import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.ArchiveException;
@@ -19,7 +20,6 @@ import dev.glomers.runner.archive.RunWriter;
 import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.engine.HarnessOutcome;
-import dev.glomers.runner.engine.HarnessTask;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.results.Findings;
 import dev.glomers.runner.results.ResultSource;
@@ -69,7 +69,7 @@ record CellRun(
     /** @param basis what the verdict rests on, if it is valid */
     private record Ended(
             Cell cell,
-            HarnessTask task,
+            PreparedTest task,
             HarnessOutcome outcome,
             Instant start,
             Duration duration,
@@ -107,14 +107,14 @@ record CellRun(
      */
     void run(Cell cell, HarnessTurns.Turn turn) throws InterruptedException {
         Path directory = Archive.cellFolder(writer.directory(), cell.id());
-        HarnessTask task = CellTask.of(cell, runSeed);
+        PreparedTest task = CellTask.of(cell, runSeed);
         try (turn) {
             events.accept(new RunEvent.CellBegan(
                     cell.planned().readableId(), cell.id(), directory.toString(), engine.argv(task)));
             Try last = attempt(cell, task, 1, turn);
             Try best = last;
             int withoutFault = last.withoutFault();
-            for (Optional<HarnessTask> next = next(last, withoutFault);
+            for (Optional<PreparedTest> next = next(last, withoutFault);
                     next.isPresent();
                     next = next(last, withoutFault)) {
                 writer.keepTry(last.cell(), last.detail());
@@ -174,8 +174,8 @@ record CellRun(
      * What to run after a try, if anything: the same again if the harness failed, or the next seed if a fault never hit
      * a node.
      */
-    private Optional<HarnessTask> next(Try last, int withoutFault) {
-        HarnessTask task = last.ended().task();
+    private Optional<PreparedTest> next(Try last, int withoutFault) {
+        PreparedTest task = last.ended().task();
         if (last.quality() == AttemptQuality.WITHOUT_FAULT) {
             return last.isChance() && withoutFault < MAX_WITHOUT_FAULT
                     ? CellTask.next(last.ended().cell(), task)
@@ -241,7 +241,7 @@ record CellRun(
         }
     }
 
-    private Try attempt(Cell cell, HarnessTask task, int number, HarnessTurns.Turn turn)
+    private Try attempt(Cell cell, PreparedTest task, int number, HarnessTurns.Turn turn)
             throws InterruptedException, IOException {
         Path directory = writer.cellDirectory(cell.id());
         Path work = directory.resolve(WORK);
@@ -339,7 +339,7 @@ record CellRun(
                 grading.results(),
                 findings.metrics(),
                 engine.isSeeded() || engine.isTraced()
-                        ? Long.valueOf(ended.task().seed())
+                        ? Long.valueOf(ended.task().plan().seed())
                         : null,
                 engine.name(),
                 engine.harness(),

@@ -3,15 +3,12 @@ package dev.glomers.runner.run;
 import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.replay.FaultSeeds;
+import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.runner.engine.Engine;
-import dev.glomers.runner.engine.HarnessTask;
-import dev.glomers.runner.engine.NodeUnderTest;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
-import dev.glomers.runner.experiment.NodeSetup;
 import dev.glomers.runner.experiment.NodeSpec;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -19,7 +16,7 @@ import java.util.stream.LongStream;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /**
- * Converts cells into tasks. The first seed of a cell follows from the run's seed and the cell's parameters, unless the
+ * Chooses the seeds of the tests of a cell. The first seed of a cell follows from the run's seed and the cell's parameters, unless the
  * experiment has one, and each further seed from the one before, whatever the engine. The cell runs with the first one
  * whose faults hit a node.
  */
@@ -32,21 +29,21 @@ public final class CellTask {
     private CellTask() {}
 
     /** The test of a cell in a run. A seed that the experiment names is used even if a fault hits no node. */
-    public static HarnessTask of(Cell cell, long runSeed) {
-        return withSeed(cell, cell.seed().orElseGet(() -> {
+    public static PreparedTest of(Cell cell, long runSeed) {
+        return cell.test(seedOf(cell, runSeed));
+    }
+
+    public static long seedOf(Cell cell, long runSeed) {
+        return cell.seed().orElseGet(() -> {
             long first = seed(runSeed, seedName(cell));
             return seedThatHits(cell, first).orElse(first);
-        }));
+        });
     }
 
     /** The test of a cell with the next seed, if there is one with which the faults of the cell hit a node. */
-    static Optional<HarnessTask> next(Cell cell, HarnessTask last) {
-        OptionalLong seed = seedThatHits(cell, seed(last.seed(), seedName(cell)));
-        return seed.isPresent() ? Optional.of(withSeed(cell, seed.getAsLong())) : Optional.empty();
-    }
-
-    public static HarnessTask withSeed(Cell cell, long seed) {
-        return new HarnessTask(cell.workload(), cell.options(), node(cell.node()), seed);
+    static Optional<PreparedTest> next(Cell cell, PreparedTest last) {
+        OptionalLong seed = seedThatHits(cell, seed(last.plan().seed(), seedName(cell)));
+        return seed.isPresent() ? Optional.of(cell.test(seed.getAsLong())) : Optional.empty();
     }
 
     public static List<FaultEffects.Missed> missedFaults(Cell cell, FaultEffects effects) {
@@ -64,25 +61,13 @@ public final class CellTask {
 
     /** Whether an engine runs the cell in virtual time. True for a cell without a node, which does not run at all. */
     public static boolean isVirtual(Cell cell, Engine engine) {
-        return cell.node() instanceof NodeSpec.Missing || engine.isVirtual(node(cell.node()));
+        return cell.node() instanceof NodeSpec.Missing
+                || engine.isVirtual(cell.node().hasProcesses());
     }
 
     /** Whether a test of the cell repeats from its seed. */
     public static boolean isRepeatable(Cell cell, Engine engine) {
         return engine.isTraced() || isVirtual(cell, engine);
-    }
-
-    private static NodeUnderTest node(NodeSpec node) {
-        if (!(node instanceof NodeSpec.Command command)) {
-            return new NodeUnderTest.Program(node.label(), node.arguments());
-        }
-        if (command.workplace().isEmpty()) {
-            return new NodeUnderTest.Executable(command.executable(), command.arguments());
-        }
-        NodeSetup place = command.workplace().get();
-        List<String> words = new ArrayList<>(List.of(command.executable().toString()));
-        words.addAll(command.arguments());
-        return NodeUnderTest.Executable.in(place.folder(), place.environment(), words);
     }
 
     /** Does not depend on the node, so that all nodes of an experiment get the same requests. */

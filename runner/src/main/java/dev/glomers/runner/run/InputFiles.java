@@ -46,9 +46,11 @@ public record InputFiles(Path bundled, Optional<Path> checkoutJar, boolean isInC
         SortedMap<Path, List<String>> nodes = new TreeMap<>();
         for (Cell cell : experiment.cells()) {
             paths.addAll(inputs(cell));
-            engine.mountedDirectory(CellTask.withSeed(cell, 0).node())
-                    .ifPresent(directory -> nodes.computeIfAbsent(directory, any -> new ArrayList<>())
-                            .add(cell.id()));
+            if (engine.maelstrom().isPresent() && cell.node().hasProcesses()) {
+                engine.mountedDirectory(cell.test(0).plan())
+                        .ifPresent(directory -> nodes.computeIfAbsent(directory, any -> new ArrayList<>())
+                                .add(cell.id()));
+            }
         }
         paths.removeIf(path -> SYSTEM_TREES.stream().anyMatch(path::startsWith));
         // A mounted node must be the very file that the experiment names.
@@ -79,7 +81,9 @@ public record InputFiles(Path bundled, Optional<Path> checkoutJar, boolean isInC
         List<String> words = new ArrayList<>(cell.options().values());
         words.add(cell.workload());
         words.addAll(cell.node().arguments());
-        if (cell.node() instanceof NodeSpec.Command command) {
+        if (cell.node() instanceof NodeSpec.Services services) {
+            words.add(services.file().path().toString());
+        } else if (cell.node() instanceof NodeSpec.Command command) {
             words.add(command.executable().toString());
             command.workplace()
                     .filter(place -> !SHARED_DIRECTORIES.contains(place.folder()))

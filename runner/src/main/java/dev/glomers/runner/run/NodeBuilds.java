@@ -98,7 +98,7 @@ public final class NodeBuilds implements AutoCloseable {
                     new NodeSpec.Missing(CellStatus.NOT_BUILT, end.why().get()));
         }
         NodeSpec.Command there = new NodeSpec.Command(
-                command.executable(), command.arguments(), Optional.of(place.with(end.folder(), Optional.empty())));
+                command.executable(), command.arguments(), Optional.of(place.builtIn(end.folder())));
         Optional<String> problem = there.file()
                 .filter(file -> !Files.isRegularFile(file) || !Files.isExecutable(file))
                 .flatMap(file -> new ProgramFile(file).problem());

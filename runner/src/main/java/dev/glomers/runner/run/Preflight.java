@@ -7,6 +7,7 @@ import dev.glomers.bench.yaml.Location;
 import dev.glomers.bench.yaml.Problem;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
+import dev.glomers.runner.experiment.NodeSpec;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -47,6 +48,12 @@ public final class Preflight {
                         WorkloadLoader.WORKLOAD,
                         "a workload that " + harness.name + " has: " + String.join(", ", Workloads.names()),
                         "choose --engine embedded, the simulator, which has it");
+            }
+            if (!harness.isBench && cell.node() instanceof NodeSpec.Services) {
+                unsupported.report(
+                        "command",
+                        "a single node: " + harness.name + " can't run services",
+                        "choose --engine embedded, the simulator, which runs them");
             }
             if (!harness.isBench) {
                 cell.options()

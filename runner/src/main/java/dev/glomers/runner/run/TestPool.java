@@ -1,8 +1,8 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.engine.Engine;
-import dev.glomers.runner.engine.HarnessTask;
 import dev.glomers.runner.experiment.Cell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -89,7 +89,7 @@ public final class TestPool implements AutoCloseable {
     }
 
     /** Runs a test as soon as the machine has room for it. */
-    public WatchedTest run(Cell cell, HarnessTask task, Attempt attempt) throws InterruptedException {
+    public WatchedTest run(Cell cell, PreparedTest task, Attempt attempt) throws InterruptedException {
         try (HarnessTurns.Turn turn = turns.ofCell(CpuShare.of(cell, engine, jobs))) {
             return stopSwitch.get(() -> {
                 turn.begin();

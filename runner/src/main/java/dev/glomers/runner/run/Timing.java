@@ -49,9 +49,8 @@ public final class Timing {
         if (CellTask.isVirtual(cell, engine)) {
             double ops = timeLimit * cell.number(TestOption.RATE);
             double nodes = cell.number(TestOption.NODE_COUNT);
-            double perSecond = cell.node() instanceof NodeSpec.Command
-                    ? DELIVERIES_TO_PROCESSES_PER_SECOND
-                    : VIRTUAL_DELIVERIES_PER_SECOND;
+            double perSecond =
+                    cell.node().hasProcesses() ? DELIVERIES_TO_PROCESSES_PER_SECOND : VIRTUAL_DELIVERIES_PER_SECOND;
             return seconds(VIRTUAL_START_SECONDS + ops * nodes / perSecond);
         }
         double recovery = WorkloadLoader.hasFinalOps(cell.workload()) ? RECOVERY_SECONDS : 0;

@@ -4,6 +4,7 @@ import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.load.LoadMonitor;
 import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.bench.process.tracer.NodeCpu;
+import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.replay.StoredPlan;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Plural;
@@ -14,7 +15,6 @@ import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.engine.HarnessOutcome;
-import dev.glomers.runner.engine.HarnessTask;
 import dev.glomers.runner.engine.Tracer;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.NodeSpec;
@@ -45,8 +45,8 @@ import java.util.Optional;
 public record WatchedTest(HarnessOutcome outcome, Optional<MachineLoad> conditions, Optional<Tracer.Report> traced) {
     private static final double CLOCK_LAG_QUANTILE = 0.99;
 
-    static WatchedTest run(Engine engine, HarnessTask task, Attempt attempt) throws InterruptedException {
-        if (engine.isVirtual(task.node()) || engine.isTraced() || !engine.runsHere()) {
+    static WatchedTest run(Engine engine, PreparedTest task, Attempt attempt) throws InterruptedException {
+        if (engine.isVirtual(task.plan().hasProcesses()) || engine.isTraced() || !engine.runsHere()) {
             HarnessOutcome outcome = engine.run(task, attempt);
             return new WatchedTest(outcome, Optional.empty(), engine.traced(task, attempt.directory()));
         }

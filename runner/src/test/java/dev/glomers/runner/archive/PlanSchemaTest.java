@@ -16,6 +16,7 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.image.Container;
 import dev.glomers.bench.process.image.Image;
 import dev.glomers.bench.process.image.Volume;
+import dev.glomers.bench.replay.NodeChoice;
 import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.replay.SavedPlan;
 import dev.glomers.bench.replay.SavedTests;
@@ -77,7 +78,7 @@ final class PlanSchemaTest {
                   store: {command: [/bin/cat], aliases: [db], init: echo hello, serves-clients: true}
                 """);
         NamedWorkload workload = WorkloadLoader.find("g-set", directory);
-        List<Role> roles = new ArrayList<>(SystemFile.roles(directory.resolve("system.yaml"), List.of(), workload));
+        List<Role> roles = new ArrayList<>(new SystemFile(directory.resolve("system.yaml")).roles(List.of(), workload));
         Container container = new Container(
                 new Image("postgres:17", "sha256:" + "0".repeat(64), Optional.empty()),
                 List.of(Volume.Own.anonymous("/data")));
@@ -93,7 +94,7 @@ final class PlanSchemaTest {
         StoredPlan.write(PreparedTest.of(plan), directory);
 
         assertEquals(List.of(), errors(Files.readString(directory.resolve(StoredPlan.FILE))));
-        TestPlan read = SavedTests.readPlan(directory, directory).orElseThrow().plan();
+        TestPlan read = SavedTests.read(directory, directory, new TestDraft()).plan();
         assertEquals(plan.roles(), read.roles());
         assertEquals(plan.origin(), read.origin());
     }
@@ -121,7 +122,12 @@ final class PlanSchemaTest {
 
     @Test
     void thePlanOfABuiltInProgramConforms(@TempDir Path directory) throws IOException {
-        StoredPlan.write(new TestDraft().workload("echo").program("echo").toTest(directory), directory);
+        StoredPlan.write(
+                new TestDraft()
+                        .workload("echo")
+                        .node(new NodeChoice.Program("echo"))
+                        .toTest(directory),
+                directory);
         assertEquals(List.of(), errors(Files.readString(directory.resolve(StoredPlan.FILE))));
     }
 }

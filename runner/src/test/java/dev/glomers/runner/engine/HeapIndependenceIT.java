@@ -6,14 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.runner.run.Cells;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,7 +75,7 @@ final class HeapIndependenceIT {
         Path console = directory.resolve("console.txt");
 
         HarnessOutcome outcome = engine.run(
-                new HarnessTask("echo", new TreeMap<>(), new NodeUnderTest.Program("echo", List.of()), seed),
+                Cells.of("echo", "echo", Map.of()).test(seed),
                 new Attempt("echo", "run", directory, console, Duration.ofMinutes(3), () -> {}, false));
 
         String printed = Files.readString(console);

@@ -6,6 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.plan.TestOption;
+import dev.glomers.bench.replay.NodeChoice;
+import dev.glomers.bench.replay.PreparedTest;
+import dev.glomers.bench.replay.TestDraft;
+import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.run.Cells;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
@@ -31,11 +38,12 @@ final class LocalEngineIT {
     @TempDir
     private Path folder = Path.of("");
 
-    private static final HarnessTask TASK = new HarnessTask(
-            "echo",
-            new TreeMap<>(Map.of("node-count", "1")),
-            new NodeUnderTest.Program("echo", List.of("--loud", "yes")),
-            7);
+    private static final PreparedTest TASK = new TestDraft()
+            .workload("echo")
+            .node(new NodeChoice.Given(new Launch.InThisJvm(List.of("echo", "--loud", "yes"), () -> node -> {})))
+            .values(Map.of(TestOption.NODE_COUNT, "1"))
+            .seed(7)
+            .describe(Path.of(""));
 
     private static final MemoryLimits MEMORY = MemoryLimits.shareOf(8192);
     private static final Path SHORTCUTS = Path.of("/shortcuts");
@@ -116,8 +124,7 @@ final class LocalEngineIT {
         engine.run(TASK, attempt(Duration.ofSeconds(30)));
         assertEquals("none\n", Files.readString(folder.resolve("console.txt")));
 
-        HarnessTask killing =
-                new HarnessTask("echo", new TreeMap<>(Map.of("nemesis", "partition,kill")), TASK.node(), 7);
+        PreparedTest killing = TASK.withPlan(TASK.plan().with(TestOption.NEMESIS, "partition,kill"));
         engine.run(killing, attempt(Duration.ofSeconds(30)));
         assertEquals(folder.resolve("work/storage") + "\n", Files.readString(folder.resolve("console.txt")));
     }
@@ -174,7 +181,7 @@ final class LocalEngineIT {
     }
 
     /** What the JVM of a jar in Maelstrom's place was started with. */
-    private String jvmOptions(HarnessTask task, int processors) throws Exception {
+    private String jvmOptions(PreparedTest task, int processors) throws Exception {
         Path jar = folder.resolve("maelstrom.jar");
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
@@ -216,9 +223,9 @@ final class LocalEngineIT {
             exec "$bin" "$@"
             """, 1);
         for (List<String> arguments : List.of(List.<String>of(), List.of("--loud", "yes"))) {
-            HarnessTask harnessTask = new HarnessTask(
-                    "kafka", new TreeMap<>(Map.of("rate", "1")), new NodeUnderTest.Executable(node, arguments), 7);
-            engine.run(harnessTask, attempt(Duration.ofSeconds(30)));
+            PreparedTest test = Cells.of("a", "kafka", new NodeSpec.Command(node, arguments), Map.of("rate", "1"))
+                    .test(7);
+            engine.run(test, attempt(Duration.ofSeconds(30)));
             assertEquals(
                     "harness: -XX:ActiveProcessorCount=2\nnode: " + String.join(" ", arguments) + " unset\n",
                     Files.readString(folder.resolve("console.txt")));

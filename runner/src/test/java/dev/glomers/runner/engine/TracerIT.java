@@ -7,14 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.replay.PreparedTest;
+import dev.glomers.runner.run.Cells;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,8 +55,8 @@ final class TracerIT {
         return engine;
     }
 
-    private static HarnessTask task(long seed) {
-        return new HarnessTask("echo", new TreeMap<>(), new NodeUnderTest.Program("echo", List.of()), seed);
+    private static PreparedTest task(long seed) {
+        return Cells.of("echo", "echo", Map.of()).test(seed);
     }
 
     private static Attempt attempt(Path directory) {
@@ -69,7 +70,7 @@ final class TracerIT {
     private String console(Engine engine, long seed) throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory(folder, "test");
         Path console = directory.resolve("console.txt");
-        HarnessTask task = task(seed);
+        PreparedTest task = task(seed);
         HarnessOutcome outcome = engine.run(task, attempt(directory));
         assertEquals(0, assertInstanceOf(HarnessOutcome.Ended.class, outcome).exitCode(), () -> "see " + console);
         assertEquals(0, engine.traced(task, directory).orElseThrow().guesses(10));

@@ -45,10 +45,10 @@ final class HuntRunIT {
     /** An engine with which every seventh seed is invalid, and seeds from 1000 on never end. */
     private static Engine seventhFails() {
         return new FakeEngine(true, (task, attempt, store) -> {
-            if (task.seed() >= 1000) {
+            if (task.plan().seed() >= 1000) {
                 Thread.sleep(100_000);
             }
-            boolean isValid = task.seed() % 7 != 0;
+            boolean isValid = task.plan().seed() % 7 != 0;
             return FakeEngine.ended(store, isValid ? 0 : 1, "{:valid? " + isValid + "}");
         });
     }
@@ -90,6 +90,7 @@ final class HuntRunIT {
 
     private static Cell cell(String id, CellStatus expected, Map<String, String> parameters) {
         return new Cell(
+                Path.of("/experiment.yaml"),
                 id,
                 "",
                 "echo",
@@ -294,6 +295,7 @@ final class HuntRunIT {
         };
         int cores = Runtime.getRuntime().availableProcessors();
         Cell heavy = new Cell(
+                Path.of("/experiment.yaml"),
                 "heavy",
                 "",
                 "echo",

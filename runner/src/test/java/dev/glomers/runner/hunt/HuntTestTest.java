@@ -39,7 +39,7 @@ class HuntTestTest {
         List<HuntTest> plays = plays("swarm", VALID);
         assertEquals(30, varied(plays));
         for (HuntTest play : plays) {
-            List<String> argv = ENGINE.argv(play.task());
+            List<String> argv = ENGINE.argv(play.test());
             assertEquals("5", argv.get(argv.indexOf("--node-count") + 1));
             if (play.isVaried()) {
                 String interval = String.valueOf(play.conditions().get("nemesis-interval"));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class CellTaskTest {
     private static long seed(String id, long runSeed) {
-        return CellTask.of(Cells.of(id, "echo", Map.of()), runSeed).seed();
+        return CellTask.of(Cells.of(id, "echo", Map.of()), runSeed).plan().seed();
     }
 
     @Test
@@ -29,7 +29,7 @@ class CellTaskTest {
         Cell cell = Cells.of("a", "echo", Map.of("node-count", "2", "nemesis", "partition", "time-limit", "20"));
         int moved = 0;
         for (int runSeed = 0; runSeed < 20; runSeed++) {
-            long seed = CellTask.of(cell, runSeed).seed();
+            long seed = CellTask.of(cell, runSeed).plan().seed();
             moved += seed == seed("a", runSeed) ? 0 : 1;
 
             assertEquals(

@@ -3,6 +3,7 @@ package dev.glomers.runner.run;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
 import dev.glomers.runner.experiment.NodeSpec;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ public final class Cells {
     public static Cell of(
             String id, String workload, NodeSpec node, Map<String, String> options, Expectation... expectations) {
         return new Cell(
+                Path.of("/experiment.yaml"),
                 id,
                 "",
                 workload,

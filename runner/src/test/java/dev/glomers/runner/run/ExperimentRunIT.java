@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -15,7 +16,6 @@ import dev.glomers.runner.archive.RunWriter;
 import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.engine.HarnessOutcome;
-import dev.glomers.runner.engine.HarnessTask;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
 import java.io.IOException;
@@ -53,7 +53,7 @@ final class ExperimentRunIT {
         }
 
         @Override
-        public HarnessOutcome run(HarnessTask harnessTask, Attempt attempt, Path store)
+        public HarnessOutcome run(PreparedTest test, Attempt attempt, Path store)
                 throws IOException, InterruptedException {
             mostRunning.accumulateAndGet(running.incrementAndGet(), Math::max);
             try {
@@ -273,7 +273,7 @@ final class ExperimentRunIT {
     @Test
     void theyRunSideBySideWhereTheEngineHasCoresEnough() {
         CountDownLatch running = new CountDownLatch(4);
-        Engine engine = new FakeEngine(false, (harnessTask, attempt, store) -> {
+        Engine engine = new FakeEngine(false, (test, attempt, store) -> {
                     running.countDown();
                     assertTrue(running.await(20, TimeUnit.SECONDS), "the others did not begin");
                     return FakeEngine.ended(store, 0, "{:valid? true}");
@@ -287,7 +287,7 @@ final class ExperimentRunIT {
     @Test
     void whatACellLeftIsReadWhileTheNextOneRuns() {
         CountDownLatch nextBegan = new CountDownLatch(1);
-        FakeEngine engine = new FakeEngine(false, (harnessTask, attempt, store) -> {
+        FakeEngine engine = new FakeEngine(false, (test, attempt, store) -> {
             if (attempt.label().equals("a")) {
                 attempt.ended().run();
                 // Fetches its store until the other one has begun: with one after the other, that would be never.

@@ -1,11 +1,10 @@
 package dev.glomers.runner.run;
 
 import dev.glomers.bench.process.load.LoadMonitor;
+import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.engine.HarnessOutcome;
-import dev.glomers.runner.engine.HarnessTask;
-import dev.glomers.runner.engine.NodeUnderTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -30,8 +29,7 @@ public final class FakeEngine implements Engine {
          *
          * @param store the harness's store directory, which is there and empty
          */
-        HarnessOutcome run(HarnessTask harnessTask, Attempt attempt, Path store)
-                throws IOException, InterruptedException;
+        HarnessOutcome run(PreparedTest test, Attempt attempt, Path store) throws IOException, InterruptedException;
     }
 
     public FakeEngine(boolean isVirtual, Behaviour behaviour) {
@@ -46,14 +44,14 @@ public final class FakeEngine implements Engine {
     }
 
     @Override
-    public HarnessOutcome run(HarnessTask harnessTask, Attempt attempt) throws InterruptedException {
+    public HarnessOutcome run(PreparedTest test, Attempt attempt) throws InterruptedException {
         if (attempt.isReplay()) {
             // Behaviours count their tests, and TwiceIT checks replays.
             return new HarnessOutcome.Failed("it replays no failures");
         }
         try {
             Path store = Files.createDirectories(attempt.directory().resolve("store/echo/1"));
-            return behaviour.run(harnessTask, attempt, store);
+            return behaviour.run(test, attempt, store);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -80,13 +78,18 @@ public final class FakeEngine implements Engine {
     }
 
     @Override
-    public boolean isVirtual(NodeUnderTest node) {
+    public boolean isVirtual(boolean hasProcesses) {
         return isVirtual;
     }
 
     @Override
-    public List<String> argv(HarnessTask harnessTask) {
-        return List.of("test", "-w", harnessTask.workload(), "--seed", Long.toString(harnessTask.seed()));
+    public List<String> argv(PreparedTest test) {
+        return List.of(
+                "test",
+                "-w",
+                test.plan().workload().flag(),
+                "--seed",
+                Long.toString(test.plan().seed()));
     }
 
     /** Has its tasks use the processors as this says. */

@@ -68,7 +68,7 @@ class FaultsThatMissIT {
     private FakeEngine engine(String... tries) {
         Deque<String> left = new ArrayDeque<>(List.of(tries));
         return new FakeEngine(true, (task, attempt, store) -> {
-            seeds.add(task.seed());
+            seeds.add(task.plan().seed());
             String[] words = left.removeFirst().split(" ", -1);
             Files.writeString(store.resolve("history.edn"), """
                 {:index 0, :time 0, :type :info, :process :nemesis, :f :start-partition, :value :one}

@@ -24,6 +24,7 @@ final class LastResultsTest {
     private static List<Cell> cells(Run run) {
         return run.cells().stream()
                 .map(cell -> new Cell(
+                        Path.of("/experiment.yaml"),
                         cell.id(),
                         cell.name(),
                         "broadcast",
@@ -63,6 +64,7 @@ final class LastResultsTest {
                     TreeMap<String, String> parameters = new TreeMap<>(cell.parameters());
                     parameters.put("command", "my-node");
                     return new Cell(
+                            Path.of("/experiment.yaml"),
                             cell.id(),
                             cell.name(),
                             cell.workload(),

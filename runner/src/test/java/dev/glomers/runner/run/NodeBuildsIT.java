@@ -3,6 +3,7 @@ package dev.glomers.runner.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.plan.Launch;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -10,7 +11,6 @@ import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunWriter;
-import dev.glomers.runner.engine.NodeUnderTest;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
 import dev.glomers.runner.experiment.NodeSetup;
@@ -40,7 +40,7 @@ final class NodeBuildsIT {
     private Path folder = Path.of("");
 
     /** What the engine was asked to run. */
-    private final List<NodeUnderTest> nodes = Collections.synchronizedList(new ArrayList<>());
+    private final List<Launch> nodes = Collections.synchronizedList(new ArrayList<>());
 
     private Cell cell(String node, NodeBuild nodeBuild) {
         NodeSetup place = new NodeSetup(node, folder, new TreeMap<>(Map.of("WHO", node)), Optional.of(nodeBuild));
@@ -79,7 +79,7 @@ final class NodeBuildsIT {
 
     private FakeEngine engine() {
         return new FakeEngine(true, (task, attempt, store) -> {
-            nodes.add(task.node());
+            nodes.add(task.plan().nodeRoles().get(0).launch());
             return FakeEngine.ended(store, 0, "{:valid? true}");
         });
     }
@@ -107,7 +107,13 @@ final class NodeBuildsIT {
                 List.of(CellStatus.VALID, CellStatus.VALID),
                 run.cells().stream().map(CellRecord::status).toList());
         assertEquals(
-                NodeUnderTest.Executable.in(folder, new TreeMap<>(Map.of("WHO", "a")), List.of("./out")), nodes.get(0));
+                new Launch.AsProcess(
+                        Path.of("./out"),
+                        List.of(),
+                        Optional.of(folder),
+                        new TreeMap<>(Map.of("WHO", "a")),
+                        Path.of("").toAbsolutePath()),
+                nodes.get(0));
         assertTrue(
                 run.manifest().provenance().containsKey("node a-sha256-as-built"),
                 () -> run.manifest().provenance().toString());

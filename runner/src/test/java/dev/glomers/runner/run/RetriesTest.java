@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RetriesTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
     private static final Cell CELL = new Cell(
+            Path.of("/experiment.yaml"),
             "a=1",
             "",
             "echo",

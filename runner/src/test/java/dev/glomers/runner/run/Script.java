@@ -1,9 +1,9 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.engine.HarnessOutcome;
-import dev.glomers.runner.engine.HarnessTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ final class Script implements FakeEngine.Behaviour {
     }
 
     @Override
-    public HarnessOutcome run(HarnessTask harnessTask, Attempt attempt, Path store) throws IOException {
+    public HarnessOutcome run(PreparedTest test, Attempt attempt, Path store) throws IOException {
         tries++;
         Files.writeString(attempt.console(), "try " + tries);
         return switch (ends.removeFirst()) {

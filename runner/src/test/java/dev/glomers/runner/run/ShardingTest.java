@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.NodeSpec;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,6 +22,7 @@ final class ShardingTest {
     /** A cell that takes as many seconds as its name says. */
     private static Cell cell(int place, int seconds) {
         return new Cell(
+                Path.of("/experiment.yaml"),
                 "%d-takes-%d".formatted(place, seconds),
                 Integer.toString(seconds),
                 "echo",

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.run.StoreDetail;
 import dev.glomers.bench.screen.Abort;
 import dev.glomers.bench.screen.ExitCodes;
@@ -16,13 +17,13 @@ import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.engine.EmbeddedEngine;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.engine.HarnessOutcome;
-import dev.glomers.runner.engine.HarnessTask;
-import dev.glomers.runner.engine.NodeUnderTest;
+import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.results.BenchResult;
 import dev.glomers.runner.results.Findings;
 import dev.glomers.runner.results.ResultSource;
 import dev.glomers.runner.results.TestContext;
 import dev.glomers.runner.results.UnfinishedResult;
+import dev.glomers.runner.run.Cells;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -137,20 +138,22 @@ final class ResultAgreementIT {
     }
 
     /** A node whose name has a suffix is a script, and any other node is one of our programs. */
-    private static HarnessTask task(String workload, String node, String options) {
+    private static PreparedTest task(String workload, String node, String options) {
         SortedMap<String, String> all = new TreeMap<>(Map.of("node-count", "2", "time-limit", "2", "rate", "10"));
         for (String option : options.isEmpty() ? new String[0] : options.split(",", -1)) {
             all.put(option.substring(0, option.indexOf('=')), option.substring(option.indexOf('=') + 1));
         }
         if (!node.contains(".")) {
-            return new HarnessTask(workload, all, new NodeUnderTest.Program(node, List.of()), 1);
+            return Cells.of("a", workload, new NodeSpec.Program(node, List.of()), all)
+                    .test(1);
         }
         assumeTrue(TracerProgram.ourProblem().isEmpty(), "no virtual time");
         assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not installed");
-        return new HarnessTask(workload, all, new NodeUnderTest.Executable(NODES.resolve(node), List.of()), 1);
+        return Cells.of("a", workload, new NodeSpec.Command(NODES.resolve(node), List.of()), all)
+                .test(1);
     }
 
-    private static HarnessOutcome run(HarnessTask task, Attempt attempt) throws InterruptedException {
+    private static HarnessOutcome run(PreparedTest task, Attempt attempt) throws InterruptedException {
         try (Engine engine = new EmbeddedEngine(StoreDetail.FEW_IF_VALID)) {
             return engine.run(task, attempt);
         }

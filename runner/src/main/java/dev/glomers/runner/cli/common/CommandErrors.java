@@ -1,6 +1,8 @@
 package dev.glomers.runner.cli.common;
 
 import dev.glomers.bench.process.tracer.Handover;
+import dev.glomers.bench.replay.InvalidTestException;
+import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.text.UserError;
 import java.io.PrintWriter;
@@ -18,6 +20,10 @@ public final class CommandErrors {
         if (failure instanceof UserError error) {
             err.println(Terminal.multiline(error.text()));
             return error.isInput() ? ExitCode.BAD_INPUT : ExitCode.ENGINE_FAILED;
+        }
+        if (failure instanceof InvalidTestException || failure instanceof ScenarioException) {
+            err.println(Terminal.multiline(String.valueOf(failure.getMessage())));
+            return ExitCode.BAD_INPUT;
         }
         if (failure instanceof ArchiveException || failure instanceof UncheckedIOException) {
             err.println(failure.getMessage());

@@ -76,7 +76,9 @@ public record Home(Path folder) {
         files.put("node-jar", nodeJar());
         files.put("glomers-jar", either("lib/glomers.jar", "runner/target/glomers.jar"));
         for (Cell cell : cells) {
-            if (cell.node() instanceof NodeSpec.Command command
+            if (cell.node() instanceof NodeSpec.Services services) {
+                files.put("node " + services.label(), services.file().path());
+            } else if (cell.node() instanceof NodeSpec.Command command
                     && command.workplace().isEmpty()) {
                 Path path = ownFile(command);
                 // Two nodes may have the same label.

@@ -8,7 +8,6 @@ import dev.glomers.runner.engine.EmbeddedEngine;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.engine.Tracer;
 import dev.glomers.runner.experiment.Cell;
-import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.text.UserError;
 import java.nio.file.Path;
 import java.util.List;
@@ -86,7 +85,7 @@ public final class ClockOption {
             if (clock == Clock.virtual) {
                 bench.useClock("virtual", Optional.empty());
             }
-            boolean hasProcesses = cells.stream().anyMatch(cell -> cell.node() instanceof NodeSpec.Command);
+            boolean hasProcesses = cells.stream().anyMatch(cell -> cell.node().hasProcesses());
             return hasProcesses ? problemOfNodes.get() : Optional.empty();
         }
 

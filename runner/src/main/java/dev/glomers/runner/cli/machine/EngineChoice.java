@@ -324,7 +324,7 @@ public final class EngineChoice {
         boolean isForNodes = chosen() == Name.embedded
                 && !clock.isReal()
                 && LinuxContainer.isNeeded()
-                && cells.stream().anyMatch(cell -> cell.node() instanceof NodeSpec.Command);
+                && cells.stream().anyMatch(cell -> cell.node().hasProcesses());
         boolean isMissing = (chosen() == Name.docker || isForNodes)
                 && home.checkout().isThere()
                 && Docker.answers()

@@ -133,6 +133,8 @@ public final class WatchCommand extends ArchiveCommand {
         for (Cell cell : cells) {
             if (cell.node() instanceof NodeSpec.Command command) {
                 command.file().ifPresent(executables::add);
+            } else if (cell.node() instanceof NodeSpec.Services services) {
+                executables.add(services.file().path());
             }
         }
         return executables.stream().allMatch(SourceFiles::isBinary)

@@ -9,7 +9,6 @@ import dev.glomers.runner.cli.machine.ClockOption;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
 import dev.glomers.runner.cli.selection.NodeDirectory;
 import dev.glomers.runner.engine.EmbeddedEngine;
-import dev.glomers.runner.engine.HarnessTask;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSpec;
@@ -46,15 +45,14 @@ record CellLoader(GlomersCommand command, NodeBuilds builds) {
             throw new UserError(target + ": found no node for the cell " + cell.id() + ": " + missing.why());
         }
         cell = cell.with(cell.node().withMoreArguments(arguments.arguments));
-        HarnessTask task = CellTask.of(cell, arguments.seed == null ? 0 : arguments.seed);
+        PreparedTest planned = CellTask.of(cell, arguments.seed == null ? 0 : arguments.seed);
         try (EmbeddedEngine engine = new EmbeddedEngine(StoreDetail.ALL)) {
             if (arguments.clock == ClockOption.Clock.real) {
                 engine.useClock("real", Optional.of(Home.find().nodeLauncher()));
             } else if (arguments.clock == ClockOption.Clock.virtual) {
                 engine.useClock("virtual", Optional.empty());
             }
-            PreparedTest test =
-                    engine.prepare(task, Path.of("").toAbsolutePath()).withNotes(cell.warnings());
+            PreparedTest test = engine.adapt(planned).onThisMachine().withNotes(cell.warnings());
             String origin = read.name() + ", cell " + cell.planned().readableId();
             return new LoadedTest(
                     test, origin, cell.expectations(), cells.get(0).expectations(), Optional.empty());

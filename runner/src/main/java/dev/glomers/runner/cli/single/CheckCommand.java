@@ -6,6 +6,7 @@ import dev.glomers.bench.judgement.CheckRequest;
 import dev.glomers.bench.judgement.HistoryCheck;
 import dev.glomers.bench.judgement.InvalidCheckException;
 import dev.glomers.bench.process.program.Launchers;
+import dev.glomers.bench.replay.OptionFlags;
 import dev.glomers.bench.replay.SavedTests;
 import dev.glomers.bench.shrink.FailureKind;
 import dev.glomers.checkers.Validity;
@@ -78,7 +79,7 @@ public final class CheckCommand extends ArchiveCommand {
 
     @Override
     public void addOptions(CommandSpec command) {
-        TestOptionFlags.addTo(command, CheckRequest.COMMON_OPTIONS);
+        OptionFlags.addTo(command, CheckRequest.COMMON_OPTIONS);
         CheckFlags.addTo(command);
     }
 

@@ -6,7 +6,6 @@ import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.recording.Recording;
 import dev.glomers.bench.regression.RegressionDraft;
 import dev.glomers.bench.regression.RegressionFile;
-import dev.glomers.bench.replay.PlanFlags;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.Session;
 import dev.glomers.bench.session.TestResult;
@@ -16,14 +15,17 @@ import dev.glomers.bench.shrink.ShrinkOptions;
 import dev.glomers.bench.shrink.ShrinkResult;
 import dev.glomers.bench.shrink.Shrinker;
 import dev.glomers.runner.cli.common.ExitCode;
-import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
+import dev.glomers.runner.cli.selection.CellSelection;
+import dev.glomers.runner.cli.selection.ExperimentArgument;
+import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.text.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -70,6 +72,13 @@ public final class KeepCommand extends SingleTestCommand {
                     "Whenever the scenario itself passes, let the test also try this many variations of it." + DEFAULT)
     private int variations = RegressionFile.DEFAULT_VARIATIONS;
 
+    @Option(
+            names = "--experiment",
+            paramLabel = "FILE",
+            description = "Take the services or the build from this experiment, in which --cell then selects."
+                    + " Default: the experiment that the test records.")
+    private @Nullable Path experiment;
+
     @Mixin
     private final SearchFlags search = new SearchFlags();
 
@@ -102,7 +111,9 @@ public final class KeepCommand extends SingleTestCommand {
 
     @Override
     LoadedTest load(TestLoader loader) {
-        return loader.shrunk();
+        ArchivedTests archived =
+                experiment == null ? loader.archived() : new ArchivedTests(archive, new CellSelection());
+        return new TestLoader(arguments, loader.values(), archived, loader.cells()).shrunk();
     }
 
     @Override
@@ -157,17 +168,12 @@ public final class KeepCommand extends SingleTestCommand {
     }
 
     private RegressionDraft draft(String bug, ScenarioRun run) throws IOException {
-        NodeOrigin origin = new NodeOrigin(run.plan(), Home.find().experiments());
-        ScenarioRun portable = PlanFlags.canExpress(run.plan())
-                ? run
-                : origin.withSystemFile(run.scenario())
-                        .filter(system -> PlanFlags.canExpress(system.plan()))
-                        .orElseThrow(() -> new UserError("Found no experiment with the services and the workload of"
-                                + " this test, which a regression test has to name"
-                                + "\n    run glomers keep in the directory of that experiment"));
+        Optional<List<Cell>> named =
+                Optional.ofNullable(experiment).map(file -> arguments.selection.of(ExperimentArgument.read(file)));
+        KeptTest kept =
+                KeptTest.of(run.plan(), run.scenario().withSeed(run.plan().seed()), named);
         Path whole = Files.createDirectories(directory).toAbsolutePath();
-        Scenario scenario = portable.scenario().withSeed(run.plan().seed());
-        return RegressionDraft.of(portable.plan(), scenario, bug, variations, origin.build(), whole)
+        return RegressionDraft.of(kept.plan(), kept.scenario(), bug, variations, kept.build(), whole)
                 .orElseThrow(() -> new UserError("The test showed " + bug + ", but not when it ran again from its new"
                         + " file, so nothing was kept\n    if its experiment has changed since, find the failure again;"
                         + " otherwise see docs/guides/nondeterminism.md"));

@@ -9,6 +9,7 @@ import dev.glomers.bench.process.TestThreads;
 import dev.glomers.bench.process.tracer.LinuxContainer;
 import dev.glomers.bench.process.tracer.TracerFailure;
 import dev.glomers.bench.replay.InvalidTestException;
+import dev.glomers.bench.replay.OptionFlags;
 import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.runner.cli.common.ArchiveCommand;
@@ -60,7 +61,7 @@ abstract class SingleTestCommand extends ArchiveCommand {
 
     @Override
     public final void addOptions(CommandSpec command) {
-        TestOptionFlags.addTo(command, List.of(TestOption.values()));
+        OptionFlags.addTo(command, List.of(TestOption.values()));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.plan.TestOption;
+import dev.glomers.bench.replay.NodeChoice;
 import dev.glomers.bench.replay.TestDraft;
 import dev.glomers.bench.text.Nearest;
 import dev.glomers.bench.text.ShellWords;
@@ -139,7 +140,7 @@ public final class TestArguments {
         UserError.require(!isQuick, "--quick", "no experiment", "an experiment; write --time-limit 5s instead");
         TestDraft settings = new TestDraft()
                 .workload(workload)
-                .program(program)
+                .node(program == null ? null : new NodeChoice.Program(program))
                 .arguments(arguments)
                 .values(values)
                 .seed(seed)
@@ -148,7 +149,7 @@ public final class TestArguments {
             OwnNodes.Replacement own = node.single();
             List<String> all = new ArrayList<>(own.arguments());
             all.addAll(arguments);
-            settings.executable(own.executable()).arguments(all);
+            settings.node(new NodeChoice.Executable(own.executable())).arguments(all);
         }
         return settings;
     }

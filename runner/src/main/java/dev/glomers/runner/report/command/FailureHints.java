@@ -1,21 +1,17 @@
 package dev.glomers.runner.report.command;
 
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.store.TestMap;
-import dev.glomers.checkers.edn.Edn;
-import dev.glomers.checkers.edn.Keyword;
+import dev.glomers.bench.replay.SavedTests;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.HuntFailure;
-import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.Replay;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** The commands with which a user looks into a failure, or keeps it as a regression test. */
 public final class FailureHints {
@@ -45,11 +41,13 @@ public final class FailureHints {
         if (!hasFailed || !Files.isDirectory(directory.resolve("store"))) {
             return List.of();
         }
-        boolean isVirtual = IfReadable.get(() -> TestMap.read(directory.resolve("store")))
-                .orElse(Optional.empty())
-                .filter(test -> Keyword.of("virtual").equals(Edn.at(test.entries(), "clock")))
-                .isPresent();
-        return of(directory, isVirtual && isOfProcesses(cell.argv()) && !Replay.hasDiffered(cell.replay()));
+        boolean showsFailure = cell.status() != CellStatus.VALID && cell.status() != CellStatus.UNKNOWN;
+        return of(
+                directory,
+                showsFailure
+                        && isOfProcesses(cell.argv())
+                        && !Replay.hasDiffered(cell.replay())
+                        && SavedTests.isInVirtualTime(directory));
     }
 
     /**
@@ -59,9 +57,13 @@ public final class FailureHints {
      */
     public static List<Hint> of(HuntFailure find, Path finds) {
         Path file = finds.resolve(find.name() + (find.small() == null ? ".json" : ".txt"));
-        boolean isRepeatable = find.isVirtual() && find.argv().contains("--seed") && !Replay.hasDiffered(find.replay());
+        // Only the experiment knows the limit that a valid test has missed.
+        boolean isRepeatable = find.status() != CellStatus.VALID
+                && find.isVirtual()
+                && find.argv().contains("--seed")
+                && !Replay.hasDiffered(find.replay());
         List<Hint> hints = new ArrayList<>(of(file, isRepeatable && isOfProcesses(find.argv())));
-        if (isRepeatable && find.small() != null && find.status() != CellStatus.VALID) {
+        if (isRepeatable && find.small() != null) {
             hints.add(keep(file));
         }
         return hints;
@@ -72,7 +74,7 @@ public final class FailureHints {
     }
 
     private static boolean isOfProcesses(List<String> argv) {
-        return argv.contains("--bin");
+        return !argv.contains("--program");
     }
 
     /** @param canDebug only processes can be debugged, and only if a replay in virtual time repeats the failure */

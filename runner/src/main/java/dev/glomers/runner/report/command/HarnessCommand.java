@@ -1,7 +1,10 @@
 package dev.glomers.runner.report.command;
 
+import dev.glomers.bench.compat.DisguisedNodes;
 import dev.glomers.bench.definition.WorkloadLoader;
+import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.TestOption;
+import dev.glomers.bench.process.program.DirectoryShell;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.runner.archive.CellRecord;
 import java.nio.file.Files;
@@ -21,6 +24,7 @@ record HarnessCommand(
         List<String> test,
         Optional<String> program,
         Optional<String> executable,
+        boolean isSystem,
         @Nullable Long seed,
         List<String> flags,
         List<String> nodeArguments) {
@@ -32,6 +36,8 @@ record HarnessCommand(
         Optional<String> program = take(flags, "--program");
         Optional<String> executable = take(flags, "--bin");
         take(flags, "--seed");
+        boolean isSystem = flags.contains("--system")
+                || executable.filter(DisguisedNodes::isSystem).isPresent();
         boolean launched = executable
                 .filter(path ->
                         path.endsWith(RerunCommands.LAUNCHER) || path.endsWith(RerunCommands.LAUNCHER_IN_PACKAGE))
@@ -40,7 +46,8 @@ record HarnessCommand(
             program = Optional.of(nodeArguments.remove(0));
             executable = Optional.empty();
         }
-        return new HarnessCommand(start, argv.subList(0, 3), program, executable, cell.seed(), flags, nodeArguments);
+        return new HarnessCommand(
+                start, argv.subList(0, 3), program, executable, isSystem, cell.seed(), flags, nodeArguments);
     }
 
     private static Optional<String> take(List<String> flags, String option) {
@@ -53,7 +60,7 @@ record HarnessCommand(
     }
 
     boolean isForMaelstrom(Supplier<List<String>> faults) {
-        if (WorkloadLoader.isOnlyOurs(test.get(2)) || flags.contains("--scenario")) {
+        if (isSystem || WorkloadLoader.isOnlyOurs(test.get(2)) || flags.contains("--scenario")) {
             return false;
         }
         return IntStream.range(0, flags.size())
@@ -63,25 +70,34 @@ record HarnessCommand(
                                 option -> option.isInMaelstrom(i + 1 < flags.size() ? flags.get(i + 1) : "", faults)));
     }
 
-    String onBench() {
+    /** @param cell the directory of the cell */
+    String onBench(Path cell) {
         List<String> node = new ArrayList<>();
         program.ifPresent(name -> node.addAll(List.of("--program", name)));
         executable.ifPresent(path -> node.addAll(List.of("--bin", path)));
         if (seed != null) {
             node.addAll(List.of("--seed", seed.toString()));
         }
-        return isExecutableHere()
-                ? start.command(Launchers.GLOMERS, TestHints.test(command(node, Optional.empty())))
-                : "";
+        List<String> argv = command(node, Optional.empty());
+        if (!isExecutableHere()) {
+            return "";
+        }
+        if (TestHints.canConvert(argv)) {
+            return start.command(Launchers.GLOMERS, TestHints.test(argv));
+        }
+        return start.manifest().engine().equals("embedded") ? TestHints.replay(cell) : "";
     }
 
+    /** Empty for a node with a directory of its own, for which Maelstrom has no flag. */
     String onMaelstrom() {
         String launcher = start.folder()
                 .map(directory -> Launchers.seenFrom(directory, Launchers.NODE))
                 .orElse(Launchers.NODE);
         Optional<String> path = executable.or(() -> program.map(name -> launcher));
         List<String> command = command(path.map(it -> List.of("--bin", it)).orElse(List.of()), program);
-        return isExecutableHere() ? start.enter() + "\"$MAELSTROM_HOME\"/maelstrom " + Launchers.shell(command) : "";
+        return isExecutableHere() && !flags.contains("--cwd")
+                ? start.enter() + "\"$MAELSTROM_HOME\"/maelstrom " + Launchers.shell(command)
+                : "";
     }
 
     /** Only the test, without its experiment. Empty unless it ran on the bench with one of our programs. */
@@ -96,11 +112,12 @@ record HarnessCommand(
 
     /** Whether another executable's path existed not only in the container, or only during the run. */
     private boolean isExecutableHere() {
-        // A node of an experiment's "nodes" is started by a shell, whose arguments name the directory of the node.
-        boolean hasDirectory = nodeArguments.size() > 3
-                && nodeArguments.get(0).equals(RerunCommands.SCRIPT)
-                && nodeArguments.indexOf("node") == 2;
-        boolean isGone = hasDirectory && !Files.isDirectory(Path.of(nodeArguments.get(3)));
+        Optional<Path> directory = take(new ArrayList<>(flags), "--cwd").map(Path::of);
+        if (executable.equals(Optional.of(DirectoryShell.PROGRAM.toString()))) {
+            directory = DisguisedNodes.withoutShell(Launch.process(DirectoryShell.PROGRAM, nodeArguments))
+                    .directory();
+        }
+        boolean isGone = directory.isPresent() && !Files.isDirectory(directory.get());
         return executable
                 .filter(path -> path.startsWith(RerunCommands.FOLDER_IN_IMAGE) || isGone)
                 .isEmpty();

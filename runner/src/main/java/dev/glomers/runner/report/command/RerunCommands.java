@@ -4,6 +4,8 @@ import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.Hunt;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.HuntManifest;
 import dev.glomers.runner.archive.RunInputs;
@@ -11,6 +13,7 @@ import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunSummary;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -33,8 +36,6 @@ public record RerunCommands(String engine, String note, String glomers, String h
     static final String IMAGE = "glomers";
     private static final String DOCKER_RUN = "docker run";
     private static final String NEEDS_IMAGE = "Needs the image, which " + Launchers.GLOMERS + " image build makes.";
-    // shell: a node with a directory of its own is started by a shell, whose arguments are read here
-    static final String SCRIPT = "-c";
 
     /** Limits that the user chose may be so low that they change the history. */
     static final List<String> OF_MEMORY = List.of("--harness-memory", "--node-memory");
@@ -58,7 +59,8 @@ public record RerunCommands(String engine, String note, String glomers, String h
         Function<String, String> glomers = engine -> start.glomers("run", engine, cell.id(), seed);
         HarnessCommand harness = HarnessCommand.of(cell, start);
         List<RerunCommands> ways = new ArrayList<>();
-        ways.add(new RerunCommands("bench", "", glomers.apply("embedded"), harness.onBench()));
+        ways.add(new RerunCommands(
+                "bench", "", glomers.apply("embedded"), harness.onBench(Archive.cellFolder(directory, cell.id()))));
         boolean wasMaelstrom = manifest.harness().startsWith("maelstrom");
         // Its release has no faults but partitions.
         if (harness.isForMaelstrom(wasMaelstrom ? Fault::labelsOfMaelstrom : List::of)) {
@@ -118,10 +120,16 @@ public record RerunCommands(String engine, String note, String glomers, String h
     /** The command that repeats a failed test of a hunt. */
     public static String of(HuntManifest hunt, HuntFailure find, Path directory) {
         RunInvocation start = new RunInvocation(hunt.run(), directory);
-        if (hunt.run().engine().equals("embedded")) {
-            return start.command(Launchers.GLOMERS, TestHints.test(find.argv()));
+        // Only the experiment knows the limit that a valid test has missed.
+        if (hunt.run().engine().equals("embedded") && find.status() != CellStatus.VALID) {
+            return TestHints.canConvert(find.argv())
+                    ? start.command(Launchers.GLOMERS, TestHints.test(find.argv()))
+                    : TestHints.replay(Hunt.findsFolder(directory).resolve(find.name() + ".json"));
         }
-        List<String> seed = List.of("--from", Long.toString(find.seed()), "--seeds", "1");
+        List<String> seed = new ArrayList<>(List.of("--from", Long.toString(find.seed()), "--seeds", "1"));
+        if (!find.conditions().isEmpty()) {
+            Collections.addAll(seed, "--hunt", hunt.method());
+        }
         return start.glomers("hunt", hunt.run().engine(), find.cell(), seed);
     }
 

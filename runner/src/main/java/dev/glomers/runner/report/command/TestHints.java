@@ -1,9 +1,11 @@
 package dev.glomers.runner.report.command;
 
+import dev.glomers.bench.compat.DisguisedNodes;
 import dev.glomers.bench.definition.WorkloadLoader;
 import dev.glomers.bench.process.program.Launchers;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** Writes the commands of {@code glomers} that run, replay or shrink a single test. */
@@ -21,6 +23,18 @@ public final class TestHints {
                 new ArrayList<>(List.of(name, Launchers.argument(Path.of("").toAbsolutePath(), path)));
         words.addAll(flags);
         return Launchers.here(Launchers.GLOMERS, words);
+    }
+
+    /** Whether {@link #test} can convert these arguments. {@code glomers test} takes other nodes only from files. */
+    static boolean canConvert(List<String> argv) {
+        List<String> flags = argv.subList(0, argv.contains("--") ? argv.indexOf("--") : argv.size());
+        String executable = flags.indexOf("--bin") >= 0 && flags.indexOf("--bin") + 1 < flags.size()
+                ? flags.get(flags.indexOf("--bin") + 1)
+                : "";
+        // The flag --node gives a meaning to spaces and to an equals sign.
+        return Collections.disjoint(flags, List.of("--system", "--cwd", "--env", "--nodes"))
+                && executable.matches("[^\\s=]*")
+                && !DisguisedNodes.isSystem(executable);
     }
 
     /**

@@ -11,7 +11,6 @@ import dev.glomers.runner.engine.EmbeddedEngine;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.engine.LocalEngine;
 import dev.glomers.runner.engine.MemoryLimits;
-import dev.glomers.runner.engine.NodeUnderTest;
 import dev.glomers.runner.text.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,13 +73,11 @@ final class ClockOptionTest {
     @Test
     void theBenchRunsAllNodesInVirtualTimeIfPossible() {
         EmbeddedEngine bench = new EmbeddedEngine(StoreDetail.ALL);
-        NodeUnderTest echo = new NodeUnderTest.Program("echo", List.of());
-        NodeUnderTest users = new NodeUnderTest.Executable(Path.of("/my-node"), List.of());
 
         assertEquals(", in virtual time", apply(bench));
-        assertTrue(bench.isVirtual(echo));
-        assertEquals(TracerProgram.ourProblem().isEmpty(), bench.isVirtual(users));
+        assertTrue(bench.isVirtual(false));
+        assertEquals(TracerProgram.ourProblem().isEmpty(), bench.isVirtual(true));
         assertEquals(", on the real clock", apply(bench, "--clock", "real"));
-        assertFalse(bench.isVirtual(echo));
+        assertFalse(bench.isVirtual(false));
     }
 }

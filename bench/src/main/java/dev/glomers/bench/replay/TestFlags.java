@@ -1,29 +1,31 @@
-package dev.glomers.bench.cli;
+package dev.glomers.bench.replay;
 
+import dev.glomers.bench.compat.DisguisedNodes;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.replay.InvalidTestException;
-import dev.glomers.bench.replay.NodeIds;
-import dev.glomers.bench.replay.PreparedTest;
-import dev.glomers.bench.replay.SavedTests;
-import dev.glomers.bench.replay.ScenarioFile;
-import dev.glomers.bench.replay.TestDraft;
-import dev.glomers.bench.replay.UnplayableWorkloadException;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.text.Nearest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The flags of a test: the {@link TestOption}s, and some that only make sense on a command line. */
-final class TestFlags {
+/**
+ * The flags of a test: the {@link TestOption}s, and some that only make sense on a command line. The same flags are in
+ * the {@code test} line of a scenario, and in the records of an archive. {@link PlanFlags} writes them.
+ */
+public final class TestFlags {
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec spec;
 
@@ -43,6 +45,25 @@ final class TestFlags {
             description =
                     "Test this example node inside the simulator, instead of an executable that --bin" + " names.")
     private @Nullable String program;
+
+    @Option(
+            names = "--system",
+            paramLabel = "FILE",
+            description = "Test the services of this experiment, instead of an executable that --bin names."
+                    + " The arguments change the services, as in `-- --app.count 3`.")
+    private @Nullable Path system;
+
+    @Option(
+            names = "--cwd",
+            paramLabel = "DIR",
+            description = "Start the executable in this directory. A relative path of --bin then starts there, too.")
+    private @Nullable Path cwd;
+
+    @Option(
+            names = "--env",
+            paramLabel = "NAME=VALUE",
+            description = "Start the executable with this environment variable.")
+    private Map<String, String> environment = new TreeMap<>();
 
     @Option(
             names = "--nodes",
@@ -80,15 +101,15 @@ final class TestFlags {
     private @Nullable String clock;
 
     @Option(
-            names = ScenarioFlags.PLAY,
+            names = "--scenario",
             paramLabel = "FILE",
             description = "Replay this scenario, which is a text file that scripts ops, faults and message"
                     + " delays. Flags on the command line override the settings in the file. See"
                     + " docs/reference/scenario.md.")
     private @Nullable Path scenario;
 
-    /** Takes the place of the store in {@code bench shrink STORE}; see {@link StoredTest}. */
-    @Option(names = StoredTest.PLAN, hidden = true)
+    /** Takes the place of the store in {@code bench shrink STORE}. */
+    @Option(names = "--plan", hidden = true)
     private @Nullable Path plan;
 
     @Option(
@@ -120,48 +141,69 @@ final class TestFlags {
     @Parameters(paramLabel = "ARGUMENT", description = "The words after `--` are passed to the node as its arguments.")
     private List<String> arguments = List.of();
 
-    int testCount() {
+    /** Holds the flags where no command does. */
+    @Command
+    private static final class InFile {
+        @Mixin
+        private final TestFlags flags = new TestFlags();
+    }
+
+    /** @throws InvalidTestException for an unknown flag, or a missing value */
+    static TestFlags parse(List<String> words) {
+
+        InFile command = new InFile();
+        try {
+            OptionFlags.parser(command, List.of(TestOption.values())).parseArgs(words.toArray(String[]::new));
+
+        } catch (UnmatchedArgumentException e) {
+            String flag = e.getUnmatched().get(0);
+            String hint = Nearest.hint(flag.replaceFirst("^--", ""), TestOption.labels());
+            throw new InvalidTestException("Unknown option: " + flag + (hint.isEmpty() ? "" : "; " + hint));
+        } catch (ParameterException e) {
+            throw new InvalidTestException(String.valueOf(e.getMessage()));
+        }
+        return command.flags;
+    }
+
+    public int testCount() {
         if (testCount <= 0) {
-            throw BadArguments.value("--test-count", testCount, "Must be a whole number above 0");
+            throw InvalidTestException.ofFlag("--test-count", testCount, "Must be a whole number above 0");
         }
         return testCount;
     }
 
-    /** Creates the test. The flags of a scenario's {@code test} line must already be among these flags. */
-    PreparedTest test(Path directory) {
-        PreparedTest test = orUsageError(() -> load(directory));
+    /**
+     * Creates the test, and checks that it can run on this machine.
+     *
+     * @param directory where relative paths start
+     * @throws InvalidTestException if the flags are wrong or incomplete
+     */
+    public PreparedTest test(Path directory) {
+        PreparedTest test = read(directory, new TestDraft()).onThisMachine();
         return scenarioOut == null ? test : test.withScenarioOut(directory.resolve(scenarioOut));
     }
 
-    private PreparedTest load(Path directory) {
-        TestDraft draft = settings(directory);
-        Optional<Scenario> replayed = scenario(directory);
+    /** The overrides replace these flags, which in turn replace the settings of a store or a scenario. */
+    PreparedTest read(Path directory, TestDraft overrides) {
+        TestDraft draft = draft(directory).overrideWith(overrides);
         if (plan != null) {
-            PreparedTest saved = SavedTests.load(plan, directory, draft);
-            return replayed.map(saved::withScenario).orElse(saved);
+            PreparedTest stored = SavedTests.read(plan, directory, draft);
+            return scenario(directory).map(stored::withScenario).orElse(stored);
         }
-        if (scenario == null || replayed.isEmpty()) {
-            return draft.toTest(directory);
-        }
-        if (replayed.get().plan().isPresent()) {
-            return SavedTests.load(scenario, directory, draft);
-        }
-        List<String> notes = ScenarioFile.flags(replayed.get(), directory.resolve(scenario), directory)
-                .notes();
-        return draft.toTest(directory).withScenario(replayed.get()).withNotes(notes);
+        return scenario == null ? draft.describe(directory) : SavedTests.ofScenario(scenario, directory, draft);
     }
 
-    /** Whether the test comes from the plan of a store. */
-    boolean isStored() {
+    /** Whether the test comes from a store. */
+    public boolean isStored() {
         return plan != null;
     }
 
-    Optional<Scenario> scenario(Path directory) {
-        return Optional.ofNullable(scenario).map(file -> ScenarioFlags.read(directory, file.toString()));
+    public Optional<Scenario> scenario(Path directory) {
+        return Optional.ofNullable(scenario).map(file -> ScenarioFile.read(file.toString(), directory));
     }
 
-    private TestDraft settings(Path directory) {
-        Map<TestOption, String> values = BenchCommand.values(Objects.requireNonNull(spec));
+    TestDraft draft(Path directory) {
+        Map<TestOption, String> values = OptionFlags.checked(Objects.requireNonNull(spec));
         // As in Jepsen, a node count replaces --nodes, but not the other flags with ids.
         List<String> ids = new ArrayList<>(nodesFile == null ? List.of() : NodeIds.read(nodesFile, directory));
         if (!values.containsKey(TestOption.NODE_COUNT)) {
@@ -170,8 +212,7 @@ final class TestFlags {
         ids.addAll(node);
         return new TestDraft()
                 .workload(workload)
-                .executable(bin)
-                .program(program)
+                .node(nodeChoice(directory))
                 .arguments(arguments)
                 .nodeIds(ids)
                 .values(values)
@@ -179,13 +220,23 @@ final class TestFlags {
                 .clock(clock);
     }
 
-    /** Gives the errors of loading a test the exit codes that Maelstrom has for them. */
-    static <T> T orUsageError(Supplier<T> loading) {
-        try {
-            return loading.get();
-        } catch (InvalidTestException e) {
-            int exitCode = e instanceof UnplayableWorkloadException ? Bench.CRASHED : Bench.BAD_ARGUMENTS;
-            throw new BadArguments(String.valueOf(e.getMessage()), exitCode);
+    private @Nullable NodeChoice nodeChoice(Path directory) {
+        if (system != null && (bin != null || program != null)) {
+            throw new InvalidTestException("Expected either --system FILE or a single node, found both");
         }
+        if (bin != null && program != null) {
+            throw new InvalidTestException("Expected either --bin FILE or --program NAME, found both");
+        }
+        if (bin != null && !DisguisedNodes.isSystem(bin.toString())) {
+            return new NodeChoice.Executable(bin, Optional.ofNullable(cwd), new TreeMap<>(environment));
+        }
+        if (cwd != null || !environment.isEmpty()) {
+            throw new InvalidTestException("Expected --bin FILE beside --cwd or --env, found no executable");
+        }
+        Path services = system != null ? system : bin;
+        if (services != null) {
+            return new NodeChoice.Services(new SystemFile(directory.resolve(services)));
+        }
+        return program == null ? null : new NodeChoice.Program(program);
     }
 }

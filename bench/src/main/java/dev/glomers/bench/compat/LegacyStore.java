@@ -1,4 +1,4 @@
-package dev.glomers.bench.replay;
+package dev.glomers.bench.compat;
 
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.store.TestMap;
@@ -28,7 +28,7 @@ public final class LegacyStore {
      * Rebuilds the flags of the test in a store, or in a directory that contains one as {@code store/}.
      *
      * @param name the directory's name in messages
-     * @throws InvalidTestException if there is no store, or if it does not say how to reproduce its test
+     * @throws IllegalArgumentException if there is no store, or if it does not say how to reproduce its test
      */
     public static List<String> flags(String name, Path directory) {
         return flags(name, read(name, directory));
@@ -43,9 +43,9 @@ public final class LegacyStore {
                 }
             }
         } catch (IOException e) {
-            throw new InvalidTestException(name + ": the store can't be read: " + e.getMessage());
+            throw new IllegalArgumentException(name + ": the store can't be read: " + e.getMessage());
         }
-        throw new InvalidTestException(
+        throw new IllegalArgumentException(
                 name + ": expected the store of a test, found a directory without jepsen.log and test.jepsen; name one"
                         + " such as store/latest, or a cell's directory");
     }
@@ -53,7 +53,7 @@ public final class LegacyStore {
     private static List<String> flags(String name, TestMap stored) {
         Map<Keyword, @Nullable Object> test = stored.entries();
         if (test.get(Keyword.of("seed")) == null) {
-            throw new InvalidTestException(name
+            throw new IllegalArgumentException(name
                     + ": expected a test of the simulator, found one of Maelstrom, which has no seed to reproduce it;"
                     + " run it in the simulator first");
         }
