@@ -3,8 +3,6 @@ package dev.glomers.checkers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.elle.ConsistencyModels;
@@ -21,7 +19,6 @@ import dev.glomers.checkers.linearizable.Linearizability;
 import dev.glomers.checkers.linearizable.LinearizableRegisterChecker;
 import dev.glomers.checkers.linearizable.Models;
 import dev.glomers.checkers.picture.Finding;
-import dev.glomers.checkers.stored.AnomalyKinds;
 import dev.glomers.checkers.stored.StoredResults;
 import dev.glomers.checkers.workload.CounterBoundsChecker;
 import dev.glomers.checkers.workload.CounterLimitsChecker;
@@ -197,7 +194,7 @@ class AnomaliesTest {
         assertEquals(
                 keys, anomalies.get(0).keys().stream().map(Edn::write).sorted().collect(Collectors.joining(" ")));
         for (Anomaly anomaly : anomalies) {
-            assertTrue(AnomalyKinds.all().contains(anomaly.kind()), anomaly::toString);
+
             assertTrue(anomaly.explanation().endsWith("."), anomaly::toString);
             assertTrue(history.ops().containsAll(anomaly.ops()), anomaly::toString);
             // Having no dependency between transactions is a property of the whole history.
@@ -279,20 +276,5 @@ class AnomaliesTest {
         assertEquals(0, calls[0]);
         assertEquals("Key 1: Call 1.", verdict.anomalies().get(0).explanation());
         assertEquals("Call 1.", deferred.explanation());
-    }
-
-    @Test
-    void theCatalogHasEveryDeclaredKindOnce() {
-        List<AnomalyKind> declared = new ClassFileImporter()
-                .withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("dev.glomers.checkers").stream()
-                        .filter(type -> type.getFields().stream()
-                                .anyMatch(field -> field.getRawType().isEquivalentTo(AnomalyKind.class)))
-                        .flatMap(type -> AnomalyKind.declaredBy(type.reflect()).stream())
-                        .toList();
-        List<AnomalyKind> all = AnomalyKinds.all();
-
-        assertEquals(
-                List.of(), declared.stream().filter(kind -> !all.contains(kind)).toList());
-        assertEquals(all.size(), all.stream().map(AnomalyKind::name).distinct().count());
     }
 }

@@ -16,7 +16,6 @@ import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.History;
-import dev.glomers.checkers.stored.AnomalyKinds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,7 +106,7 @@ final class GuaranteesTest {
                 FailureKind.ofResults(Edn.map("workload", verdict.toEdn())).toString(),
                 "in results.edn");
         for (Anomaly anomaly : verdict.anomalies()) {
-            assertTrue(AnomalyKinds.all().contains(anomaly.kind()), anomaly::toString);
+
             assertFalse(anomaly.ops().isEmpty(), anomaly::toString);
         }
         String name = kind.isEmpty() ? verdict.validity().name().toLowerCase(Locale.ROOT) : kind;

@@ -34,7 +34,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The catalog of the kinds of anomalies that the checkers of this library declare. */
+/**
+ * The kinds of anomalies that the stored results of Maelstrom and of earlier releases can name. A new checker needs no
+ * entry, since {@link AnomalyKind#undeclared} keeps the name of any other kind.
+ */
 public final class AnomalyKinds {
     /** The classes that declare kinds as constants, besides {@link ElleKinds}. */
     private static final List<Class<?>> DECLARING = List.of(

@@ -1,6 +1,7 @@
 package dev.glomers.runner.manual;
 
 import static dev.glomers.runner.manual.GeneratedSection.code;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,7 +14,6 @@ import dev.glomers.checkers.ClientExitChecker;
 import dev.glomers.checkers.StatsChecker;
 import dev.glomers.checkers.elle.ElleKinds;
 import dev.glomers.checkers.kafka.KafkaKinds;
-import dev.glomers.checkers.stored.AnomalyKinds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-/** Generates docs/reference/anomalies.md from {@link AnomalyKinds}. */
+/** Generates docs/reference/anomalies.md from the kinds that the checkers declare. */
 final class AnomaliesPageTest {
     private static final String PAGE = "reference/anomalies.md";
 
@@ -35,12 +35,22 @@ final class AnomaliesPageTest {
             StatsChecker.NEVER_SUCCEEDED);
 
     @Test
+    void noTwoKindsHaveTheSameName() {
+        assertEquals(
+                CheckDescriptions.KINDS.size(),
+                CheckDescriptions.KINDS.stream()
+                        .map(AnomalyKind::name)
+                        .distinct()
+                        .count());
+    }
+
+    @Test
     void eachKindHasARow() throws IOException {
         List<AnomalyKind> cycles =
                 ElleKinds.all().stream().filter(CheckDescriptions::isCycle).toList();
         List<AnomalyKind> ofTransactions = AnomalyKind.declaredBy(ElleKinds.class);
         List<AnomalyKind> ofKafka = AnomalyKind.declaredBy(KafkaKinds.class);
-        List<AnomalyKind> others = new ArrayList<>(AnomalyKinds.all());
+        List<AnomalyKind> others = new ArrayList<>(CheckDescriptions.KINDS);
         others.removeAll(ElleKinds.all());
         others.removeAll(ofKafka);
 

@@ -15,7 +15,6 @@ import dev.glomers.bench.session.Session;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.elle.ElleOptions.Assumption;
-import dev.glomers.checkers.stored.AnomalyKinds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -102,7 +101,10 @@ final class ChecksPageIT {
             if (kind.equals(CheckDescriptions.CYCLES)) {
                 kinds.add("[dependency cycles](anomalies.md#dependency-cycles)");
             } else {
-                assertTrue(AnomalyKinds.named(kind).isPresent(), check + " names the unknown anomaly " + kind);
+                assertTrue(
+                        CheckDescriptions.KINDS.stream()
+                                .anyMatch(each -> each.name().equals(kind)),
+                        check + " names the unknown anomaly " + kind);
                 kinds.add(code(kind));
             }
         }
