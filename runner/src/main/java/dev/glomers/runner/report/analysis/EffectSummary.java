@@ -10,7 +10,7 @@ import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.effects.Effect;
 import dev.glomers.runner.effects.VariantEffects;
-import dev.glomers.runner.report.analysis.Finding.Weight;
+import dev.glomers.runner.report.analysis.EffectStatement.Weight;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -30,14 +30,14 @@ public record EffectSummary(List<VariantEffects> variants, List<Paragraph> parag
     private static final int MIN_LEAD = 2;
     private static final int MAX_LEAD = 3;
 
-    /** Beyond this many findings, a variant only gets those that name a new condition or qualify the others. */
+    /** Beyond this many statements, a variant only gets those that name a new condition or qualify the others. */
     private static final int MAX_FINDINGS = 8;
 
     private static final int MAX_VARIANTS_ON_TERMINAL = 5;
 
     /**
      * @param label the variant; empty if the run has only one
-     * @param lead the two or three findings that matter most
+     * @param lead the two or three statements that matter most
      */
     public record Paragraph(String label, List<String> lead, List<String> further) {
         public List<String> sentences() {
@@ -115,18 +115,18 @@ public record EffectSummary(List<VariantEffects> variants, List<Paragraph> parag
     }
 
     private static Paragraph paragraph(VariantEffects ofVariant) {
-        List<Finding> findings = VariantFindings.of(ofVariant);
-        List<Finding> lead = lead(findings);
+        List<EffectStatement> statements = VariantStatements.of(ofVariant);
+        List<EffectStatement> lead = lead(statements);
         Set<TestOption> named = EnumSet.noneOf(TestOption.class);
-        lead.forEach(finding -> named.add(finding.condition()));
+        lead.forEach(statement -> named.add(statement.condition()));
         List<String> further = new ArrayList<>();
         int leftOut = 0;
-        for (Finding finding :
-                findings.stream().filter(it -> !lead.contains(it)).toList()) {
-            boolean isEffect = finding.weight() == Weight.MAJOR || finding.weight() == Weight.MINOR;
-            boolean isNeeded = named.add(finding.condition()) || !isEffect || finding.aspect() == Aspect.OUTAGES;
+        for (EffectStatement statement :
+                statements.stream().filter(it -> !lead.contains(it)).toList()) {
+            boolean isEffect = statement.weight() == Weight.MAJOR || statement.weight() == Weight.MINOR;
+            boolean isNeeded = named.add(statement.condition()) || !isEffect || statement.aspect() == Aspect.OUTAGES;
             if (isNeeded || lead.size() + further.size() < MAX_FINDINGS) {
-                further.add(finding.text());
+                further.add(statement.text());
             } else {
                 leftOut++;
             }
@@ -135,30 +135,36 @@ public record EffectSummary(List<VariantEffects> variants, List<Paragraph> parag
             further.add("effects.csv has %s.".formatted(Plural.of(leftOut, "more effect")));
         }
         return new Paragraph(
-                ofVariant.variant().label(), lead.stream().map(Finding::text).toList(), further);
+                ofVariant.variant().label(),
+                lead.stream().map(EffectStatement::text).toList(),
+                further);
     }
 
-    /** The most important findings, about different aspects and more than one condition if there are such. */
-    private static List<Finding> lead(List<Finding> findings) {
-        List<Finding> lead = new ArrayList<>();
-        Predicate<Finding> isMajor = finding -> finding.weight().compareTo(Weight.MAJOR) <= 0;
-        Predicate<Finding> hasNewAspect = finding ->
-                finding.weight() == Weight.FAILURE || lead.stream().noneMatch(it -> it.aspect() == finding.aspect());
-        Predicate<Finding> leavesRoom = finding -> lead.stream()
-                        .filter(it -> it.condition() == finding.condition())
+    /** The most important statements, about different aspects and more than one condition if there are such. */
+    private static List<EffectStatement> lead(List<EffectStatement> statements) {
+        List<EffectStatement> lead = new ArrayList<>();
+        Predicate<EffectStatement> isMajor = statement -> statement.weight().compareTo(Weight.MAJOR) <= 0;
+        Predicate<EffectStatement> hasNewAspect = statement -> statement.weight() == Weight.FAILURE
+                || lead.stream().noneMatch(it -> it.aspect() == statement.aspect());
+        Predicate<EffectStatement> leavesRoom = statement -> lead.stream()
+                        .filter(it -> it.condition() == statement.condition())
                         .count()
                 < MAX_LEAD - 1;
-        fill(lead, MAX_LEAD, findings, isMajor.and(hasNewAspect).and(leavesRoom));
-        fill(lead, MAX_LEAD, findings, isMajor);
-        fill(lead, MIN_LEAD, findings, any -> true);
-        lead.sort(comparingInt(findings::indexOf));
+        fill(lead, MAX_LEAD, statements, isMajor.and(hasNewAspect).and(leavesRoom));
+        fill(lead, MAX_LEAD, statements, isMajor);
+        fill(lead, MIN_LEAD, statements, any -> true);
+        lead.sort(comparingInt(statements::indexOf));
         return lead;
     }
 
-    private static void fill(List<Finding> lead, int size, List<Finding> findings, Predicate<Finding> isWanted) {
-        for (Finding finding : findings) {
-            if (lead.size() < size && !lead.contains(finding) && isWanted.test(finding)) {
-                lead.add(finding);
+    private static void fill(
+            List<EffectStatement> lead,
+            int size,
+            List<EffectStatement> statements,
+            Predicate<EffectStatement> isWanted) {
+        for (EffectStatement statement : statements) {
+            if (lead.size() < size && !lead.contains(statement) && isWanted.test(statement)) {
+                lead.add(statement);
             }
         }
     }

@@ -17,7 +17,7 @@ import dev.glomers.runner.effects.MeaningfulChange;
 import dev.glomers.runner.effects.Outages;
 import dev.glomers.runner.effects.Variant;
 import dev.glomers.runner.effects.VariantEffects;
-import dev.glomers.runner.report.analysis.Finding.Weight;
+import dev.glomers.runner.report.analysis.EffectStatement.Weight;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Collects everything that the summary can say about one variant. */
-final class VariantFindings {
+final class VariantStatements {
     /** Smaller changes of a latency or a cost are minor. */
     private static final double MAJOR_FACTOR = 1.25;
 
@@ -37,26 +37,28 @@ final class VariantFindings {
 
     private final VariantEffects effects;
     private final Variant variant;
-    private final List<Finding> findings = new ArrayList<>();
+    private final List<EffectStatement> statements = new ArrayList<>();
 
-    private VariantFindings(VariantEffects effects) {
+    private VariantStatements(VariantEffects effects) {
         this.effects = effects;
         this.variant = effects.variant();
     }
 
-    /** The most important finding comes first. */
-    static List<Finding> of(VariantEffects effects) {
-        VariantFindings all = new VariantFindings(effects);
+    /** The most important statement comes first. */
+    static List<EffectStatement> of(VariantEffects effects) {
+        VariantStatements all = new VariantStatements(effects);
         effects.failures().forEach(all::addFailures);
         all.addOutages();
         all.addEffects();
         effects.variant().conditions().forEach(all::addWhatDoesNotChange);
-        return all.findings.stream().sorted(Finding.MOST_IMPORTANT_FIRST).toList();
+        return all.statements.stream()
+                .sorted(EffectStatement.MOST_IMPORTANT_FIRST)
+                .toList();
     }
 
     private void addFailures(Failures failures) {
-        findings.add(
-                new Finding(EffectWords.of(failures), failures.condition().option(), Weight.FAILURE, Aspect.LOSS, 0));
+        statements.add(new EffectStatement(
+                EffectWords.of(failures), failures.condition().option(), Weight.FAILURE, Aspect.LOSS, 0));
     }
 
     private void addOutages() {
@@ -77,7 +79,7 @@ final class VariantFindings {
                 addOfFault(text + leftOut(outages), Weight.MAJOR, Aspect.OUTAGES, 0);
             }
             Optional<Effect> indeterminate =
-                    effectOfFault(outages, Metric.INFO_FRACTION).filter(VariantFindings::matters);
+                    effectOfFault(outages, Metric.INFO_FRACTION).filter(VariantStatements::matters);
             indeterminate.ifPresent(effect -> add(EffectWords.ofIndeterminate(effect), effect, Weight.MAJOR));
             // Outages vary so much between seeds that a few repeats rarely prove the loss that they cause.
             if (outages.affected() > 0 || indeterminate.isPresent()) {
@@ -115,12 +117,12 @@ final class VariantFindings {
     }
 
     private void addOfFault(String text, Weight weight, Aspect aspect, double size) {
-        findings.add(new Finding(text, TestOption.NEMESIS, weight, aspect, size));
+        statements.add(new EffectStatement(text, TestOption.NEMESIS, weight, aspect, size));
     }
 
     private void add(String text, Effect effect, Weight weight) {
         Aspect aspect = Aspect.of(effect.metric());
-        findings.add(new Finding(
+        statements.add(new EffectStatement(
                 text,
                 effect.condition().option(),
                 weight,
@@ -128,7 +130,7 @@ final class VariantFindings {
                 effect.largest().size()));
     }
 
-    /** Adds one finding for each aspect that a condition changes, and one for each way in which the harness acts. */
+    /** Adds one statement for each aspect that a condition changes, and one for each way in which the harness acts. */
     private void addEffects() {
         Set<HarnessEffect> explained = EnumSet.noneOf(HarnessEffect.class);
         List<Effect> ofSystem = new ArrayList<>();
@@ -139,12 +141,12 @@ final class VariantFindings {
                     add(EffectWords.of(effect, harness.get()), effect, Weight.HARNESS);
                 }
             } else if (!effect.isOfFault() || !effect.metric().isUsuallyZero()) {
-                // The findings about outages already say the rest.
+                // The statements about outages already say the rest.
                 ofSystem.add(effect);
             }
         }
         CellGroup.by(ofSystem, it -> List.of(it.condition(), it.to(), Aspect.of(it.metric()))).values().stream()
-                .map(VariantFindings::mostTelling)
+                .map(VariantStatements::mostTelling)
                 .forEach(effect -> add(sentence(effect), effect, weight(effect)));
     }
 
@@ -203,23 +205,24 @@ final class VariantFindings {
                     .filter(effect -> Aspect.of(effect.metric()) == aspect)
                     .toList();
             boolean isNamed = own.stream().anyMatch(Effect::isFound)
-                    || findings.stream().anyMatch(it -> it.condition() == condition.option() && it.aspect() == aspect);
+                    || statements.stream()
+                            .anyMatch(it -> it.condition() == condition.option() && it.aspect() == aspect);
             if (!isNamed && !own.stream().allMatch(effect -> effect.change().isAlwaysZero())) {
                 (own.stream().allMatch(Effect::isSteady) ? steady : undecided).add(aspect);
             }
         }
-        boolean hasMajorFinding = findings.stream()
+        boolean hasMajorStatement = statements.stream()
                 .anyMatch(it ->
                         it.condition() == condition.option() && it.weight().compareTo(Weight.MAJOR) <= 0);
         boolean isCurve = condition.isNumeric() && condition.values().size() >= Curve.MIN_VALUES;
-        if (!steady.isEmpty() && (isCurve || !hasMajorFinding)) {
+        if (!steady.isEmpty() && (isCurve || !hasMajorStatement)) {
             String text = EffectWords.ofSteady(condition, tested, steady);
-            findings.add(new Finding(text, condition.option(), Weight.STEADY, steady.get(0), 0));
+            statements.add(new EffectStatement(text, condition.option(), Weight.STEADY, steady.get(0), 0));
         }
-        if (!undecided.isEmpty() && !hasMajorFinding) {
+        if (!undecided.isEmpty() && !hasMajorStatement) {
             boolean isNoiseKnown = tested.stream().allMatch(Effect::hasKnownNoise);
             String text = EffectWords.ofUndecided(condition, undecided, isNoiseKnown);
-            findings.add(new Finding(text, condition.option(), Weight.UNDECIDED, undecided.get(0), 0));
+            statements.add(new EffectStatement(text, condition.option(), Weight.UNDECIDED, undecided.get(0), 0));
         }
     }
 }

@@ -8,14 +8,14 @@ import java.util.Comparator;
 /**
  * A statement of the summary about one condition, with what decides its place.
  *
- * @param size orders the findings of the same weight and aspect, the largest first
+ * @param size orders the statements of the same weight and aspect, the largest first
  */
-record Finding(String text, TestOption condition, Weight weight, Aspect aspect, double size) {
+record EffectStatement(String text, TestOption condition, Weight weight, Aspect aspect, double size) {
     /** The service that faults cost comes before the service that other conditions cost, even if it is less. */
-    static final Comparator<Finding> MOST_IMPORTANT_FIRST = comparing(Finding::weight)
-            .thenComparing(Finding::aspect)
-            .thenComparing(finding -> !finding.isServiceUnderFaults())
-            .thenComparing(finding -> -finding.size);
+    static final Comparator<EffectStatement> MOST_IMPORTANT_FIRST = comparing(EffectStatement::weight)
+            .thenComparing(EffectStatement::aspect)
+            .thenComparing(statement -> !statement.isServiceUnderFaults())
+            .thenComparing(statement -> -statement.size);
 
     private boolean isServiceUnderFaults() {
         return condition == TestOption.NEMESIS
@@ -29,7 +29,7 @@ record Finding(String text, TestOption condition, Weight weight, Aspect aspect, 
         MAJOR,
         /** Something stays as it is. */
         STEADY,
-        /** The change is small, or adds details to another finding. */
+        /** The change is small, or adds details to another statement. */
         MINOR,
         /** The change says more about the harness than about the system. */
         HARNESS,
