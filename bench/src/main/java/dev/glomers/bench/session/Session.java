@@ -1,6 +1,8 @@
 package dev.glomers.bench.session;
 
 import dev.glomers.bench.explain.Explanation;
+import dev.glomers.bench.explain.LoggedErrors;
+import dev.glomers.bench.explain.SilentNodes;
 import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.plan.NetworkMode;
 import dev.glomers.bench.plan.TestPlan;
@@ -169,6 +171,10 @@ public final class Session {
         recorder.checkingBegins(scene.orElseThrow());
         List<Warning> all = new ArrayList<>(warnings.all());
         if (setup.wantsAllWarnings) {
+            all.addAll(LoggedErrors.of(recorder.panics(), Collections.emptySet(), evidence.areServers()));
+            Set<String> blamed = blamedNodes(all);
+            blamed.addAll(recorder.panics().keySet());
+            all.addAll(SilentNodes.of(scene.orElseThrow(), blamed, true, evidence.areServers()));
             all.addAll(warningsAboutTest(history));
         }
         // A client that is a program chooses the node of each op itself.
@@ -198,9 +204,20 @@ public final class Session {
                 String.valueOf(failure.getMessage()).substring(cause.text().length());
         observed.add(0, new Explanation(kind, cause.node(), cause.text(), output, "", List.of()));
         List<Warning> all = new ArrayList<>(warnings.beside(cause));
+        all.addAll(LoggedErrors.of(recorder.panics(), blamedNodes(all), plan.hasServers()));
         isolationWarnings(true).forEach(advice -> all.add(new Warning(Warning.Kind.ISOLATION, "", advice)));
         // A failure without a node, such as a limit of CPU time, need not happen again.
         return result(Optional.empty(), all, !cause.node().isEmpty());
+    }
+
+    /** The nodes whose trouble already has an explanation or a warning. */
+    private Set<String> blamedNodes(List<Warning> known) {
+        Set<String> blamed = new TreeSet<>(evidence.muted());
+        observed.forEach(explanation -> blamed.add(explanation.node()));
+        known.stream()
+                .filter(warning -> warning.kind().compareTo(Warning.Kind.OTHER) < 0)
+                .forEach(warning -> blamed.add(warning.node()));
+        return blamed;
     }
 
     private TestResult result(Optional<Verdict> verdict, List<Warning> all, boolean isDeterministic) {

@@ -1,6 +1,8 @@
 package dev.glomers.bench.session;
 
 import dev.glomers.bench.interpreter.Interpreter.OpLog;
+import dev.glomers.bench.nodelog.Panic;
+import dev.glomers.bench.process.StderrTail;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.sim.NetworkLog;
 import dev.glomers.bench.sim.Packet;
@@ -17,11 +19,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Passes what happens in a session on to its observers, and decides where the nodes' files go. */
 final class SessionRecorder implements OpLog, NetworkLog, AutoCloseable {
     private final List<SessionObserver> observers;
     private final SessionSetup setup;
+    private final SortedMap<String, StderrTail> stderr = new TreeMap<>();
     private final TemporaryDirectory scratch = new TemporaryDirectory();
 
     SessionRecorder(List<SessionObserver> observers, SessionSetup setup) {
@@ -92,7 +97,17 @@ final class SessionRecorder implements OpLog, NetworkLog, AutoCloseable {
         for (SessionObserver observer : observers) {
             logs.add(observer.nodeLog(id));
         }
+        if (setup.wantsAllWarnings) {
+            logs.add(stderr.computeIfAbsent(id, node -> new StderrTail())::add);
+        }
         return line -> logs.forEach(log -> log.line(line));
+    }
+
+    /** The last error that the runtime of each node has logged. Empty unless the session wants all warnings. */
+    SortedMap<String, Panic> panics() {
+        SortedMap<String, Panic> panics = new TreeMap<>();
+        stderr.forEach((node, tail) -> tail.panic().ifPresent(panic -> panics.put(node, panic)));
+        return panics;
     }
 
     /** The directory for the storage of a process. The node creates it if it needs it. */

@@ -1,12 +1,16 @@
 package dev.glomers.runner.archive;
 
+import dev.glomers.bench.session.Status;
+import java.util.List;
+import java.util.stream.Stream;
+
 /** How a cell ended. Only the first three are verdicts. The manual shows the comments of the constants. */
 public enum CellStatus implements Labeled {
     /** The checkers found no violation. */
     VALID,
     /** The history proves a violation. */
     INVALID,
-    /** The checkers could not decide whether the history is valid. */
+    /** The checkers could not decide, evidence is missing, or a requested fault never affected a node. */
     UNKNOWN,
     /** A node crashed or did not start, the harness failed, or the engine could not run the test. */
     CRASHED,
@@ -24,7 +28,25 @@ public enum CellStatus implements Labeled {
     /** The experiment compares several nodes, and this one has no program for the cell. */
     NOT_HANDED_IN,
     /** The run was stopped before the cell had a result. {@code glomers run --resume} runs such cells. */
-    NOT_RUN;
+    NOT_RUN,
+    /** No response was wrong, but a node stopped answering: its threads are blocked, or it computes without end. */
+    HUNG;
+
+    /** The statuses that the files of a run list. {@link #HUNG} needs a cell, so that earlier runs keep their files. */
+    public static List<CellStatus> listedFor(List<CellRecord> cells) {
+        boolean isAnyHung = cells.stream().anyMatch(cell -> cell.status() == HUNG);
+        return Stream.of(values()).filter(status -> status != HUNG || isAnyHung).toList();
+    }
+
+    public static CellStatus of(Status status) {
+        return switch (status) {
+            case VALID -> VALID;
+            case INVALID -> INVALID;
+            case UNKNOWN -> UNKNOWN;
+            case HUNG -> HUNG;
+            case CRASHED -> CRASHED;
+        };
+    }
 
     public boolean isStarted() {
         return this != NOT_BUILT && this != NOT_HANDED_IN && this != NOT_RUN;
@@ -41,6 +63,7 @@ public enum CellStatus implements Labeled {
                 metric.needsFaults()
                         ? "there was nothing to recover from; add when: {nemesis: partition}, or the faults that you test, to the limit"
                         : "the harness reported none";
+            case HUNG -> "a node hung";
             case CRASHED -> "the cell crashed";
             case OUT_OF_MEMORY -> "the harness ran out of memory";
             case TIMED_OUT -> "the cell timed out";

@@ -3,10 +3,10 @@ package dev.glomers.runner.archive;
 import dev.glomers.runner.archive.CellRecord.ExpectationResult;
 
 /**
- * The expectation that every cell has: a valid verdict has evidence behind it. A cell lists it only if it is missed.
+ * The missed expectation with which earlier releases archived a valid cell that lacked evidence. Such a cell is unknown now.
  */
 public final class EvidenceExpectation {
-    public static final ExpectationResult MISSED = new ExpectationResult("evidence", "complete", "missing", false);
+    private static final ExpectationResult MISSED = new ExpectationResult("evidence", "complete", "missing", false);
 
     private EvidenceExpectation() {}
 

@@ -4,10 +4,7 @@ package dev.glomers.runner.archive;
 public enum Grade implements Labeled {
     /** The cell has the expected verdict, and is within all of its limits. */
     MET,
-    /**
-     * The cell has another status than expected, missed a limit, or is valid without the evidence that a valid verdict
-     * needs.
-     */
+    /** The cell has another status than expected, or missed a limit. */
     MISSED,
     /**
      * On the real clock, the cell missed a limit or a node started too late, but other programs kept the machine busy

@@ -21,8 +21,13 @@ import java.util.TreeMap;
 record ExpectationReader(MatrixReader matrixReader, List<String> caseNames) {
     private static final String CASES = "cases";
     private static final String WHEN = "when";
-    private static final List<CellStatus> VERDICTS =
-            List.of(CellStatus.VALID, CellStatus.INVALID, CellStatus.UNKNOWN, CellStatus.CRASHED, CellStatus.TIMED_OUT);
+    private static final List<CellStatus> VERDICTS = List.of(
+            CellStatus.VALID,
+            CellStatus.INVALID,
+            CellStatus.UNKNOWN,
+            CellStatus.HUNG,
+            CellStatus.CRASHED,
+            CellStatus.TIMED_OUT);
 
     /** An expectation, empty for any verdict, and its cells. Two in the same place are one, read for several cases. */
     record Group(

@@ -1,14 +1,10 @@
 package dev.glomers.runner.hunt;
 
-import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.bench.process.tracer.TracerFailure;
 import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.replay.SavedTests;
-import dev.glomers.bench.session.EvidenceGap;
-import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.shrink.FailureCriterion;
-import dev.glomers.bench.shrink.FailureKind;
 import dev.glomers.bench.shrink.ScenarioRun;
 import dev.glomers.bench.shrink.ShrinkListener;
 import dev.glomers.bench.shrink.ShrinkOptions;
@@ -19,13 +15,11 @@ import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.Replay;
 import dev.glomers.runner.experiment.Cell;
-import dev.glomers.runner.results.BenchResult;
-import dev.glomers.runner.results.MetricsReader;
+import dev.glomers.runner.results.CellResult;
+import dev.glomers.runner.run.Grading;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -66,18 +60,17 @@ public final class FailureShrinker {
     }
 
     private Optional<HuntFailure> shrunk(HuntFailure find, Cell cell) {
-        List<CellStatus> undecided = List.of(CellStatus.TIMED_OUT, CellStatus.OUT_OF_MEMORY, CellStatus.UNKNOWN);
-        // Correct nodes also fail to answer if a smaller scenario leaves them no time to recover.
-        boolean isUnanswered = Stream.of(
-                        EvidenceGap.Kind.SILENT_NODES, EvidenceGap.Kind.ABSENT_NODES, EvidenceGap.Kind.NO_FINAL_READ)
-                .anyMatch(kind -> kind.label().equals(find.failure()));
-        if (isStopped || isUnanswered || Replay.hasDiffered(find.replay()) || undecided.contains(find.status())) {
+        // A failure that only its status names has nothing that a smaller test could show, too.
+        boolean isUndecided = Stream.of(CellStatus.TIMED_OUT, CellStatus.OUT_OF_MEMORY, CellStatus.UNKNOWN)
+                .anyMatch(status -> status.label().equals(find.failure()));
+        if (isStopped || isUndecided || Replay.hasDiffered(find.replay())) {
             return Optional.empty();
         }
         Path file = folder.resolve(find.name() + ".txt");
         PreparedTest test = test(find);
-        FailureCriterion criterion =
-                FailureCriterion.defaultFor(test.plan().clock()).withJudge(run -> kind(cell, run));
+        FailureCriterion criterion = FailureCriterion.defaultFor(test.plan().clock())
+                .withJudge(run ->
+                        Grading.of(cell.expectations(), CellResult.of(run)).failure());
         ShrinkOptions options = ShrinkOptions.within(budget.apply(find))
                 .withCriterion(criterion)
                 .savingTo(file);
@@ -135,17 +128,5 @@ public final class FailureShrinker {
         public boolean isStopped() {
             return isStopped;
         }
-    }
-
-    /** How a run of this cell fails: by an anomaly, a crash, missing evidence, or a limit that it misses. */
-    public static FailureKind kind(Cell cell, TestResult run) {
-        if (run.first(Explanation.Kind.MISSING_EVIDENCE).isPresent()) {
-            return FailureKind.of(run);
-        }
-        SortedMap<String, Double> metrics = run.verdict()
-                .map(verdict -> MetricsReader.of(verdict.results(), run.scene().orElseThrow()))
-                .orElse(Collections.emptySortedMap());
-        CellStatus status = run.hasFoundNothing() ? CellStatus.VALID : BenchResult.status(run.status());
-        return FailureName.kind(cell, status, metrics, () -> FailureKind.of(run));
     }
 }

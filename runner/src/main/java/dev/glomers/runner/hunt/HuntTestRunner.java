@@ -1,18 +1,15 @@
 package dev.glomers.runner.hunt;
 
-import dev.glomers.bench.nemesis.FaultEffects;
-import dev.glomers.bench.screen.ExitCodes;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.FileToRead;
-import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.Replay;
 import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.engine.HarnessOutcome;
 import dev.glomers.runner.experiment.Cell;
-import dev.glomers.runner.results.Findings;
-import dev.glomers.runner.results.ResultSource;
+import dev.glomers.runner.experiment.Expectation;
+import dev.glomers.runner.results.CellResult;
 import dev.glomers.runner.run.CellTask;
 import dev.glomers.runner.run.Grading;
 import dev.glomers.runner.run.SecondRun;
@@ -42,22 +39,14 @@ public record HuntTestRunner(TestPool pool) {
             attempt = attempt.onlyForFailures();
         }
         WatchedTest test = pool.run(cell, planned.test(), attempt);
-        ResultSource result = test.result(cell, attempt);
+        CellResult result = test.result(cell, attempt);
         HuntTestResult.Output output = new HuntTestResult.Output(test, attempt.console());
-        if (attempt.isForFailures() && isValidWithoutStore(test.outcome())) {
-            HuntTestResult.Reached reached =
-                    new HuntTestResult.Reached(faultsOf(test.outcome()), result.hasGrounds(), result.coverage());
-            return new HuntTestResult(planned.conditions(), reached, Optional.empty(), output);
-        }
-        Findings findings = result.findings();
-        Grading grading = Grading.of(planned.expected(), findings, test.disturbance());
-        boolean hasGrounds = findings.status() != CellStatus.UNKNOWN || result.hasGrounds();
-        HuntTestResult.Reached reached = new HuntTestResult.Reached(findings.faults(), hasGrounds, result.coverage());
-        // A failure that the machine may have caused doesn't count.
-        boolean hasPassed = grading.hasPassed(findings)
-                || grading.grade() == Grade.DISTURBED
-                || !hasGrounds
-                || (planned.mayTimeOut() && result.failureKind().isOnlyMissingReplies());
+        HuntTestResult.Reached reached = new HuntTestResult.Reached(
+                result.faults(), result.test().hasGrounds(), result.test().coverage());
+        Grading grading = Grading.of(planned.expected(), result, test.disturbance());
+        boolean hasPassed = grading.hasPassed()
+                || grading.isInconclusive()
+                || (planned.mayTimeOut() && grading.failure().isOnlyMissingReplies());
         Optional<Replay> replay = test.outcome() instanceof HarnessOutcome.Completed completed
                 ? completed.test().replay().map(SecondRun::toReplay)
                 : Optional.empty();
@@ -66,9 +55,9 @@ public record HuntTestRunner(TestPool pool) {
         }
         HuntFailure find = new HuntFailure(
                 cell.id(),
-                hasPassed ? NOT_REPRODUCIBLE : FailureName.of(planned.expected(), findings, result::failureKind),
+                hasPassed ? NOT_REPRODUCIBLE : grading.failureName(),
                 seed,
-                hasPassed ? CellStatus.UNKNOWN : findings.status(),
+                hasPassed ? CellStatus.UNKNOWN : result.status(),
                 hasPassed
                         ? "The test was not valid at first, but passed when it ran again to write its files."
                         : FileToRead.withoutLogs(grading.explanation()),
@@ -106,22 +95,6 @@ public record HuntTestRunner(TestPool pool) {
 
     /** Whether a valid test always passes, whatever its metrics are. */
     private static boolean isSettledByTheVerdict(Cell cell) {
-        Findings valid = Findings.of(CellStatus.VALID, "");
-        return Grading.of(cell, valid, Optional.empty()).hasPassed(valid);
-    }
-
-    private static boolean isValidWithoutStore(HarnessOutcome outcome) {
-        if (outcome instanceof HarnessOutcome.Completed completed) {
-            return completed.store().isEmpty();
-        }
-        return outcome instanceof HarnessOutcome.Ended ended
-                && ended.exitCode() == ExitCodes.VALID
-                && outcome.store().isEmpty();
-    }
-
-    private static FaultEffects faultsOf(HarnessOutcome outcome) {
-        return outcome instanceof HarnessOutcome.Completed completed
-                ? completed.result().history().map(FaultEffects::new).orElse(FaultEffects.NONE)
-                : FaultEffects.NONE;
+        return cell.expectations().stream().allMatch(new Expectation.Verdict(CellStatus.VALID)::equals);
     }
 }

@@ -3,7 +3,6 @@ package dev.glomers.runner.hunt;
 import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.replay.SavedTests;
 import dev.glomers.bench.session.Session;
-import dev.glomers.bench.shrink.FailureKind;
 import dev.glomers.bench.yaml.Problem;
 import dev.glomers.runner.archive.CsvText;
 import dev.glomers.runner.archive.Hunt;
@@ -13,7 +12,9 @@ import dev.glomers.runner.archive.HuntManifest.KnownFailure.Standing;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.KnownFailuresReader.KnownEntry;
+import dev.glomers.runner.results.CellResult;
 import dev.glomers.runner.run.CellTask;
+import dev.glomers.runner.run.Grading;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,8 +70,8 @@ public final class KnownFailures {
     }
 
     private static Optional<String> played(Cell cell, PreparedTest test) {
-        FailureKind kind = FailureShrinker.kind(cell, Session.run(test.plan(), test.scenario()));
-        return kind.isFailure() ? Optional.of(CsvText.line(kind.toString())) : Optional.empty();
+        Grading grading = Grading.of(cell.expectations(), CellResult.of(Session.run(test.plan(), test.scenario())));
+        return grading.failure().isFailure() ? Optional.of(grading.failureName()) : Optional.empty();
     }
 
     public List<Problem> problems() {

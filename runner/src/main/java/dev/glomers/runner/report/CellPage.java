@@ -112,6 +112,7 @@ public record CellPage(
             case VALID -> "Valid: the checkers found nothing wrong.";
             case INVALID -> "Invalid: the history violates the workload's guarantees.";
             case UNKNOWN -> "Unknown: the checkers could not tell.";
+            case HUNG -> "The test fails: a node stopped answering.";
             case CRASHED -> "There is no verdict: the test crashed.";
             case OUT_OF_MEMORY -> "There is no verdict: the harness ran out of memory.";
             case TIMED_OUT -> "There is no verdict: the test was killed at its time limit.";

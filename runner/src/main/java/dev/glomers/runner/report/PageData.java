@@ -75,7 +75,9 @@ record PageData(Variation variation, int longestText, Map<String, Integer> words
                 marks.map(it -> new Mark(it.label(), it.sign(), it.meaning())).toList());
         tree.put(
                 "statuses",
-                Arrays.stream(CellStatus.values()).map(CellStatus::label).toList());
+                CellStatus.listedFor(variation.cells()).stream()
+                        .map(CellStatus::label)
+                        .toList());
         tree.put("cells", columns(parameters, metrics));
         tree.put("words", words.keySet());
         return tree;

@@ -1,10 +1,12 @@
 package dev.glomers.runner.results;
 
+import dev.glomers.bench.session.TestResult;
+import dev.glomers.checkers.ResultMap;
+import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.advice.Cut;
-import dev.glomers.checkers.history.History;
 import dev.glomers.runner.archive.CellDetail;
 import dev.glomers.runner.archive.CellDetail.TimeSeries;
-import java.util.Optional;
+import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -22,26 +24,27 @@ final class DetailReader {
     private DetailReader() {}
 
     /** @param nodes the nodes whose last log lines to show */
-    static CellDetail read(EdnMap results, Optional<History> history, NodeLogs nodeLogs, Set<String> nodes) {
+    static CellDetail read(TestResult test, NodeLogs nodeLogs, Set<String> nodes) {
+        Map<?, ?> results = test.verdict().map(Verdict::results).orElse(Map.of());
+        Map<?, ?> net = ResultMap.map(results, "net");
         return new CellDetail(
-                results.map("stats").map("by-f").entries().entrySet().stream()
+                ResultMap.map(ResultMap.map(results, "stats"), "by-f").entrySet().stream()
                         .limit(MAX_FUNCTIONS)
-                        .map(entry -> counts(EdnMap.name(entry.getKey()), EdnMap.of(entry.getValue())))
+                        .map(entry -> counts(ResultMap.name(entry.getKey()), ResultMap.fields(entry.getValue())))
                         .toList(),
                 Stream.of("all", "clients", "servers")
-                        .filter(group ->
-                                !results.map("net").map(group).entries().isEmpty())
-                        .map(group -> traffic(group, results.map("net").map(group)))
+                        .filter(group -> !ResultMap.map(net, group).isEmpty())
+                        .map(group -> traffic(group, ResultMap.map(net, group)))
                         .toList(),
                 nodes.stream()
                         .map(node -> new CellDetail.LastWords(node, nodeLogs.excerpt(node)))
                         .filter(words -> !words.lines().isEmpty())
                         .limit(MAX_NODES)
                         .toList(),
-                history.map(TimeSeriesBuilder::of).orElse(TimeSeries.NONE));
+                test.history().map(TimeSeriesBuilder::of).orElse(TimeSeries.NONE));
     }
 
-    private static CellDetail.OpCounts counts(String f, EdnMap of) {
+    private static CellDetail.OpCounts counts(String f, Map<?, ?> of) {
         return new CellDetail.OpCounts(
                 Cut.at(f, MAX_NAME_LENGTH),
                 count(of, "count"),
@@ -50,8 +53,8 @@ final class DetailReader {
                 count(of, "info-count"));
     }
 
-    private static CellDetail.Traffic traffic(String group, EdnMap of) {
-        OptionalDouble perOp = of.number("msgs-per-op");
+    private static CellDetail.Traffic traffic(String group, Map<?, ?> of) {
+        OptionalDouble perOp = MetricsReader.number(ResultMap.get(of, "msgs-per-op"));
         return new CellDetail.Traffic(
                 group,
                 count(of, "send-count"),
@@ -60,7 +63,7 @@ final class DetailReader {
                 perOp.isPresent() ? Double.valueOf(perOp.getAsDouble()) : null);
     }
 
-    private static long count(EdnMap of, String key) {
-        return Math.round(of.number(key).orElse(0));
+    private static long count(Map<?, ?> of, String key) {
+        return Math.round(MetricsReader.number(ResultMap.get(of, key)).orElse(0));
     }
 }

@@ -1,6 +1,10 @@
 package dev.glomers.runner.results;
 
+import dev.glomers.bench.session.TestResult;
+import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.advice.UnitFormat;
+import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.edn.Ratio;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Scene;
@@ -13,11 +17,12 @@ import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.commons.statistics.descriptive.Quantile;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the metrics of a test from its checkers' results and its history. It skips those that it has no data for.
  */
-public final class MetricsReader {
+final class MetricsReader {
     private static final Map<Double, Metric> STABLE_QUANTILES =
             Map.of(0.5, Metric.STABLE_P50, 0.95, Metric.STABLE_P95, 0.99, Metric.STABLE_P99, 1.0, Metric.STABLE_MAX);
 
@@ -25,38 +30,54 @@ public final class MetricsReader {
 
     private final Map<Metric, Double> metrics = new EnumMap<>(Metric.class);
 
-    /** The metrics of a run without a store, by name. */
-    public static SortedMap<String, Double> of(Map<?, ?> results, Scene scene) {
-        MetricsReader metricsReader = new MetricsReader();
-        metricsReader.addHistory(scene);
-        metricsReader.addResults(new EdnMap(results));
-        return metricsReader.byName();
+    /** The metrics by name. */
+    static SortedMap<String, Double> of(TestResult test) {
+        MetricsReader reader = new MetricsReader();
+        test.scene().ifPresent(reader::addHistory);
+        test.verdict().ifPresent(verdict -> reader.addResults(verdict.results()));
+        return reader.byName();
     }
 
-    void addResults(EdnMap results) {
+    private void addResults(Map<?, ?> results) {
         for (Metric metric : Metric.values()) {
-            put(metric, EdnMap.number(results.at(metric.path())));
+            put(metric, number(Edn.at(results, metric.path().toArray())));
         }
-        EdnMap stats = results.map("stats");
         // Clients of kafka crash by themselves, which is no request.
-        stats.map("by-f").map("crash").number("count").ifPresent(crashes -> {
-            double requests = Math.max(1, stats.number("count").orElse(0) - crashes);
-            metrics.put(Metric.OK_FRACTION, stats.number("ok-count").orElse(0) / requests);
+        number(Edn.at(results, "stats", "by-f", "crash", "count")).ifPresent(crashes -> {
+            double requests =
+                    Math.max(1, number(Edn.at(results, "stats", "count")).orElse(0) - crashes);
+            metrics.put(
+                    Metric.OK_FRACTION,
+                    number(Edn.at(results, "stats", "ok-count")).orElse(0) / requests);
         });
-        EdnMap workload = results.map("workload");
-        OptionalDouble lagSeconds = workload.map("worst-realtime-lag").number("lag");
+
+        OptionalDouble lagSeconds = number(Edn.at(results, "workload", "worst-realtime-lag", "lag"));
         lagSeconds.ifPresent(seconds -> metrics.put(Metric.REALTIME_LAG, seconds * 1000));
-        addQuantiles(results.map("bench").map("clock-lag"), Map.of(0.99, Metric.CLOCK_LAG_P99));
-        addQuantiles(workload.map("stable-latencies"), STABLE_QUANTILES);
+        addQuantiles(Edn.at(results, "bench", "clock-lag"), Map.of(0.99, Metric.CLOCK_LAG_P99));
+        addQuantiles(Edn.at(results, "workload", "stable-latencies"), STABLE_QUANTILES);
     }
 
-    private void addQuantiles(EdnMap measurements, Map<Double, Metric> wanted) {
-        measurements.entries().forEach((quantile, measurement) -> {
-            Metric metric = wanted.get(EdnMap.number(quantile).orElse(Double.NaN));
+    private void addQuantiles(@Nullable Object measurements, Map<Double, Metric> wanted) {
+        ResultMap.fields(measurements).forEach((quantile, measurement) -> {
+            Metric metric = wanted.get(number(quantile).orElse(Double.NaN));
             if (metric != null) {
-                put(metric, EdnMap.number(measurement));
+                put(metric, number(measurement));
             }
         });
+    }
+
+    /** A measurement of a checker. Empty for other values, and for NaN. */
+    static OptionalDouble number(@Nullable Object value) {
+        double number = Double.NaN;
+        if (value instanceof Float single) {
+            // This is the number that results.edn shows: 2.1, and not 2.0999999046325684.
+            number = Double.parseDouble(single.toString());
+        } else if (value instanceof Number plain) {
+            number = plain.doubleValue();
+        } else if (value instanceof Ratio ratio) {
+            number = ratio.doubleValue();
+        }
+        return Double.isFinite(number) ? OptionalDouble.of(number) : OptionalDouble.empty();
     }
 
     private void put(Metric metric, OptionalDouble measurement) {

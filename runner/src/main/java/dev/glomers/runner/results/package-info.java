@@ -1,7 +1,4 @@
-/**
- * Turns the outcome of a test into what the archive records for a cell: its status, metrics, findings and likely
- * causes.
- */
+/** Turns the result of a test into what the archive records for a cell: its metrics, texts and details. */
 @NullMarked
 package dev.glomers.runner.results;
 

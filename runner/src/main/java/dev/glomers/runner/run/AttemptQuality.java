@@ -8,7 +8,7 @@ import dev.glomers.runner.archive.Grade;
  * are equally good, the later one counts, because choosing by their measurements would flatter the nodes.
  */
 enum AttemptQuality {
-    /** Valid or invalid, and every limit was judged. */
+    /** Valid, invalid or hung, and every limit was judged. */
     VERDICT,
     /** A verdict, but other programs may be the reason for a missed limit. */
     DISTURBED_VERDICT,
@@ -31,7 +31,7 @@ enum AttemptQuality {
         }
         boolean isDisturbed = cell.grade() == Grade.DISTURBED;
         return switch (cell.status()) {
-            case VALID, INVALID -> isDisturbed ? DISTURBED_VERDICT : VERDICT;
+            case VALID, INVALID, HUNG -> isDisturbed ? DISTURBED_VERDICT : VERDICT;
             case UNKNOWN, OUT_OF_MEMORY -> NO_VERDICT;
             case CRASHED -> isDisturbed ? DISTURBED_CRASH : CRASH;
             case TIMED_OUT, UNREADABLE -> CUT_OFF;

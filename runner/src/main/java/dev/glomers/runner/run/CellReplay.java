@@ -2,15 +2,13 @@ package dev.glomers.runner.run;
 
 import dev.glomers.bench.divergence.ComparisonText;
 import dev.glomers.bench.divergence.ReplayComparison;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.runner.archive.CellRecord.ExpectationResult;
 import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Replay;
-import dev.glomers.runner.results.Findings;
+import dev.glomers.runner.results.CellResult;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -28,25 +26,26 @@ record CellReplay(Optional<ReplayComparison> comparison, boolean isRequired) {
         return comparison.map(SecondRun::toReplay).orElse(null);
     }
 
-    Findings addTo(Findings findings) {
+    private CellResult addTo(CellResult result) {
         boolean hasDiffered = comparison.isPresent()
                 && (!comparison.get().isReproduced()
                         || comparison.get().behavior().isPresent());
-        return hasDiffered
-                ? findings.with(Map.of(), List.of(new CellWarning(CellWarning.Kind.NONDETERMINISM, describe())))
-                : findings;
+        return hasDiffered ? result.with(new CellWarning(CellWarning.Kind.NONDETERMINISM, describe())) : result;
     }
 
     Grading addTo(Grading grading) {
+        CellResult result = addTo(grading.result());
         if (!isRequired || (comparison.isPresent() && comparison.get().isReproduced())) {
-            return grading;
+            return new Grading(result, grading.results(), grading.grade(), grading.misses());
         }
         List<ExpectationResult> results = new ArrayList<>(grading.results());
         results.add(Replay.missedExpectation(comparison.isPresent() ? "no" : "unknown"));
         String why = comparison.isPresent()
                 ? describe()
                 : "There are no two runs to compare, because one of them left virtual time or did not end.";
-        return new Grading(results, Grade.MISSED, Advice.more(grading.explanation(), why));
+        List<String> misses = new ArrayList<>(grading.misses());
+        misses.add(why);
+        return new Grading(result, results, Grade.MISSED, misses);
     }
 
     private String describe() {

@@ -1,6 +1,5 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.bench.basis.VerdictBasis;
 import dev.glomers.bench.explain.Enumeration;
 import dev.glomers.bench.nemesis.FaultEffects.Missed;
 import dev.glomers.bench.process.load.MachineLoad;
@@ -21,10 +20,8 @@ import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.engine.HarnessOutcome;
 import dev.glomers.runner.experiment.Cell;
-import dev.glomers.runner.results.Findings;
-import dev.glomers.runner.results.ResultSource;
+import dev.glomers.runner.results.CellResult;
 import dev.glomers.runner.storereader.SecondOpinion;
-import dev.glomers.runner.storereader.StoredResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -32,10 +29,11 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.commons.io.file.PathUtils;
 
@@ -66,19 +64,10 @@ record CellRun(
     /** If a disk has less space left, it counts as full. */
     private static final long MIN_FREE_BYTES = 256 * 1024;
 
-    /** @param basis what the verdict rests on, if it is valid */
     private record Ended(
-            Cell cell,
-            PreparedTest task,
-            HarnessOutcome outcome,
-            Instant start,
-            Duration duration,
-            Findings findings,
-            Grading grading,
-            Optional<VerdictBasis> basis) {
+            Cell cell, PreparedTest task, HarnessOutcome outcome, Instant start, Duration duration, Grading grading) {
         private Ended with(CellReplay replay) {
-            return new Ended(
-                    cell, task, outcome, start, duration, replay.addTo(findings), replay.addTo(grading), basis);
+            return new Ended(cell, task, outcome, start, duration, replay.addTo(grading));
         }
     }
 
@@ -90,7 +79,7 @@ record CellRun(
      */
     private record Try(CellRecord cell, Ended ended, AttemptQuality quality, String problem, boolean isChance) {
         private CellDetail detail() {
-            return ended.findings().detail();
+            return ended.grading().result().detail();
         }
 
         private int withoutFault() {
@@ -146,7 +135,12 @@ record CellRun(
                             best.cell().tries(),
                             last.cell().tries(),
                             withoutFault)
-                    .withBasis(best.ended().basis())
+                    .withBasis(best.ended()
+                            .grading()
+                            .result()
+                            .test()
+                            .basis()
+                            .filter(basis -> !basis.checks().isEmpty()))
                     .withReplay(replay.toReplay());
             if (options.packsStores() && PackedStore.isFor(result)) {
                 PackedStore.pack(directory.resolve("store"));
@@ -191,7 +185,7 @@ record CellRun(
         Cell cell = ended.cell();
         boolean isWanted = options.runsTwice()
                 ? SecondRun.isPossible(ended.outcome())
-                : !ended.grading().hasPassed(ended.findings()) && SecondRun.isAdvisable(ended.outcome());
+                : !ended.grading().hasPassed() && SecondRun.isAdvisable(ended.outcome());
         if (!isWanted || !CellTask.isRepeatable(cell, engine)) {
             boolean lacksSecondRun =
                     options.runsTwice() && ended.outcome().harnessExitCode().isPresent();
@@ -262,40 +256,29 @@ record CellRun(
             ended.run();
         }
         Duration duration = Duration.ofNanos(System.nanoTime() - startNanos);
-        ResultSource result = test.result(cell, attempt);
-        Findings findings = test.addTo(result.findings(), cell);
-        boolean wantsSecondOpinion = result instanceof StoredResult
-                ? SecondOpinion.isWanted(findings, outcome.store())
-                : findings.status() == CellStatus.OUT_OF_MEMORY;
-        if (wantsSecondOpinion) {
-            findings = SecondOpinion.beside(findings, outcome.store());
+        CellResult result = test.addTo(test.result(cell, attempt), cell);
+        if (!(outcome instanceof HarnessOutcome.Completed) && SecondOpinion.isWanted(result, outcome.store())) {
+            result = SecondOpinion.beside(result, outcome.store());
         }
-        if (!findings.status().isVerdict()) {
+        if (!result.status().isVerdict()) {
             checkSpace(directory);
             if (stopSwitch.isStopped()) {
                 // Ctrl-C may be why the harness failed.
                 throw new InterruptedException();
             }
         }
-        List<Missed> missed =
-                findings.status() == CellStatus.VALID ? CellTask.missedFaults(cell, findings.faults()) : List.of();
-        if (!missed.isEmpty()) {
-            findings = findings.with(
-                    CellStatus.UNKNOWN, missed.stream().map(Missed::text).reduce("", Advice::more));
-        }
-        Grading grading = Grading.of(cell, findings, options.failsDisturbed() ? Optional.empty() : test.disturbance());
-        Optional<VerdictBasis> basis = Optional.empty();
-        if (findings.status() == CellStatus.VALID) {
-            grading = grading.with(result::costs);
-            basis = result.basis();
-        }
+        Grading grading = Grading.of(cell, result, options.failsDisturbed() ? Optional.empty() : test.disturbance());
         test.keepFiles(attempt.console(), directory);
         Removal.remove(work);
-        Ended end = new Ended(cell, task, outcome, start, duration, findings, grading, basis);
+        Ended end = new Ended(cell, task, outcome, start, duration, grading);
         CellRecord record = record(end, number, List.of());
         if (options.packsStores()) {
             NodeStorage.settle(directory.resolve("store"), record);
         }
+        List<Missed> missed =
+                result.status() == CellStatus.UNKNOWN && result.test().hasFoundNothing()
+                        ? CellTask.missedFaults(cell, result.faults())
+                        : List.of();
         if (missed.isEmpty()) {
             return new Try(record, end, AttemptQuality.of(record, hasEngineFailed), problem(record, test), false);
         }
@@ -323,21 +306,21 @@ record CellRun(
     /** @param remarks warnings that are not about the test itself */
     private CellRecord record(Ended ended, int tries, List<String> remarks) {
         Cell cell = ended.cell();
-        Findings findings = ended.findings();
         Grading grading = ended.grading();
+        CellResult result = grading.result();
         OptionalInt exitCode = ended.outcome().harnessExitCode();
-        List<CellWarning> warnings = new ArrayList<>();
+        Set<CellWarning> warnings = new LinkedHashSet<>();
         cell.warnings().forEach(warning -> warnings.add(CellWarning.other(warning)));
-        warnings.addAll(findings.warnings());
+        warnings.addAll(result.warnings());
         remarks.forEach(remark -> warnings.add(CellWarning.other(remark)));
         return new CellRecord(
                 cell.id(),
                 cell.name(),
                 cell.parameters(),
-                findings.status(),
+                result.status(),
                 grading.grade(),
                 grading.results(),
-                findings.metrics(),
+                result.metrics(),
                 engine.isSeeded() || engine.isTraced()
                         ? Long.valueOf(ended.task().plan().seed())
                         : null,
@@ -348,7 +331,7 @@ record CellRun(
                 ended.start(),
                 ended.duration(),
                 grading.explanation(),
-                warnings,
+                List.copyOf(warnings),
                 tries);
     }
 

@@ -2,82 +2,153 @@ package dev.glomers.runner.run;
 
 import dev.glomers.bench.explain.Enumeration;
 import dev.glomers.bench.process.load.MachineLoad;
+import dev.glomers.bench.shrink.FailureKind;
+import dev.glomers.checkers.Validity;
+import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.runner.archive.CellRecord.ExpectationResult;
 import dev.glomers.runner.archive.CellStatus;
-import dev.glomers.runner.archive.EvidenceExpectation;
+import dev.glomers.runner.archive.CsvText;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
-import dev.glomers.runner.results.Findings;
+import dev.glomers.runner.results.CellResult;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
-/** The results of a cell's expectations, and a text that says why it is not valid and which limits it missed. */
-public record Grading(List<ExpectationResult> results, Grade grade, String explanation) {
-    /**
-     * The load excuses a late start of a node, and limits that were missed by no more than other programs can explain.
-     */
-    public static Grading of(Cell cell, Findings findings, Optional<MachineLoad> disturbance) {
-        boolean isExcused = disturbance.isPresent();
+/**
+ * Compares the result of a test with its expectations. Every command decides here whether a test has passed.
+ *
+ * @param misses a sentence for each missed expectation that the result's own explanations do not cover
+ */
+public record Grading(CellResult result, List<ExpectationResult> results, Grade grade, List<String> misses) {
+    /** A test without expectations passes if it is valid. */
+    public static Grading of(List<Expectation> expectations, CellResult result) {
+        return of(expectations, result, false, expectation -> Optional.empty());
+    }
+
+    /** The load excuses a late start of a node, and limits that were missed by no more than other programs can explain. */
+    public static Grading of(Cell cell, CellResult result, Optional<MachineLoad> disturbance) {
+        return of(
+                cell.expectations(),
+                result,
+                disturbance.isPresent(),
+                expectation -> disturbance.flatMap(load -> LoadEffect.of(expectation, cell, result, load)));
+    }
+
+    private static Grading of(
+            List<Expectation> expectations,
+            CellResult result,
+            boolean isDisturbed,
+            Function<Expectation, Optional<LoadEffect>> effectOfLoad) {
+        CellStatus status = result.status();
+        boolean isExcused = isDisturbed;
         List<ExpectationResult> results = new ArrayList<>();
-        List<String> sentences = new ArrayList<>();
-        if (!findings.explanation().isEmpty()) {
-            sentences.add(findings.explanation());
-        }
+        List<String> misses = new ArrayList<>();
         Map<String, List<String>> missing = new LinkedHashMap<>();
-        for (Expectation expectation : cell.expectations()) {
-            ExpectationResult result = expectation.check(findings.status(), findings.metrics());
-            results.add(result);
-            boolean isExplained = expectation instanceof Expectation.Verdict && findings.status() != CellStatus.VALID;
-            if (expectation instanceof Expectation.Figure measurement
-                    && !findings.metrics().containsKey(result.metric())) {
-                missing.computeIfAbsent(findings.status().whyIsMissing(measurement.of()), why -> new ArrayList<>())
-                        .add(result.metric());
-            } else if (!result.met() && !isExplained) {
-                Optional<LoadEffect> effect =
-                        disturbance.flatMap(load -> LoadEffect.of(expectation, cell, findings, load));
+        for (Expectation expectation : expectations) {
+            ExpectationResult checked = check(expectation, result);
+            results.add(checked);
+            boolean isExplained = expectation instanceof Expectation.Verdict && status != CellStatus.VALID;
+            if (expectation instanceof Expectation.Figure limit
+                    && !result.metrics().containsKey(checked.metric())) {
+                missing.computeIfAbsent(status.whyIsMissing(limit.of()), why -> new ArrayList<>())
+                        .add(checked.metric());
+            } else if (!checked.met() && !isExplained) {
+                Optional<LoadEffect> effect = effectOfLoad.apply(expectation);
                 isExcused &= effect.map(LoadEffect::isEnough).orElse(true);
-                sentences.add(result.metric() + " is " + result.found() + ", expected " + result.expected()
+                misses.add(checked.metric() + " is " + checked.found() + ", expected " + checked.expected()
                         + effect.map(LoadEffect::describe).orElse("") + ".");
             }
         }
         missing.forEach((why, metrics) ->
-                sentences.add((metrics.size() == 1 ? "There is no value for " : "There are no values for ")
+                misses.add((metrics.size() == 1 ? "There is no value for " : "There are no values for ")
                         + Enumeration.and(metrics) + " because " + why + "."));
-        Grade grade = grade(results, findings, isExcused);
-        if (findings.missedEvidence().isPresent()) {
-            results.add(findings.missedEvidence().get());
-            grade = Grade.MISSED;
+
+        Grade grade = grade(results, result, isExcused);
+        if (grade == Grade.MISSED && status == CellStatus.VALID) {
+            misses.addAll(result.test().metrics().costs());
         }
-        return new Grading(results, grade, sentences.stream().reduce("", Advice::more));
+        return new Grading(result, results, grade, misses);
     }
 
-    /** The same with sentences on what a valid test spent most on, if it missed limits. */
-    Grading with(Supplier<List<String>> costs) {
-        boolean lacksEvidence = results.contains(EvidenceExpectation.MISSED);
-        return grade == Grade.MISSED && !lacksEvidence
-                ? new Grading(results, grade, costs.get().stream().reduce(explanation, Advice::more))
-                : this;
+    private static ExpectationResult check(Expectation expectation, CellResult result) {
+        if (!(expectation instanceof Expectation.Verdict verdict)) {
+            return expectation.check(result.status(), result.metrics());
+        }
+        ExpectationResult checked = verdict.check(result.status(), Collections.emptySortedMap());
+        boolean isMet = checked.met() || result.status() == CellStatus.HUNG && isPartOfHang(verdict.expected(), result);
+        return new ExpectationResult(checked.metric(), checked.expected(), checked.found(), isMet);
     }
 
-    private static Grade grade(List<ExpectationResult> results, Findings findings, boolean isExcused) {
-        List<String> missed = results.stream()
-                .filter(result -> !result.met())
-                .map(ExpectationResult::metric)
-                .toList();
-        if (missed.isEmpty()) {
+    /** An experiment may expect a hang by what the checkers make of it. It had to, before hangs had a status. */
+    private static boolean isPartOfHang(CellStatus expected, CellResult result) {
+        Optional<Validity> validity = result.test().verdict().map(Verdict::validity);
+        return switch (expected) {
+            case INVALID -> validity.equals(Optional.of(Validity.INVALID));
+            case UNKNOWN -> validity.equals(Optional.of(Validity.UNKNOWN));
+            case CRASHED -> validity.isEmpty();
+            default -> false;
+        };
+    }
+
+    private static Grade grade(List<ExpectationResult> results, CellResult result, boolean isExcused) {
+        if (results.stream().allMatch(ExpectationResult::met)) {
             return results.isEmpty() ? Grade.NONE : Grade.MET;
         }
-        boolean areMeasurements = !missed.contains(Expectation.Verdict.KEY);
-        return isExcused && (areMeasurements || findings.isLateStart()) ? Grade.DISTURBED : Grade.MISSED;
+        return isExcused && (!hasWrongStatus(results) || result.isLateStart()) ? Grade.DISTURBED : Grade.MISSED;
     }
 
-    public boolean hasPassed(Findings findings) {
-        return grade == Grade.MET || grade == Grade.NONE && findings.status() == CellStatus.VALID;
+    private static boolean hasWrongStatus(List<ExpectationResult> results) {
+        return results.stream().anyMatch(each -> !each.met() && each.metric().equals(Expectation.Verdict.KEY));
+    }
+
+    public boolean hasPassed() {
+        return grade == Grade.MET || grade == Grade.NONE && result.status() == CellStatus.VALID;
+    }
+
+    /**
+     * Whether the nodes are not to blame if the test has not passed: the machine was busy, the faults left the clients
+     * no chance, or a fault never took effect. A search goes on after such a test.
+     */
+    public boolean isInconclusive() {
+        if (result.status() != CellStatus.UNKNOWN) {
+            return grade == Grade.DISTURBED;
+        }
+        return !result.test().hasGrounds()
+                || result.test().hasFoundNothing() && !failure().isFailure();
+    }
+
+    /** Why the test is not valid, and which limits it has missed. */
+    public String explanation() {
+        return misses.stream().reduce(result.explanation(), Advice::more);
+    }
+
+    /** How the test fails: as its result says, or else by the first limit that it misses. */
+    public FailureKind failure() {
+        boolean isStatusAllowed = !results.isEmpty() && !hasWrongStatus(results);
+        FailureKind found = isStatusAllowed ? FailureKind.NONE : FailureKind.of(result.test());
+        if (found.isFailure()) {
+            return found;
+        }
+        for (ExpectationResult each : results) {
+            // A short test may not have all measurements.
+            if (!each.met() && result.metrics().containsKey(each.metric())) {
+                return FailureKind.missed("misses " + each.metric() + " " + each.expected());
+            }
+        }
+        return FailureKind.NONE;
+    }
+
+    /** The failure in a few words, or at least the status. Hunts count failures with the same name once. */
+    public String failureName() {
+        return result.status().isVerdict() && failure().isFailure()
+                ? CsvText.line(failure().toString())
+                : result.status().label();
     }
 }

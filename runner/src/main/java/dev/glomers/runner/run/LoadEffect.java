@@ -6,7 +6,7 @@ import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
 import dev.glomers.runner.experiment.Limit;
-import dev.glomers.runner.results.Findings;
+import dev.glomers.runner.results.CellResult;
 import java.util.Optional;
 
 /**
@@ -22,11 +22,11 @@ record LoadEffect(Metric metric, Limit limit, double figure, double explained) {
     private static final double MIN_LEFT = 0.01;
 
     /** Empty if the expectation is met, or if the other programs can explain any measurement. */
-    static Optional<LoadEffect> of(Expectation expectation, Cell cell, Findings findings, MachineLoad load) {
+    static Optional<LoadEffect> of(Expectation expectation, Cell cell, CellResult result, MachineLoad load) {
         if (!(expectation instanceof Expectation.Figure expected) || load.explainsAll()) {
             return Optional.empty();
         }
-        Double measurement = findings.metrics().get(expected.metric());
+        Double measurement = result.metrics().get(expected.metric());
         if (measurement == null || expected.limit().isMetBy(measurement)) {
             return Optional.empty();
         }

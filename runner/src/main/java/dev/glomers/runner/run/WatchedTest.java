@@ -1,13 +1,20 @@
 package dev.glomers.runner.run;
 
 import dev.glomers.bench.plan.TestOption;
+import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.load.LoadMonitor;
 import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.bench.process.tracer.NodeCpu;
 import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.replay.StoredPlan;
+import dev.glomers.bench.run.UnfinishedTest;
+import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.session.TestScene;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.advice.Warning;
+import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.remark.HistoryWarnings;
 import dev.glomers.runner.archive.CellDirectory;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
@@ -17,15 +24,14 @@ import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.engine.HarnessOutcome;
 import dev.glomers.runner.engine.Tracer;
 import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.Expectation;
 import dev.glomers.runner.experiment.NodeSpec;
-import dev.glomers.runner.results.BenchResult;
-import dev.glomers.runner.results.Findings;
-import dev.glomers.runner.results.ResultSource;
-import dev.glomers.runner.results.TestContext;
-import dev.glomers.runner.results.UnfinishedResult;
+import dev.glomers.runner.results.CellResult;
+import dev.glomers.runner.results.HarnessFailure;
+import dev.glomers.runner.results.NodeLogs;
 import dev.glomers.runner.storereader.SecondOpinion;
 import dev.glomers.runner.storereader.StoreReader;
-import dev.glomers.runner.storereader.StoredResult;
+import dev.glomers.runner.storereader.TestContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,37 +68,52 @@ public record WatchedTest(HarnessOutcome outcome, Optional<MachineLoad> conditio
         return conditions.filter(MachineLoad::isDisturbed);
     }
 
-    /** The result of the test: typed values of the bench in this JVM, or else what the store and the console show. */
-    public ResultSource result(Cell cell, Attempt attempt) {
+    /** The result that the bench in this JVM has returned, or else what the store and the console show. */
+    public CellResult result(Cell cell, Attempt attempt) {
+        if (outcome instanceof HarnessOutcome.Completed completed) {
+            return CellResult.of(completed.result(), new NodeLogs(outcome.store()));
+        }
+        if (outcome instanceof HarnessOutcome.Failed failed) {
+            return CellResult.of(new HarnessFailure(CellStatus.CRASHED, "The engine failed: " + failed.reason()));
+        }
+        if (outcome instanceof HarnessOutcome.Aborted aborted) {
+            boolean hasHistory = aborted.test().flatMap(UnfinishedTest::history).isPresent();
+            return unfinished(aborted.test(), HarnessFailure.of(aborted.cause(), hasHistory));
+        }
+        if (outcome instanceof HarnessOutcome.TimedOut timedOut) {
+            String why = explain(timedOut, attempt);
+            return timedOut.test().isPresent()
+                    ? unfinished(timedOut.test(), new HarnessFailure(CellStatus.TIMED_OUT, why))
+                    : reader(cell, attempt).timedOut(why);
+        }
+        return outcome instanceof HarnessOutcome.OutOfMemory killed
+                ? reader(cell, attempt).outOfMemory(killed.what())
+                : reader(cell, attempt).read(outcome.harnessExitCode().orElseThrow());
+    }
+
+    /** @param test empty if the test had not begun */
+    private CellResult unfinished(Optional<UnfinishedTest> test, HarnessFailure failure) {
+        if (test.isEmpty()) {
+            return CellResult.of(failure);
+        }
+        TestPlan plan = test.get().plan();
+        Optional<History> history = test.get().history();
+        List<Warning> warnings = new ArrayList<>(test.get().events());
+        // A complete history may show why its analysis did not end.
+        history.ifPresent(ops ->
+                HistoryWarnings.of(ops).forEach(text -> warnings.add(new Warning(Warning.Kind.REMARK, "", text))));
+        TestResult seen = CellResult.unchecked(history.map(ops -> TestScene.of(plan, ops)), warnings);
+        return CellResult.of(seen, new NodeLogs(outcome.store())).with(failure);
+    }
+
+    private StoreReader reader(Cell cell, Attempt attempt) {
         TestContext context = new TestContext(
                 cell.node() instanceof NodeSpec.Command command ? command.file() : Optional.empty(),
                 cell.node() instanceof NodeSpec.Program,
-                conditions);
-        if (outcome instanceof HarnessOutcome.Completed completed) {
-            return new BenchResult(completed.test(), context);
-        }
-        if (outcome instanceof HarnessOutcome.Aborted aborted) {
-            return UnfinishedResult.aborted(aborted.cause(), aborted.test(), context);
-        }
-        if (outcome instanceof HarnessOutcome.TimedOut timedOut
-                && timedOut.test().isPresent()) {
-            return UnfinishedResult.timedOut(timedOut.test().get(), explain(timedOut, attempt), context);
-        }
-        if (outcome instanceof HarnessOutcome.Failed failed) {
-            return new UnfinishedResult(Findings.of(CellStatus.CRASHED, "The engine failed: " + failed.reason()));
-        }
-        return new StoredResult(readStore(attempt, context), outcome.store(), attempt.console());
-    }
-
-    private Findings readStore(Attempt attempt, TestContext context) {
-        StoreReader reader = new StoreReader(outcome.store(), attempt.console(), context);
-        if (outcome instanceof HarnessOutcome.TimedOut timedOut) {
-            return reader.timedOut(explain(timedOut, attempt));
-        }
-        if (outcome instanceof HarnessOutcome.OutOfMemory killed) {
-            return reader.outOfMemory(killed.what());
-        }
-        return reader.read(outcome.harnessExitCode().orElseThrow());
+                conditions,
+                CellTask.faults(cell),
+                cell.expectations().stream().anyMatch(Expectation.Figure.class::isInstance));
+        return new StoreReader(outcome.store(), attempt.console(), context);
     }
 
     private static String explain(HarnessOutcome.TimedOut timedOut, Attempt attempt) {
@@ -121,21 +142,21 @@ public record WatchedTest(HarnessOutcome outcome, Optional<MachineLoad> conditio
     }
 
     /** Adds the metrics and warnings that come from watching the machine and the tracer. */
-    Findings addTo(Findings findings, Cell cell) {
-        Findings all = conditions.map(load -> add(findings, load, cell)).orElse(findings);
+    CellResult addTo(CellResult result, Cell cell) {
+        CellResult all = conditions.map(load -> add(result, load, cell)).orElse(result);
         return traced.map(test -> add(all, test, cell)).orElse(all);
     }
 
-    private static Findings add(Findings findings, MachineLoad load, Cell cell) {
+    private static CellResult add(CellResult result, MachineLoad load, Cell cell) {
         Map<Metric, Double> measurements = new EnumMap<>(Metric.class);
-        Double ops = findings.metrics().get(Metric.OPS.label());
+        Double ops = result.metrics().get(Metric.OPS.label());
         double asked = cell.number(TestOption.TIME_LIMIT) * cell.number(TestOption.RATE);
         if (ops != null && asked > 0) {
             measurements.put(Metric.OPS_MADE, ops / asked);
         }
         Double lag = load.clockLagMillis().get(CLOCK_LAG_QUANTILE);
         // The bench measures its own event loop, which is more accurate than our thread.
-        if (lag != null && !findings.metrics().containsKey(Metric.CLOCK_LAG_P99.label())) {
+        if (lag != null && !result.metrics().containsKey(Metric.CLOCK_LAG_P99.label())) {
             measurements.put(Metric.CLOCK_LAG_P99, lag);
         }
         if (load.seconds() > 0) {
@@ -143,17 +164,17 @@ public record WatchedTest(HarnessOutcome outcome, Optional<MachineLoad> conditio
             measurements.put(Metric.DISTURBED, load.disturbedShare());
         }
         boolean hasWarning =
-                findings.warnings().stream().anyMatch(warning -> warning.kind() == CellWarning.Kind.BUSY_MACHINE);
+                result.warnings().stream().anyMatch(warning -> warning.kind() == CellWarning.Kind.BUSY_MACHINE);
         List<CellWarning> warnings = load.isDisturbed() && !hasWarning
                 ? List.of(new CellWarning(CellWarning.Kind.BUSY_MACHINE, load.describe()))
                 : List.of();
-        return findings.with(measurements, warnings);
+        return result.with(measurements, warnings);
     }
 
     /** Computing takes no virtual time, so this says how much of it there was. */
-    private static Findings add(Findings findings, Tracer.Report test, Cell cell) {
+    private static CellResult add(CellResult result, Tracer.Report test, Cell cell) {
         Map<Metric, Double> measurements = new EnumMap<>(Metric.class);
-        Double ops = findings.metrics().get(Metric.OPS.label());
+        Double ops = result.metrics().get(Metric.OPS.label());
         if (ops != null && ops > 0 && test.nodeSeconds() > 0) {
             measurements.put(Metric.CPU_PER_OP, test.nodeSeconds() * 1000 / ops);
         }
@@ -166,6 +187,6 @@ public record WatchedTest(HarnessOutcome outcome, Optional<MachineLoad> conditio
                     test.firstCause())));
         }
         NodeCpu.warning(test.busiestSecond()).map(CellWarning::other).ifPresent(warnings::add);
-        return findings.with(measurements, warnings);
+        return result.with(measurements, warnings);
     }
 }

@@ -8,8 +8,7 @@ import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.remark.MalformedReplies;
-import dev.glomers.runner.results.EdnMap;
-import dev.glomers.runner.results.FindingsBuilder;
+import dev.glomers.runner.results.HarnessFailure;
 import dev.glomers.wire.Json;
 import java.nio.file.Path;
 import java.util.List;
@@ -110,10 +109,7 @@ record Crash(Kind kind, List<String> found, List<String> rest) {
             case NODE_DIED -> death(Integer.parseInt(found.get(1)), logs);
             case NOT_STARTED ->
                 notStarted(found.get(0), found.get(1), logs.context().executable());
-            case NO_INIT ->
-                logs.isMuted(node())
-                        ? ""
-                        : Advice.more(logs.silence(node()).text(), logs.nodes().place(node()));
+            case NO_INIT -> logs.isMuted(node()) ? "" : logs.silence(node()).text();
             case OTHER_THAN_INIT_OK, REFUSED -> {
                 String request = logs.harness().has(HarnessLog.Fact.BEGUN) ? "the first request" : "init";
                 Advice refusal = new Advice(
@@ -141,8 +137,7 @@ record Crash(Kind kind, List<String> found, List<String> rest) {
                 lastLine.isEmpty() ? lastLineOfStderr() : lastLine,
                 status == 0 ? logs.longestMessage(node()) : 0);
         Advice why = end.crash(hasPrinted ? "" : suspicion(status, logs), hasPrinted);
-        return Advice.more(
-                why.after("Node " + node() + " ").text(), logs.nodes().place(node()));
+        return why.after("Node " + node() + " ").text();
     }
 
     /** A sentence on why a program that never answered can't run; may be empty. */
@@ -166,7 +161,7 @@ record Crash(Kind kind, List<String> found, List<String> rest) {
     private static String notStarted(String program, String why, Optional<Path> executable) {
         // Maelstrom uses the whole path of a node, but only the names of its own tools.
         return program.contains("/")
-                ? FindingsBuilder.machineLimit(why)
+                ? HarnessFailure.machineLimit(why)
                         .orElseGet(() -> "The nodes could not be started: "
                                 + NodeProgram.launchFailure(program, why, executable) + ".")
                 : HarnessLog.missing(program);

@@ -2,7 +2,7 @@ package dev.glomers.runner.storereader;
 
 import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.advice.Warning.Kind;
-import dev.glomers.runner.results.FindingsBuilder;
+import dev.glomers.runner.results.HarnessFailure;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -226,7 +226,7 @@ final class HarnessLog {
         if (command.matches()) {
             return Optional.of(missing(command.group(1)));
         }
-        return OF_HARNESS.matcher(line).matches() ? FindingsBuilder.machineLimit(line) : Optional.empty();
+        return OF_HARNESS.matcher(line).matches() ? HarnessFailure.machineLimit(line) : Optional.empty();
     }
 
     /** For a program that the harness starts by its name. */

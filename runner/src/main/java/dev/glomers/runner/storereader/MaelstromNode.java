@@ -11,7 +11,6 @@ import dev.glomers.bench.store.NetJournal.Sent;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.edn.Keyword;
-import dev.glomers.runner.results.TestContext;
 import dev.glomers.wire.Message;
 import java.time.Duration;
 import java.util.List;

@@ -9,8 +9,6 @@ import dev.glomers.checkers.advice.Cut;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.edn.Tagged;
-import dev.glomers.runner.results.EdnMap;
-import dev.glomers.runner.results.FailureCauses;
 import dev.glomers.wire.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -136,7 +134,6 @@ record MutedNode(String node, double seconds, Advice mistake, Optional<Answer> a
 
     /** @param when " after 3.2 s", or nothing */
     String describe(String when) {
-        return Advice.more(
-                mistake.after("Node " + node + " was muted" + when + ": ").text(), FailureCauses.MUTING_CONSEQUENCE);
+        return mistake.after("Node " + node + " was muted" + when + ": ").text();
     }
 }

@@ -6,6 +6,7 @@ import dev.glomers.bench.check.StoredHistory;
 import dev.glomers.bench.check.StoredOptions;
 import dev.glomers.bench.check.StoredSpacetime;
 import dev.glomers.bench.definition.WorkloadLoader;
+import dev.glomers.bench.explain.VerdictText;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.picture.Spacetime;
 import dev.glomers.bench.session.Session;
@@ -18,9 +19,8 @@ import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.CellWarning.Kind;
-import dev.glomers.runner.results.EdnMap;
-import dev.glomers.runner.results.Findings;
-import dev.glomers.runner.results.FindingsBuilder;
+import dev.glomers.runner.results.CellResult;
+import dev.glomers.runner.results.HarnessFailure;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,8 +44,8 @@ public final class SecondOpinion {
     private SecondOpinion() {}
 
     /** Whether what stopped the harness may not stop our checkers: no memory, no graphviz, a crash in its analysis. */
-    public static boolean isWanted(Findings findings, Optional<Path> store) {
-        return switch (findings.status()) {
+    public static boolean isWanted(CellResult result, Optional<Path> store) {
+        return switch (result.status()) {
             case OUT_OF_MEMORY -> true;
             case UNKNOWN ->
                 store.map(each -> each.resolve("results.edn"))
@@ -67,10 +67,10 @@ public final class SecondOpinion {
     }
 
     /** Adds our verdict to the explanation, if there is a history. */
-    public static Findings beside(Findings findings, Optional<Path> store) {
+    public static CellResult beside(CellResult result, Optional<Path> store) {
         Optional<Path> directory = store.filter(each -> StoreFile.history(each).isPresent());
         if (directory.isEmpty()) {
-            return findings;
+            return result;
         }
         String ours;
         try {
@@ -80,7 +80,7 @@ public final class SecondOpinion {
                         String said = verdict.isPresent()
                                 ? describe(verdict.get(), directory.get())
                                 : "none, since jepsen.log does not say what the workload was.";
-                        boolean isTold = findings.status() == CellStatus.UNKNOWN
+                        boolean isTold = result.status() == CellStatus.UNKNOWN
                                 && verdict.stream().anyMatch(same -> same.validity() == Validity.UNKNOWN);
                         return isTold ? "" : said;
                     },
@@ -89,13 +89,13 @@ public final class SecondOpinion {
             ours = "none, since the history can't be read: " + e.getMessage() + ".";
         }
         if (ours.isEmpty()) {
-            return findings;
+            return result;
         }
-        return findings.with(
-                findings.status(),
-                findings.explanation()
+        return result.with(new HarnessFailure(
+                result.status(),
+                result.explanation()
                         + " The history is kept: glomers check can judge it. A second opinion from Glomers' checkers"
-                        + " (" + JUDGE + "): " + ours);
+                        + " (" + JUDGE + "): " + ours));
     }
 
     /** The history of a store with its test's options. Empty if it can't be read, or does not fit into memory. */
@@ -128,41 +128,37 @@ public final class SecondOpinion {
     }
 
     /** Adds a warning if our verdict differs from the harness's, or if there is none. */
-    public static Findings whereItDiffers(Findings findings, Path store, Optional<History> history) {
+    public static CellResult whereItDiffers(CellResult result, Path store, Optional<History> history) {
         if (history.isEmpty()) {
             // Another warning already says why a history can't be read.
             return notJudged(
-                    findings, StoreFile.history(store).isEmpty() ? "there is no history" : "the history can't be read");
+                    result, StoreFile.history(store).isEmpty() ? "there is no history" : "the history can't be read");
         }
         try {
             return MemoryErrors.orElse(
-                    () -> compared(findings, store, StoredHistory.of(store, history.get())),
-                    notJudged(findings, "the history does not fit into memory"));
+                    () -> compared(result, store, StoredHistory.of(store, history.get())),
+                    notJudged(result, "the history does not fit into memory"));
         } catch (IOException | RuntimeException e) {
-            return notJudged(findings, JUDGE + " failed with " + e);
+            return notJudged(result, JUDGE + " failed with " + e);
         }
     }
 
-    private static Findings compared(Findings findings, Path store, StoredHistory history) throws IOException {
+    private static CellResult compared(CellResult result, Path store, StoredHistory history) throws IOException {
         Optional<Verdict> ours = verdict(history);
         if (ours.isEmpty()) {
-            return notJudged(findings, "no jepsen.log or test.jepsen says what the workload was");
+            return notJudged(result, "no jepsen.log or test.jepsen says what the workload was");
         }
-        return said(ours.get().validity()).equals(findings.status().label())
-                ? findings
-                : findings.with(
-                        Map.of(),
-                        List.of(new CellWarning(
-                                Kind.OTHER_VERDICT,
-                                "Glomers' checkers reach a different verdict (" + JUDGE + "): "
-                                        + describe(ours.get(), store)
-                                        + " The harness said "
-                                        + findings.status().label() + ".")));
+        Validity theirs = result.test().verdict().orElseThrow().validity();
+        return ours.get().validity() == theirs
+                ? result
+                : result.with(new CellWarning(
+                        Kind.OTHER_VERDICT,
+                        "Glomers' checkers reach a different verdict (" + JUDGE + "): " + describe(ours.get(), store)
+                                + " The harness said " + said(theirs) + "."));
     }
 
-    private static Findings notJudged(Findings findings, String why) {
-        return findings.with(
-                Map.of(), List.of(new CellWarning(Kind.NOT_JUDGED, "No verdict from Glomers' checkers: " + why + ".")));
+    private static CellResult notJudged(CellResult result, String why) {
+        return result.with(new CellWarning(Kind.NOT_JUDGED, "No verdict from Glomers' checkers: " + why + "."));
     }
 
     /** Empty if the store does not have the test's options. */
@@ -175,7 +171,7 @@ public final class SecondOpinion {
     /** Writes the verdict to its file, and returns it in words. */
     private static String describe(Verdict verdict, Path store) throws IOException {
         StoreFile.write(store.resolve("second-opinion.edn"), verdict.explain() + "\n");
-        String why = FindingsBuilder.explain(verdict);
+        String why = CellResult.joined(VerdictText.of(verdict, Optional.empty(), List.of(), false));
         return said(verdict.validity()) + (why.isEmpty() ? "." : ". " + why);
     }
 
@@ -226,7 +222,7 @@ public final class SecondOpinion {
                 run.get().writeInto(store);
             }
         } catch (IOException | RuntimeException e) {
-            // The findings report problems with the store.
+            // The warnings report problems with the store.
         }
     }
 }

@@ -1,14 +1,17 @@
 package dev.glomers.runner.storereader;
 
+import dev.glomers.bench.basis.StoredBasis;
 import dev.glomers.bench.check.MemoryErrors;
 import dev.glomers.bench.check.StoredSpacetime;
+import dev.glomers.bench.explain.Explanation;
+import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.bench.screen.ExitCodes;
-import dev.glomers.bench.session.EvidenceGap;
-import dev.glomers.bench.session.NodeActivity;
+import dev.glomers.bench.session.AssertionCoverage;
 import dev.glomers.bench.session.TestEvidence;
-import dev.glomers.bench.sim.PeerTraffic;
-import dev.glomers.bench.store.WarningsFile;
+import dev.glomers.bench.session.TestMetrics;
+import dev.glomers.bench.session.TestResult;
+import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Cut;
 import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.edn.Edn;
@@ -18,41 +21,39 @@ import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.picture.Scene;
 import dev.glomers.checkers.remark.HistoryWarnings;
-import dev.glomers.runner.archive.CellDetail;
+import dev.glomers.checkers.remark.UnsentValues;
+import dev.glomers.checkers.stored.StoredResults;
 import dev.glomers.runner.archive.CellStatus;
-import dev.glomers.runner.archive.CellWarning;
-import dev.glomers.runner.archive.CellWarning.Kind;
-import dev.glomers.runner.results.EdnMap;
-import dev.glomers.runner.results.Findings;
-import dev.glomers.runner.results.FindingsBuilder;
-import dev.glomers.runner.results.LoggedCauses;
+import dev.glomers.runner.results.CellResult;
+import dev.glomers.runner.results.HarnessFailure;
 import dev.glomers.runner.results.NodeLogs;
-import dev.glomers.runner.results.TestContext;
-import dev.glomers.runner.results.TestObservations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
- * Reads the store of a test that ran in another process: on Maelstrom, on a bench in a container, or before it was
- * imported. It returns findings even if files are missing or damaged.
+ * Turns the store of a test that ran in another process into a {@link TestResult}: on Maelstrom, or before it was
+ * imported or archived. It returns a result even if files are missing or damaged.
  */
 public final class StoreReader {
     private static final int MAX_ARGUMENT_PROBLEM = 300;
 
     private final Optional<Path> store;
     private final Path console;
+    private final TestContext context;
     private final HarnessLog log;
     private final Optional<History> history;
-    private final TestObservations observed;
+    private final Optional<Scene> scene;
+    private final NodeLogs nodeLogs;
+    private final LogAnalysis analysis;
     private String historyProblem = "";
-    private EdnMap results = EdnMap.of(null);
-    private FindingsBuilder builder;
 
     public StoreReader(Optional<Path> store, Path console) {
         this(store, console, TestContext.NONE);
@@ -64,12 +65,10 @@ public final class StoreReader {
         this.log = new HarnessLog(store.map(directory -> List.of(directory.resolve("jepsen.log"), console))
                 .orElse(List.of(console)));
         this.history = store.flatMap(StoreFile::history).flatMap(this::readHistory);
-        NodeLogs nodeLogs = new NodeLogs(store);
-        Optional<Scene> scene = history.map(ops -> TestLogs.scene(ops, store));
-        LoggedCauses logged = new LogAnalysis(new TestLogs(log, nodeLogs, store, scene, context)).causes();
-        List<Warning> events = store.flatMap(WarningsFile::read).orElseGet(log::warningsOfEarlierBench);
-        this.observed = new TestObservations(scene, events, nodeLogs, logged, context);
-        this.builder = new FindingsBuilder(observed, results, TestEvidence.NONE);
+        this.context = context;
+        this.nodeLogs = new NodeLogs(store);
+        this.scene = history.map(ops -> TestLogs.scene(ops, store));
+        this.analysis = new LogAnalysis(new TestLogs(log, nodeLogs, store, scene, context));
     }
 
     /** Empty if it can't be read. */
@@ -78,9 +77,11 @@ public final class StoreReader {
     }
 
     /** For a test that was killed at its time limit. */
-    public Findings timedOut(String explanation) {
+    public CellResult timedOut(String explanation) {
         // Threads of the harness may wait forever for one that ended without memory.
-        return isOutOfMemory() ? ranOutOfHeap() : findings(CellStatus.TIMED_OUT, waitingForNodes() + explanation);
+        return analysis.isOutOfMemory()
+                ? ranOutOfHeap()
+                : failed(CellStatus.TIMED_OUT, waitingForNodes() + explanation);
     }
 
     /**
@@ -96,188 +97,225 @@ public final class StoreReader {
     }
 
     /** For a test whose harness was killed because it used too much memory. */
-    public Findings outOfMemory(String whatHappened) {
-        return findings(CellStatus.OUT_OF_MEMORY, "Out of memory: " + whatHappened + ".");
+    public CellResult outOfMemory(String whatHappened) {
+        return failed(CellStatus.OUT_OF_MEMORY, "Out of memory: " + whatHappened + ".");
     }
 
-    /** The details for a cell's page, for runs of old versions that did not store them. */
-    public CellDetail detail() {
-        takeResults();
-        return builder.detail();
-    }
-
-    public Findings read(int exitCode) {
+    public CellResult read(int exitCode) {
         if (exitCode == ExitCodes.BAD_ARGUMENTS) {
             String why = Cut.at(LogEntry.firstLine(console).orElse("bad arguments"), MAX_ARGUMENT_PROBLEM);
-            return findings(CellStatus.CRASHED, FindingsBuilder.refusal(why));
+            return unchecked().with(HarnessFailure.refusal(why));
         }
         boolean isVerdict =
                 exitCode == ExitCodes.VALID || exitCode == ExitCodes.INVALID || exitCode == ExitCodes.UNKNOWN;
         Optional<Path> file = resultsFile();
         // A JVM without memory can also end with the exit code of an invalid test.
         boolean isDecided = isVerdict && exitCode != ExitCodes.UNKNOWN && file.isPresent();
-        if (!isDecided && isOutOfMemory()) {
+        if (!isDecided && analysis.isOutOfMemory()) {
             return ranOutOfHeap();
         }
         if (!isVerdict) {
-            return crashed(exitCode);
+            // Without a reason in the log, the console's last line says why, or its first if the test did not begin.
+            Optional<String> reason = log.reason()
+                    .or(() -> store.isPresent() ? LogEntry.lastLine(console) : LogEntry.firstLine(console))
+                    .map(line -> Cut.at(line, MAX_ARGUMENT_PROBLEM));
+            return endedEarly(HarnessFailure.crash(exitCode, reason));
         }
         return file.isPresent()
-                ? verdict(OptionalInt.of(exitCode), file.get())
-                : findings(
-                        CellStatus.UNREADABLE,
-                        "The harness ended with exit code " + exitCode + " and left no results.edn.");
+                ? checked(OptionalInt.of(exitCode), file.get())
+                : unreadable("The harness ended with exit code " + exitCode + " and left no results.edn.");
     }
 
-    /** For an imported test, whose exit code is unknown. */
-    public Findings left() {
+    /** For a test whose exit code is unknown. */
+    public CellResult left() {
         Optional<Path> file = resultsFile();
         if (file.isPresent()) {
-            return verdict(OptionalInt.empty(), file.get());
+            return checked(OptionalInt.empty(), file.get());
         }
-        if (isOutOfMemory()) {
+        if (analysis.isOutOfMemory()) {
             return ranOutOfHeap();
         }
-        Optional<String> why = builder.causes().first().or(log::reason);
-        return why.isPresent()
-                ? findings(CellStatus.CRASHED, why.get())
-                : findings(
-                        CellStatus.UNREADABLE,
-                        "There is no results.edn, and no reason in the log: the test was stopped, or had not ended"
-                                + " yet.");
+        String unknown =
+                "There is no results.edn, and no reason in the log: the test was stopped, or had not ended yet.";
+        return endedEarly(log.reason()
+                .map(reason -> new HarnessFailure(CellStatus.CRASHED, reason))
+                .orElse(new HarnessFailure(CellStatus.UNREADABLE, unknown)));
     }
 
-    private boolean isOutOfMemory() {
-        return log.has(HarnessLog.Fact.OUT_OF_MEMORY)
-                || observed.events().stream().anyMatch(warning -> warning.kind() == Warning.Kind.OUT_OF_MEMORY);
+    private CellResult ranOutOfHeap() {
+        return unchecked().with(HarnessFailure.outOfHeap(scene.isPresent()));
     }
 
-    private Findings ranOutOfHeap() {
-        takeResults();
-        addRemarks(CellStatus.OUT_OF_MEMORY);
-        return builder.outOfHeap();
+    private CellResult unreadable(String why) {
+        return failed(CellStatus.UNREADABLE, why);
     }
 
-    /** The findings if the harness crashed. Most often, a node is the cause. */
-    private Findings crashed(int exitCode) {
-        takeResults();
-        // Without a reason in the log, the console's last line says why, or its first if the test did not begin.
-        Optional<String> reason = log.reason()
-                .or(() -> store.isPresent() ? LogEntry.lastLine(console) : LogEntry.firstLine(console))
-                .map(line -> Cut.at(line, MAX_ARGUMENT_PROBLEM));
-        return findings(CellStatus.CRASHED, builder.explainCrash(exitCode, reason));
+    private CellResult failed(CellStatus status, String explanation) {
+        return unchecked().with(new HarnessFailure(status, explanation));
+    }
+
+    private CellResult unchecked() {
+        return CellResult.of(CellResult.unchecked(scene, warnings(EdnMap.of(null), TestEvidence.NONE)), nodeLogs);
+    }
+
+    /** Most often, a node is the reason why a harness ends without a verdict. */
+    private CellResult endedEarly(HarnessFailure otherwise) {
+        // What a test did not get to is no news if it ended early, so there are no warnings about its history.
+        TestResult test = CellResult.unchecked(scene, analysis.warnings(TestEvidence.NONE));
+        Optional<Warning> cause = test.warnings().stream()
+                .filter(warning -> warning.kind() != Warning.Kind.REAL_CLOCK)
+                .filter(warning -> warning.kind().compareTo(Warning.Kind.OTHER) < 0)
+                .findFirst();
+        if (cause.isEmpty()) {
+            return CellResult.of(test, nodeLogs).with(otherwise);
+        }
+        Explanation.Kind kind = switch (cause.get().kind()) {
+            case LATE_START -> Explanation.Kind.LATE_START;
+            case HANG -> Explanation.Kind.HANG;
+            default -> Explanation.Kind.CRASH;
+        };
+        return CellResult.of(test.with(List.of(explanation(kind, cause.get())), List.of()), nodeLogs);
+    }
+
+    private static Explanation explanation(Explanation.Kind kind, Warning warning) {
+        return new Explanation(kind, warning.node(), warning.text(), "", List.of());
     }
 
     /** @param exitCode empty if it is unknown */
-    private Findings verdict(OptionalInt exitCode, Path file) {
-        EdnMap read;
+    private CellResult checked(OptionalInt exitCode, Path file) {
+        EdnMap results;
         try {
-            read = EdnMap.of(Edn.read(file));
+            results = EdnMap.of(Edn.read(file));
         } catch (EdnException | IOException e) {
-            return findings(CellStatus.UNREADABLE, "results.edn can't be read: " + e.getMessage());
+            return unreadable("results.edn can't be read: " + e.getMessage());
         }
-        if (!read.has("valid?")) {
-            return findings(CellStatus.UNREADABLE, "results.edn holds no results: it has no :valid?");
+        if (!results.has("valid?")) {
+            return unreadable("results.edn holds no results: it has no :valid?");
         }
-        take(read);
-        CellStatus status = read.valid()
+        CellStatus said = results.valid()
                 .map(valid -> valid ? CellStatus.VALID : CellStatus.INVALID)
                 .orElse(CellStatus.UNKNOWN);
-        // The bench does not pass a valid test if evidence is missing, or if a fault never hit a node. Here, both are
-        // judged later.
-        boolean isInconclusive =
-                status == CellStatus.VALID && isOfBench() && exitCode.orElse(ExitCodes.VALID) == ExitCodes.UNKNOWN;
-        if (exitCode.isPresent() && !isInconclusive && status != status(exitCode.getAsInt())) {
-            return findings(
-                    CellStatus.UNREADABLE,
-                    "The exit code " + exitCode.getAsInt() + " says "
-                            + status(exitCode.getAsInt()).label() + ", but results.edn says " + status.label() + ".");
+        if (exitCode.isPresent() && said != status(exitCode.getAsInt())) {
+            return unreadable("The exit code " + exitCode.getAsInt() + " says "
+                    + status(exitCode.getAsInt()).label() + ", but results.edn says " + said.label() + ".");
         }
-        List<EvidenceGap> gaps = gaps(status);
-        if (gaps.isEmpty()) {
-            return findings(status, explanation());
-        }
-        addRemarks(status);
-        return builder.withGaps(status, gaps);
+        return CellResult.of(result(results, file.resolveSibling("")), nodeLogs);
     }
 
-    /**
-     * The evidence that is missing, if the checkers found no error. Our bench knows more than its logs show, so its
-     * results count.
-     */
-    private List<EvidenceGap> gaps(CellStatus status) {
-        if (TestEvidence.in(results.entries()).isPresent()) {
-            return TestEvidence.decisiveGaps(results.entries());
+    private TestResult result(EdnMap results, Path directory) {
+        History ops = history.orElse(new History(List.of()));
+        TestEvidence evidence = StoredEvidence.of(
+                results,
+                scene.orElseGet(() -> TestLogs.scene(ops, store)),
+                analysis.mutedNodes(),
+                analysis.nodesWithBadLines());
+        List<Warning> warnings = warnings(results, evidence);
+        List<Explanation> observed = new ArrayList<>();
+        warnings.stream()
+                .filter(warning -> warning.kind() == Warning.Kind.HANG)
+                .forEach(hang -> observed.add(explanation(Explanation.Kind.HANG, hang)));
+
+        Map<?, ?> checked = results.entries();
+        if (StoredEvidence.haveCheckersPassed(results)) {
+            evidence.explanation().ifPresent(observed::add);
+            observed.addAll(missedFaults(results, directory));
+        } else if (!results.valid().orElse(false)) {
+            Optional<String> missingTool = MissingTools.describe(results);
+            if (missingTool.isPresent()) {
+                observed.add(new Explanation(
+                        Explanation.Kind.CAUSE, missingTool.get() + MissingTools.written(results, store)));
+                checked = MissingTools.withoutErrors(results);
+            }
+            if (history.isPresent()) {
+                checked = isOfBench(results)
+                        ? checked
+                        : SecondOpinion.inOurWords(EdnMap.of(checked), directory, ops)
+                                .entries();
+                observed.addAll(causeAndStory(directory, checked, evidence));
+            }
         }
-        if (status != CellStatus.VALID) {
+        boolean isValid = results.valid().orElse(false) && observed.isEmpty();
+        return new TestResult(
+                scene,
+                Optional.of(StoredResults.verdict(checked, ops)),
+                observed,
+                warnings,
+                evidence,
+                TestMetrics.NONE.withCosts(
+                        isValid && context.hasLimits() ? StoredSpacetime.costsOfStore(directory) : List.of()),
+                AssertionCoverage.NONE,
+                isValid ? StoredBasis.read(directory, history) : Optional.empty(),
+                false);
+    }
+
+    private List<Explanation> missedFaults(EdnMap results, Path directory) {
+        // The bench names its faults in its results. A scenario replaces them by its own.
+        List<String> faults = isOfBench(results) && Files.notExists(directory.resolve("scenario.txt"))
+                ? results.map("bench").items("nemesis").stream()
+                        .map(EdnMap::name)
+                        .toList()
+                : context.faults();
+        return scene.stream()
+                .flatMap(known -> new FaultEffects(known.history()).missed(faults, nodeCount()).stream())
+                .map(Explanation::of)
+                .toList();
+    }
+
+    /** What the messages show about the first anomaly, and what happened to its value. */
+    private List<Explanation> causeAndStory(Path directory, Map<?, ?> results, TestEvidence evidence) {
+        // Nodes may have changed a value into another one, which then has no story.
+        if (UnsentValues.remark(history.orElseThrow()).isPresent()) {
             return List.of();
         }
-        // Maelstrom counts the messages between all nodes together, and does not see their sockets.
-        boolean isSilent = results.map("net").map("servers").number("msg-count").orElse(1) == 0;
-        PeerTraffic traffic = isSilent ? PeerTraffic.UNCERTAIN : PeerTraffic.SEEN;
-        NodeActivity activity = new NodeActivity(
-                builder.causes().mutedNodes(), builder.causes().nodesWithBadLines(), node -> traffic, 0);
-        Scene scene = observed.scene().orElseGet(() -> TestLogs.scene(new History(List.of()), store));
-        return TestEvidence.of(scene, activity, false).gaps();
-    }
-
-    private String explanation() {
-        EdnMap found = isOfBench() || results.valid().orElse(false) || store.isEmpty() || history.isEmpty()
-                ? results
-                : SecondOpinion.inOurWords(results, store.get(), history.get());
-        if (found.valid().orElse(false)) {
-            return "";
-        }
-        List<String> told = store.isPresent() && history.isPresent()
-                ? StoredSpacetime.stories(store.get(), found.entries(), history.get())
-                : List.of("", "");
-        return builder.explain(found, told.get(0), told.get(1), store);
+        List<String> told = StoredSpacetime.stories(directory, results, history.orElseThrow());
+        // The messages of a muted node are missing for that reason alone, so they show no other cause.
+        String cause = evidence.muted().isEmpty() ? told.get(0) : "";
+        return Stream.of(
+                        new Explanation(Explanation.Kind.CAUSE, cause),
+                        new Explanation(Explanation.Kind.STORY, told.get(1)))
+                .filter(each -> !each.text().isEmpty())
+                .toList();
     }
 
     private Optional<Path> resultsFile() {
         return store.map(directory -> directory.resolve("results.edn")).filter(Files::isRegularFile);
     }
 
-    /** Takes what there is, for a test without a verdict. */
-    private void takeResults() {
-        resultsFile().flatMap(StoreReader::parsed).ifPresent(this::take);
-    }
-
-    private void take(EdnMap read) {
-        results = read;
-        builder = new FindingsBuilder(
-                observed, read, TestEvidence.in(read.entries()).orElse(TestEvidence.NONE));
-    }
-
-    private boolean isOfBench() {
+    private static boolean isOfBench(EdnMap results) {
         return !results.map("bench").entries().isEmpty();
     }
 
-    private Findings findings(CellStatus status, String explanation) {
-        addRemarks(status);
-        return builder.build(status, explanation);
+    /** The largest integer if it is unknown. */
+    private int nodeCount() {
+        return scene.map(known -> known.nodes().size())
+                .filter(count -> count > 0)
+                .orElse(Integer.MAX_VALUE);
     }
 
-    private void addRemarks(CellStatus status) {
-        List<String> remarks = new ArrayList<>(List.of(historyProblem));
-        // What a test did not get to is no news if it ended early. Our bench has its remarks in the results.
-        if (status != CellStatus.CRASHED && !isOfBench() && history.isPresent()) {
-            remarks.addAll(HistoryWarnings.of(history.get()));
+    private List<Warning> warnings(EdnMap results, TestEvidence evidence) {
+        List<Warning> warnings = new ArrayList<>(analysis.warnings(evidence));
+        List<String> texts = new ArrayList<>(List.of(historyProblem));
+        // Our bench has its warnings about the history in the results.
+        if (!isOfBench(results) && history.isPresent()) {
+            texts.addAll(HistoryWarnings.of(history.get()));
             store.flatMap(directory -> SecondOpinion.history(directory, history))
-                    .ifPresent(stored -> remarks.addAll(stored.uncheckedAnomalies()));
+                    .ifPresent(stored -> texts.addAll(stored.uncheckedAnomalies()));
         }
-        results.map("bench").items("warnings").forEach(warning -> remarks.add(String.valueOf(warning)));
-        String busyMachine = busyMachine();
-        for (String remark : remarks) {
-            builder.addRemark(new CellWarning(remark.equals(busyMachine) ? Kind.BUSY_MACHINE : Kind.OTHER, remark));
+        results.map("bench").items("warnings").forEach(warning -> texts.add(String.valueOf(warning)));
+        String busyMachine = busyMachine(results.map("bench").map("machine"));
+        for (String text : texts) {
+            if (!text.isEmpty()
+                    && warnings.stream()
+                            .noneMatch(known -> Advice.sentence(known.text()).equals(Advice.sentence(text)))) {
+                warnings.add(new Warning(
+                        text.equals(busyMachine) ? Warning.Kind.BUSY_MACHINE : Warning.Kind.REMARK, "", text));
+            }
         }
+        return warnings;
     }
 
-    /**
-     * The warning with which our bench describes the load that it measured. Its results.edn has no kinds of warnings.
-     */
-    private String busyMachine() {
-        EdnMap load = results.map("bench").map("machine");
+    /** The warning with which our bench describes the load that it measured. Its results.edn has no kinds of warnings. */
+    private static String busyMachine(EdnMap load) {
         return new MachineLoad(
                         (int) load.number("seconds").orElse(0),
                         (int) load.number("disturbed-seconds").orElse(0),

@@ -7,7 +7,6 @@ import dev.glomers.checkers.advice.Cut;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.edn.Tagged;
-import dev.glomers.runner.results.EdnMap;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

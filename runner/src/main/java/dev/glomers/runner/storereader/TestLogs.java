@@ -8,7 +8,6 @@ import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.picture.Scene;
 import dev.glomers.runner.results.NodeLogs;
-import dev.glomers.runner.results.TestContext;
 import dev.glomers.wire.Json;
 import java.io.IOException;
 import java.nio.file.Path;

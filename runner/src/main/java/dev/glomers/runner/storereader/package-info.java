@@ -1,7 +1,6 @@
 /**
- * Parses what a harness in another process has left: results.edn, history.edn, jepsen.log and its console. That is
- * needed for the real Maelstrom, for a bench in a container, for imported stores and for old archives. The bench in
- * this JVM hands over typed results instead.
+ * Turns what a harness in another process has left into the result that the bench in this JVM returns: results.edn,
+ * history.edn, jepsen.log and its console. That is needed for the real Maelstrom, for imported stores and for archives.
  */
 @NullMarked
 package dev.glomers.runner.storereader;

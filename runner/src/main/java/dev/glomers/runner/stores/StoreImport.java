@@ -2,7 +2,6 @@ package dev.glomers.runner.stores;
 
 import static dev.glomers.runner.experiment.Cell.idOf;
 
-import dev.glomers.bench.basis.StoredBasis;
 import dev.glomers.bench.check.StoredHistory;
 import dev.glomers.bench.judgement.CheckReport;
 import dev.glomers.bench.judgement.CheckRequest;
@@ -23,7 +22,7 @@ import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.PackedStore;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunWriter;
-import dev.glomers.runner.results.Findings;
+import dev.glomers.runner.results.CellResult;
 import dev.glomers.runner.storereader.SecondOpinion;
 import dev.glomers.runner.storereader.StoreReader;
 import dev.glomers.runner.storereader.TestFacts;
@@ -195,24 +194,24 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
         copy(cell.store().folder(), directory).map(CellWarning::other).ifPresent(warnings::add);
         Path store = directory.resolve("store");
         StoreReader reader = new StoreReader(Optional.of(store), store.resolve("console.txt"));
-        Findings findings = judged(store, reader);
-        if (findings.status() == CellStatus.UNREADABLE && isLogJudged(store)) {
+        CellResult result = judged(store, reader);
+        if (result.status() == CellStatus.UNREADABLE && isLogJudged(store)) {
             reader = new StoreReader(Optional.of(store), store.resolve("console.txt"));
             String whose = "The test left only its log, so this is the verdict of glomers check on the ops in it.";
-            findings = reader.left().with(Map.of(), List.of(CellWarning.other(whose)));
+            result = reader.left().with(CellWarning.other(whose));
         }
         if (reader.history().isPresent()) {
             SecondOpinion.addPictures(store, reader.history());
         }
-        warnings.addAll(findings.warnings());
+        warnings.addAll(result.warnings());
         CellRecord record = new CellRecord(
                         id,
                         "",
                         cell.planned().parameters(),
-                        findings.status(),
-                        findings.missedEvidence().isPresent() ? Grade.MISSED : Grade.NONE,
-                        findings.missedEvidence().stream().toList(),
-                        findings.metrics(),
+                        result.status(),
+                        Grade.NONE,
+                        List.of(),
+                        result.metrics(),
                         null,
                         RunManifest.IMPORTED,
                         cell.facts().harness(),
@@ -220,17 +219,14 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
                         null,
                         startOf(cell.store(), cell.facts(), now),
                         cell.facts().duration(),
-                        findings.explanation(),
+                        result.explanation(),
                         warnings,
                         1)
-                .withBasis(
-                        findings.status() == CellStatus.VALID
-                                ? StoredBasis.read(store, reader.history())
-                                : Optional.empty());
+                .withBasis(result.test().basis());
         if (PackedStore.isFor(record)) {
             PackedStore.pack(store);
         }
-        writer.writeDetail(id, findings.detail());
+        writer.writeDetail(id, result.detail());
         writer.writeCell(record);
     }
 
@@ -274,19 +270,17 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
     }
 
     /** The harness's verdict, and ours if it differs or if there is none. */
-    private static Findings judged(Path store, StoreReader reader) {
-        Findings findings = reader.left();
-        if (findings.status().isVerdict()) {
-            return SecondOpinion.whereItDiffers(findings, store, reader.history());
+    private static CellResult judged(Path store, StoreReader reader) {
+        CellResult result = reader.left();
+        if (result.test().verdict().isPresent()) {
+            return SecondOpinion.whereItDiffers(result, store, reader.history());
         }
         try {
-            return SecondOpinion.beside(findings, Optional.of(store));
+            return SecondOpinion.beside(result, Optional.of(store));
         } catch (RuntimeException e) {
             // Import the other stores.
-            return findings.with(
-                    Map.of(),
-                    List.of(CellWarning.other(
-                            "Glomers' checkers (bench " + Session.version() + ") failed on this history: " + e)));
+            return result.with(CellWarning.other(
+                    "Glomers' checkers (bench " + Session.version() + ") failed on this history: " + e));
         }
     }
 

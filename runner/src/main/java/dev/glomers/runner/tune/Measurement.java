@@ -2,7 +2,7 @@ package dev.glomers.runner.tune;
 
 import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.experiment.Cell;
-import dev.glomers.runner.results.Findings;
+import dev.glomers.runner.results.CellResult;
 import dev.glomers.runner.run.CellTask;
 import dev.glomers.runner.run.Grading;
 import dev.glomers.runner.run.TestPool;
@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
 
@@ -42,10 +41,7 @@ record Measurement(boolean isMet, SortedMap<String, Double> metrics) {
 
     private static Measurement of(Cell cell, TestPool pool, Path directory) throws IOException, InterruptedException {
         Attempt attempt = Attempt.in(directory, cell.id(), "tune", Timing.limit(cell, pool.engine()));
-        Findings findings = pool.run(cell, CellTask.of(cell, 0), attempt)
-                .result(cell, attempt)
-                .findings();
-        boolean isMet = Grading.of(cell, findings, Optional.empty()).hasPassed(findings);
-        return new Measurement(isMet, findings.metrics());
+        CellResult result = pool.run(cell, CellTask.of(cell, 0), attempt).result(cell, attempt);
+        return new Measurement(Grading.of(cell.expectations(), result).hasPassed(), result.metrics());
     }
 }

@@ -290,7 +290,7 @@ final class ProblemsTest {
             """);
         assertRefused(START + "expectations: {verdict: vaild}\n", """
             x.yaml:4:25: expectations.verdict: found "vaild"; did you mean valid?
-                expected valid, invalid, unknown, crashed, timed-out or any
+                expected valid, invalid, unknown, hung, crashed, timed-out or any
             """);
     }
 

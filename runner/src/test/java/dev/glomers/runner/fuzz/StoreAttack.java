@@ -1,7 +1,7 @@
 package dev.glomers.runner.fuzz;
 
 import dev.glomers.runner.archive.CellWarning;
-import dev.glomers.runner.results.Findings;
+import dev.glomers.runner.results.CellResult;
 import dev.glomers.runner.storereader.StoreReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -39,10 +39,10 @@ final class StoreAttack {
         }
         Path console = store.resolve("jepsen.log");
         check(new StoreReader(Optional.of(store), console).read(exitCode(parts.get(0))));
-        new StoreReader(Optional.of(store), console).detail();
+        new StoreReader(Optional.of(store), console).left().detail();
     }
 
-    private static void check(Findings findings) {
+    private static void check(CellResult findings) {
         int length = findings.explanation().length()
                 + CellWarning.texts(findings.warnings()).stream()
                         .mapToInt(String::length)

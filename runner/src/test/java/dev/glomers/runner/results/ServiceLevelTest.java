@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,7 +62,8 @@ final class ServiceLevelTest {
         String text = String.join("\n", lines.stream().map(Map.Entry::getValue).toList());
         History history = HistoryFile.read(new StringReader(text), "history.edn");
         Scene scene = new Scene("", "", List.of("n0", "n1"), clients, List.of(), history);
-        return MetricsReader.of(Map.of(), scene).getOrDefault(metric.label(), MISSING);
+        return MetricsReader.of(CellResult.unchecked(Optional.of(scene), List.of()))
+                .getOrDefault(metric.label(), MISSING);
     }
 
     @Test

@@ -4,10 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.nemesis.FaultEffects;
+import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.runner.archive.Archive;
-import dev.glomers.runner.archive.CellDetail;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
@@ -20,7 +19,7 @@ import dev.glomers.runner.engine.HarnessOutcome;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
 import dev.glomers.runner.experiment.Limit;
-import dev.glomers.runner.results.Findings;
+import dev.glomers.runner.results.CellResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -131,8 +130,11 @@ final class DisturbedCellIT {
 
     @Test
     void aNodeThatWasLateToBeginIsNotJudgedAndOneThatSaidSomethingElseIs() {
-        Function<Boolean, Findings> crash = isLateStart -> new Findings(
-                CellStatus.CRASHED, new TreeMap<>(), "?", List.of(), CellDetail.NONE, FaultEffects.NONE, isLateStart);
+        Function<Boolean, CellResult> crash = isLateStart -> {
+            Explanation why = new Explanation(isLateStart ? Explanation.Kind.LATE_START : Explanation.Kind.CRASH, "?");
+            return CellResult.of(
+                    CellResult.unchecked(Optional.empty(), List.of()).with(List.of(why), List.of()));
+        };
 
         Optional<MachineLoad> busy =
                 Optional.of(new MachineLoad(9, 9, 0.9, 2, new TreeMap<>(), new MachineLoad.Starvation(0, 0)));

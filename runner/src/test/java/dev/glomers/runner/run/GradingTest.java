@@ -1,17 +1,23 @@
 package dev.glomers.runner.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.nemesis.FaultEffects;
+import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.process.load.MachineLoad;
-import dev.glomers.runner.archive.CellDetail;
+import dev.glomers.bench.session.TestResult;
+import dev.glomers.checkers.Validity;
+import dev.glomers.checkers.Verdict;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
 import dev.glomers.runner.experiment.Limit;
-import dev.glomers.runner.results.Findings;
+import dev.glomers.runner.results.CellResult;
+import dev.glomers.runner.results.HarnessFailure;
+import dev.glomers.runner.results.NodeLogs;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,10 +48,33 @@ final class GradingTest {
         return new Expectation.Figure(metric, Limit.parse(text, metric).orElseThrow());
     }
 
+    private static CellResult valid(Map<String, Double> figures, String... costs) {
+        TestResult test = CellResult.unchecked(Optional.empty(), List.of())
+                .withAnalysis(Verdict.of(Validity.VALID), List.of(costs), Optional.empty());
+        return new CellResult(
+                test, Optional.empty(), new NodeLogs(Optional.empty()), () -> new TreeMap<>(figures), List.of());
+    }
+
     private static String explanation(CellStatus status, String why, Map<String, Double> figures) {
-        Findings findings =
-                new Findings(status, new TreeMap<>(figures), why, List.of(), CellDetail.NONE, FaultEffects.NONE, false);
-        return Grading.of(CELL, findings, Optional.empty()).explanation();
+        CellResult result =
+                status == CellStatus.VALID ? valid(figures) : valid(figures).with(new HarnessFailure(status, why));
+        return Grading.of(CELL.expectations(), result).explanation();
+    }
+
+    private static Grading ofHang(Validity validity, CellStatus expected) {
+        TestResult test = CellResult.unchecked(Optional.empty(), List.of())
+                .withAnalysis(Verdict.of(validity), List.of(), Optional.empty())
+                .with(List.of(new Explanation(Explanation.Kind.HANG, "Node n0 hangs.")), List.of());
+        return Grading.of(List.of(new Expectation.Verdict(expected)), CellResult.of(test));
+    }
+
+    @Test
+    void aHangNeverPassesAsValidButMayBeExpectedByItsVerdict() {
+        assertFalse(ofHang(Validity.VALID, CellStatus.VALID).hasPassed());
+        assertEquals("hung", ofHang(Validity.VALID, CellStatus.VALID).failureName());
+        assertTrue(ofHang(Validity.VALID, CellStatus.HUNG).hasPassed());
+        assertTrue(ofHang(Validity.UNKNOWN, CellStatus.UNKNOWN).hasPassed());
+        assertFalse(ofHang(Validity.UNKNOWN, CellStatus.INVALID).hasPassed());
     }
 
     @Test
@@ -70,29 +99,24 @@ final class GradingTest {
 
     @Test
     void aMissedLimitComesWithWhatTheTestSpentMostOn() {
-        List<String> costs = List.of("62 % of the messages between nodes are gossip.");
+        String cost = "62 % of the messages between nodes are gossip.";
+        List<Expectation> limit = List.of(limit(Metric.MSGS_PER_OP, "< 30"));
         assertEquals(
-                "msgs-per-op is 31, expected < 30. 62 % of the messages between nodes are gossip.",
-                onBusyMachine(load(0, Map.of(), 0), "msgs-per-op", 31)
-                        .with(() -> costs)
-                        .explanation());
+                "msgs-per-op is 31, expected < 30. " + cost,
+                Grading.of(limit, valid(Map.of("msgs-per-op", 31.0), cost)).explanation());
         assertEquals(
-                "",
-                onBusyMachine(load(0, Map.of(), 0), "msgs-per-op", 29)
-                        .with(() -> costs)
-                        .explanation());
+                "", Grading.of(limit, valid(Map.of("msgs-per-op", 29.0), cost)).explanation());
     }
 
     @Test
     void aLimitOnTheRecoveryNeedsFaults() {
         Cell cell = Cells.of("a", "broadcast", Map.of(), limit(Metric.RECOVERS, "< 2 s"));
-        Findings findings = new Findings(
-                CellStatus.VALID, new TreeMap<>(), "", List.of(), CellDetail.NONE, FaultEffects.NONE, false);
+
         assertEquals(
                 "There is no value for recovers because there was nothing to recover from; add when:"
                         + " {nemesis: partition}, or the"
                         + " faults that you test, to the limit.",
-                Grading.of(cell, findings, Optional.empty()).explanation());
+                Grading.of(cell, valid(Map.of()), Optional.empty()).explanation());
     }
 
     /** On a machine where other programs use half of the cores, and threads wake up this late. */
@@ -109,9 +133,8 @@ final class GradingTest {
         SortedMap<String, Double> figures = new TreeMap<>(
                 Map.of("msgs-per-op", 1.0, "stable-latency.p50", 1.0, "stable-latency.max", 1.0, "lost-count", 0.0));
         figures.put(metric, figure);
-        Findings findings =
-                new Findings(CellStatus.VALID, figures, "", List.of(), CellDetail.NONE, FaultEffects.NONE, false);
-        return Grading.of(SLOW, findings, Optional.of(load));
+
+        return Grading.of(SLOW, valid(figures), Optional.of(load));
     }
 
     private static Grade busy(double usualMillis, int starvedSeconds, String metric, double figure) {

@@ -3,7 +3,7 @@ package dev.glomers.runner.storereader;
 import dev.glomers.bench.commandline.Version;
 import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Golden;
-import dev.glomers.runner.results.Findings;
+import dev.glomers.runner.results.CellResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,7 +44,7 @@ final class BrokenOnMaelstromIT {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private Findings read(String name) throws IOException {
+    private CellResult read(String name) throws IOException {
         Path store = STORES.resolve(name);
         Path copy = Files.createDirectories(home.resolve("stores").resolve(name));
         try (Stream<Path> files = Files.walk(store)) {
@@ -67,7 +67,7 @@ final class BrokenOnMaelstromIT {
         }
         int exitCode = Integer.parseInt(Files.readString(store.resolve("exit")).strip());
         Optional<Path> read = Optional.of(copy);
-        Findings findings = new StoreReader(read, copy.resolve("console.txt")).read(exitCode);
+        CellResult findings = new StoreReader(read, copy.resolve("console.txt")).read(exitCode);
         return SecondOpinion.isWanted(findings, read) ? SecondOpinion.beside(findings, read) : findings;
     }
 
@@ -83,7 +83,7 @@ final class BrokenOnMaelstromIT {
         try (Stream<Path> folders = Files.list(STORES)) {
             for (Path folder : folders.filter(Files::isDirectory).sorted().toList()) {
                 String name = String.valueOf(folder.getFileName());
-                Findings findings = read(name);
+                CellResult findings = read(name);
                 String words = findings.explanation().isEmpty()
                         ? String.join("<br>", CellWarning.texts(findings.warnings()))
                         : findings.explanation();

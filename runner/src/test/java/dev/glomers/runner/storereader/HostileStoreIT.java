@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
-import dev.glomers.runner.results.Findings;
+import dev.glomers.runner.results.CellResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,7 +21,7 @@ final class HostileStoreIT {
     @TempDir
     private Path folder = Path.of("");
 
-    private Findings read(int exitCode) {
+    private CellResult read(int exitCode) {
         return new StoreReader(Optional.of(folder), folder.resolve("console.txt")).read(exitCode);
     }
 
@@ -42,7 +42,7 @@ final class HostileStoreIT {
         }
         write("jepsen.log", log.toString());
 
-        Findings findings = read(0);
+        CellResult findings = read(0);
 
         assertEquals(CellStatus.VALID, findings.status());
         assertEquals(100, findings.warnings().size());
@@ -63,7 +63,7 @@ final class HostileStoreIT {
                 "{:valid? false, :workload {:valid? false, :anomaly-types [" + names + "]}, :stats {:by-f {"
                         + names.toString().replaceAll("(:\\S+) ", "$1 {:count 1} ") + "}}}");
 
-        Findings findings = read(1);
+        CellResult findings = read(1);
 
         assertEquals(CellStatus.INVALID, findings.status());
         assertTrue(
@@ -92,7 +92,7 @@ final class HostileStoreIT {
         write("results.edn", "{:valid? true}");
         write("history.edn", "{:index 0, :time 5, :type :invoke, :process 0, :f :read, :value " + "[".repeat(5_000));
 
-        Findings findings = read(0);
+        CellResult findings = read(0);
 
         assertEquals(CellStatus.VALID, findings.status());
         assertEquals(
@@ -105,7 +105,7 @@ final class HostileStoreIT {
     void resultsNestedBeyondTheLimitAreUnreadableAndTheExplanationNamesFileAndLimit() throws IOException {
         write("results.edn", "{:valid? " + "{:a ".repeat(100_000));
 
-        Findings findings = read(0);
+        CellResult findings = read(0);
 
         assertEquals(CellStatus.UNREADABLE, findings.status());
         assertTrue(findings.explanation().contains("results.edn"), findings.explanation());
@@ -116,7 +116,7 @@ final class HostileStoreIT {
     void anEndlessLineOnTheConsoleIsCut() throws IOException {
         Files.write(folder.resolve("console.txt"), "x".repeat(20_000_000).getBytes(StandardCharsets.UTF_8));
 
-        Findings findings = new StoreReader(Optional.empty(), folder.resolve("console.txt")).read(254);
+        CellResult findings = new StoreReader(Optional.empty(), folder.resolve("console.txt")).read(254);
 
         assertEquals("The harness refused its arguments: " + "x".repeat(300) + "…", findings.explanation());
     }

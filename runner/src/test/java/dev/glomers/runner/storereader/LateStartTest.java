@@ -10,8 +10,7 @@ import dev.glomers.bench.store.NetJournal.Sent;
 import dev.glomers.bench.store.WarningsFile;
 import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.edn.Keyword;
-import dev.glomers.runner.results.Findings;
-import dev.glomers.runner.results.TestContext;
+import dev.glomers.runner.results.CellResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,7 +43,8 @@ final class LateStartTest {
     private static String said(boolean isOurs, Optional<MachineLoad> load, Optional<Panic> panic, Sent... sent) {
         List<Sent> journal = new ArrayList<>(List.of(INIT));
         Collections.addAll(journal, sent);
-        Warning why = new MaelstromNode("n0", journal, panic, "up", new TestContext(Optional.empty(), isOurs, load))
+        Warning why = new MaelstromNode(
+                        "n0", journal, panic, "up", new TestContext(Optional.empty(), isOurs, load, List.of(), false))
                 .explain();
         return why.kind() + ": " + why.text();
     }
@@ -85,15 +85,10 @@ final class LateStartTest {
 
     @ParameterizedTest
     @CsvSource({"LATE_START, true", "CRASH, false"})
-    void onTheBenchABusyMachineExplainsOnlySlowNodes(Warning.Kind kind, boolean isLateStart) throws IOException {
+    void aStoreOfTheBenchTellsALateStartFromACrash(Warning.Kind kind, boolean isLateStart) throws IOException {
         WarningsFile.add(folder, new Warning(kind, "n0", "Node n0 did not answer init"));
-        Findings findings = new StoreReader(
-                        Optional.of(folder),
-                        folder.resolve("console.txt"),
-                        new TestContext(Optional.empty(), false, BUSY))
-                .read(255);
+        CellResult findings = new StoreReader(Optional.of(folder), folder.resolve("console.txt")).left();
 
         assertEquals(isLateStart, findings.isLateStart(), findings.explanation());
-        assertEquals(isLateStart, findings.explanation().contains("other programs used 1.9 of 2 cores"));
     }
 }

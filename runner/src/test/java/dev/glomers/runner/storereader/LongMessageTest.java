@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.glomers.bench.process.NodeEnd;
 import dev.glomers.runner.results.NodeLogs;
-import dev.glomers.runner.results.TestContext;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.commandline.Version;
 import dev.glomers.runner.archive.CellStatus;
-import dev.glomers.runner.results.Findings;
+import dev.glomers.runner.results.CellResult;
+import dev.glomers.runner.results.HarnessFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,12 +19,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** What our checkers say where the harness could not. */
 final class SecondOpinionTest {
     private static final String JUDGE = "bench " + Version.number();
-    private static final Findings OUT_OF_MEMORY = Findings.of(CellStatus.OUT_OF_MEMORY, "It ran out.");
+    private static final CellResult OUT_OF_MEMORY =
+            CellResult.of(new HarnessFailure(CellStatus.OUT_OF_MEMORY, "It ran out."));
 
     @TempDir
     private Path folder = Path.of("");
 
-    private Findings beside(String workload, String availability) {
+    private CellResult beside(String workload, String availability) {
         try {
             Files.writeString(folder.resolve("jepsen.log"), """
                 2026-11-30 20:00:04,858{GMT}\tINFO\t[jepsen test runner] jepsen.core: Running test:
@@ -54,7 +56,7 @@ final class SecondOpinionTest {
     void itIsReportedAndStoredWithoutChangingTheStatus() throws IOException {
         history("a");
 
-        Findings findings = beside("echo", "");
+        CellResult findings = beside("echo", "");
 
         assertEquals(CellStatus.OUT_OF_MEMORY, findings.status());
         assertEquals(
@@ -98,7 +100,7 @@ final class SecondOpinionTest {
 
     private boolean isWanted(String results) throws IOException {
         Files.writeString(folder.resolve("results.edn"), results);
-        Findings unknown = Findings.of(CellStatus.UNKNOWN, "The checker failed.");
+        CellResult unknown = CellResult.of(new HarnessFailure(CellStatus.UNKNOWN, "The checker failed."));
         return SecondOpinion.isWanted(unknown, Optional.of(folder));
     }
 

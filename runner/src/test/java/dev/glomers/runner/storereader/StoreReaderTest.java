@@ -14,8 +14,7 @@ import dev.glomers.runner.archive.CellDetail;
 import dev.glomers.runner.archive.CellDetail.TimeSeries;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
-import dev.glomers.runner.results.Findings;
-import dev.glomers.runner.results.TestContext;
+import dev.glomers.runner.results.CellResult;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -31,7 +30,7 @@ final class StoreReaderTest {
     @TempDir
     private Path folder = Path.of("");
 
-    private static Findings read(String store, int exitCode) throws URISyntaxException {
+    private static CellResult read(String store, int exitCode) throws URISyntaxException {
         Path directory = Path.of(Objects.requireNonNull(StoreReaderTest.class.getResource("/stores/" + store))
                 .toURI());
         return new StoreReader(Optional.of(directory), directory.resolve("console.txt")).read(exitCode);
@@ -39,17 +38,17 @@ final class StoreReaderTest {
 
     @Test
     void serviceIsMeasuredInAStoreOfMaelstrom() throws Exception {
-        Findings healthy = read("broadcast-lost", 1);
+        CellResult healthy = read("broadcast-lost", 1);
         assertEquals(0.0, healthy.metrics().get("downtime"), "the wait for the final reads is no outage");
         assertEquals(50, healthy.metrics().getOrDefault("throughput", 0.0), 3);
 
-        Findings stuck = read("broadcast-never-answers-read", 1);
+        CellResult stuck = read("broadcast-never-answers-read", 1);
         assertEquals(5000, stuck.metrics().getOrDefault("longest-outage", 0.0), 100);
     }
 
     @Test
     void lostElementsAreCountedAndNamed() throws Exception {
-        Findings findings = read("broadcast-lost", 1);
+        CellResult findings = read("broadcast-lost", 1);
 
         assertEquals(CellStatus.INVALID, findings.status());
         assertEquals(12.0, findings.metrics().get("lost-count"));
@@ -77,7 +76,7 @@ final class StoreReaderTest {
 
     @Test
     void aRequestThatNeverSucceedsIsNamedEvenIfTheWorkloadIsUnknown() throws Exception {
-        Findings findings = read("broadcast-never-answers-read", 1);
+        CellResult findings = read("broadcast-never-answers-read", 1);
 
         assertEquals(CellStatus.INVALID, findings.status());
         assertTrue(
@@ -88,7 +87,7 @@ final class StoreReaderTest {
 
     @Test
     void aRateOfZeroIsUnknown() throws Exception {
-        Findings findings = read("broadcast-rate0", 2);
+        CellResult findings = read("broadcast-rate0", 2);
 
         assertEquals(CellStatus.UNKNOWN, findings.status());
         assertEquals(
@@ -98,7 +97,7 @@ final class StoreReaderTest {
 
     @Test
     void aValidRunNeedsNoExplanation() throws Exception {
-        Findings findings = read("availability-frac08-ok-error11", 0);
+        CellResult findings = read("availability-frac08-ok-error11", 0);
 
         assertEquals(CellStatus.VALID, findings.status());
         assertEquals("", findings.explanation());
@@ -115,7 +114,7 @@ final class StoreReaderTest {
 
     @Test
     void aCrashedNodeIsNamedWithItsLastLines() throws Exception {
-        Findings findings = read("availability-crash-exit1", 255);
+        CellResult findings = read("availability-crash-exit1", 255);
 
         assertEquals(CellStatus.CRASHED, findings.status());
         assertEquals(
@@ -156,10 +155,10 @@ final class StoreReaderTest {
         assertTrue(node.toFile().setExecutable(true));
         Path store = Path.of("src/test/resources/stores/broken/crlf-env");
 
-        Findings findings = new StoreReader(
+        CellResult findings = new StoreReader(
                         Optional.of(store),
                         store.resolve("console.txt"),
-                        new TestContext(Optional.of(node), false, Optional.empty()))
+                        new TestContext(Optional.of(node), false, Optional.empty(), List.of(), false))
                 .read(255);
 
         assertTrue(
@@ -208,21 +207,7 @@ final class StoreReaderTest {
     }
 
     @Test
-    void theBenchMayRefuseToPassAValidTest() throws IOException {
-        Path console = folder.resolve("console.txt");
-        Files.writeString(folder.resolve("results.edn"), "{:valid? true, :bench {:seed 7}}");
-        assertEquals(
-                CellStatus.VALID,
-                new StoreReader(Optional.of(folder), console).read(2).status());
-
-        Files.writeString(folder.resolve("results.edn"), "{:valid? true}");
-        assertEquals(
-                CellStatus.UNREADABLE,
-                new StoreReader(Optional.of(folder), console).read(2).status());
-    }
-
-    @Test
-    void aMutedNodeIsAWarningThoughTheRunIsValid() throws IOException {
+    void aMutedNodeMakesATestUnknownThoughItsVerdictIsValid() throws IOException {
         Files.writeString(folder.resolve("results.edn"), "{:valid? true}");
         Files.writeString(folder.resolve("jepsen.log"), """
             2026-11-23 10:49:27,340{GMT}	INFO	[jepsen test runner] jepsen.core: Relative time begins now
@@ -232,9 +217,9 @@ final class StoreReaderTest {
             Did you mean to encode this line as JSON? Or was this line intended for STDERR? See doc/protocol.md for more guidance.
             """);
 
-        Findings findings = new StoreReader(Optional.of(folder), folder.resolve("console.txt")).read(0);
+        CellResult findings = new StoreReader(Optional.of(folder), folder.resolve("console.txt")).read(0);
 
-        assertEquals(CellStatus.VALID, findings.status());
+        assertEquals(CellStatus.UNKNOWN, findings.status());
         assertEquals(
                 List.of("Node n0 was muted after 3.2 s: it printed \"debug: hello\" to stdout, which is not JSON.\n"
                         + "Fix: print only messages to stdout, and all else to stderr.\n"
@@ -282,7 +267,7 @@ final class StoreReaderTest {
     @Test
     void aBenchWithoutHeapIsOutOfMemoryToo() throws IOException {
         WarningsFile.add(folder, new Warning(Warning.Kind.OUT_OF_MEMORY, "", "The bench has no memory left"));
-        Findings findings = new StoreReader(Optional.of(folder), folder.resolve("console.txt")).read(255);
+        CellResult findings = new StoreReader(Optional.of(folder), folder.resolve("console.txt")).read(255);
         assertEquals(CellStatus.OUT_OF_MEMORY, findings.status());
         assertEquals(List.of(), findings.warnings());
     }
@@ -346,7 +331,7 @@ final class StoreReaderTest {
         }
     }
 
-    private Findings readResults(int exitCode, String results) throws IOException {
+    private CellResult readResults(int exitCode, String results) throws IOException {
         Files.writeString(folder.resolve("results.edn"), results);
         return new StoreReader(Optional.of(folder), folder.resolve("console.txt")).read(exitCode);
     }
@@ -381,7 +366,7 @@ final class StoreReaderTest {
     /** The forms in which Jepsen leaves what its checkers threw: jepsen-io/maelstrom, issues 98 and 92. */
     @Test
     void anAnalysisThatCrashedIsUnknownWithTheCheckersException() throws IOException {
-        Findings kafka = readResults(2, """
+        CellResult kafka = readResults(2, """
             {:stats {:valid? true},
              :workload {:valid? :unknown,
                         :error "java.util.concurrent.ExecutionException: java.lang.IndexOutOfBoundsException\\n at"},
@@ -392,7 +377,7 @@ final class StoreReaderTest {
                 "The checker failed: java.util.concurrent.ExecutionException: java.lang.IndexOutOfBoundsException.",
                 kafka.explanation());
 
-        Findings linear = readResults(2, """
+        CellResult linear = readResults(2, """
             {:workload {:valid? :unknown,
                         :results {1 {:linearizable {:valid? true}, :valid? true},
                                   2 {:linearizable {:valid? :unknown,
@@ -404,7 +389,7 @@ final class StoreReaderTest {
         assertEquals(CellStatus.UNKNOWN, linear.status());
         assertEquals("The checker failed: java.lang.AssertionError: Assert failed: op.", linear.explanation());
 
-        Findings all = readResults(2, "{:valid? :unknown, :error \"java.lang.NullPointerException\"}");
+        CellResult all = readResults(2, "{:valid? :unknown, :error \"java.lang.NullPointerException\"}");
         assertEquals(CellStatus.UNKNOWN, all.status());
         assertEquals("The checker failed: java.lang.NullPointerException.", all.explanation());
     }
@@ -427,7 +412,7 @@ final class StoreReaderTest {
                 "{:valid? true, :availability {:ok-fraction 1/2}, :net {:servers {:msgs-per-op ##NaN}},"
                         + " :workload {:lost-count 99999999999999999999, :x #object[a \"b\"]}, :y #{1 2}}");
 
-        Findings findings = new StoreReader(Optional.of(folder), folder.resolve("console.txt")).read(0);
+        CellResult findings = new StoreReader(Optional.of(folder), folder.resolve("console.txt")).read(0);
 
         assertEquals(0.5, findings.metrics().get("ok-fraction"));
         assertTrue(!findings.metrics().containsKey("msgs-per-op"));
@@ -440,7 +425,7 @@ final class StoreReaderTest {
                 folder.resolve("results.edn"),
                 "{:valid? true, :stats {:count 10, :ok-count 8, :by-f {:crash {:count 2}, :send {:count 8}}},"
                         + " :availability {:ok-fraction 0.8}}");
-        Findings findings = new StoreReader(Optional.of(folder), folder.resolve("console.txt")).read(0);
+        CellResult findings = new StoreReader(Optional.of(folder), folder.resolve("console.txt")).read(0);
         assertEquals(1, findings.metrics().get("ok-fraction"));
     }
 
@@ -450,7 +435,7 @@ final class StoreReaderTest {
                 folder.resolve("results.edn"),
                 "{:valid? true, :workload {:worst-realtime-lag {:time 20.5, :process 1, :key \"4\", :lag 0.16}}}");
 
-        Findings findings = new StoreReader(Optional.of(folder), folder.resolve("console.txt")).read(0);
+        CellResult findings = new StoreReader(Optional.of(folder), folder.resolve("console.txt")).read(0);
 
         assertEquals(160.0, findings.metrics().get("realtime-lag.max"));
     }
@@ -464,7 +449,7 @@ final class StoreReaderTest {
             {:index 1, :time 4000000000, :type :info, :process :nemesis, :f :stop-partition, :value nil}
             """);
 
-        Findings findings = new StoreReader(Optional.of(folder), folder.resolve("console.txt")).read(0);
+        CellResult findings = new StoreReader(Optional.of(folder), folder.resolve("console.txt")).read(0);
 
         assertEquals(3000.0, findings.metrics().get("longest-cut"));
         assertEquals(700.0, findings.metrics().get("stable-latency.over-cut"));
@@ -483,7 +468,7 @@ final class StoreReaderTest {
                 folder.resolve("history.edn"),
                 "{:index 0, :time 1000000000, :type :info, :process :nemesis, :f :start-partition, :value [:isol");
 
-        Findings findings = new StoreReader(Optional.of(folder), console).read(0);
+        CellResult findings = new StoreReader(Optional.of(folder), console).read(0);
         assertTrue(!findings.metrics().containsKey("longest-cut"), findings.metrics()::toString);
         assertEquals(3700.0, findings.metrics().get("stable-latency.max"));
     }

@@ -64,7 +64,7 @@ public final class ReportCommand extends GlomersCommand {
             Optional<Path> store = Optional.of(files.resolve("store")).filter(Files::isDirectory);
             if (store.isPresent() && Archive.detail(run.directory(), cell.id()).isEmpty()) {
                 StoreReader reader = new StoreReader(store, files.resolve("console.txt"));
-                Archive.addDetail(run.directory(), cell.id(), reader.detail());
+                Archive.addDetail(run.directory(), cell.id(), reader.left().detail());
             }
         }
     }

@@ -85,7 +85,8 @@ public final class DebugCommand extends SingleTestCommand {
         Reference reference = Reference.of(loaded.test());
         boolean isStored = new StoredComparison(loaded, Path.of(arguments.target()), reference).print(terminal());
         if (reference.isValid() && moment.equals(Moments.FAILURE)) {
-            terminal().text("The test is valid, so it has no failure to stop at. Name a moment with --at.");
+            String status = reference.result().status().label();
+            terminal().text("The test is " + status + ", so it has no failure to stop at. Name a moment with --at.");
             return ExitCode.NOT_JUDGED;
         }
         reference.finding().ifPresent(this::print);

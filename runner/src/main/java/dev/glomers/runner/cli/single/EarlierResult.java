@@ -1,24 +1,35 @@
 package dev.glomers.runner.cli.single;
 
-import dev.glomers.checkers.edn.Edn;
-import dev.glomers.checkers.edn.EdnException;
+import dev.glomers.checkers.Lazy;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.IfReadable;
-import java.io.IOException;
+import dev.glomers.runner.results.CellResult;
+import dev.glomers.runner.storereader.StoreReader;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * What an archive or a store says about the earlier run of a test.
  *
- * @param status empty if the run left no results
+ * @param lazyStatus see {@link #status}. Most commands do not need it, and a store has to be analyzed for it
  * @param failure the name that a hunt gave to the failure; empty for other tests
  * @param history the file with the operations; empty if it was not kept
  */
-record EarlierResult(Optional<CellStatus> status, String failure, Optional<Path> history) {
+record EarlierResult(Supplier<Optional<CellStatus>> lazyStatus, String failure, Optional<Path> history) {
+    EarlierResult(Optional<CellStatus> status, String failure, Optional<Path> history) {
+        this(() -> status, failure, history);
+    }
+
+    /** Empty if the run left no results. */
+    Optional<CellStatus> status() {
+        return lazyStatus.get();
+    }
+
     static EarlierResult ofStore(Path store) {
-        return new EarlierResult(statusIn(store), "", historyIn(store));
+        Path real = IfReadable.get(store::toRealPath).orElse(store);
+        return new EarlierResult(new Lazy<>(() -> statusIn(real)), "", historyIn(store));
     }
 
     /** Resolves links now, because the replay makes the link {@code latest} point to its own store. */
@@ -27,16 +38,8 @@ record EarlierResult(Optional<CellStatus> status, String failure, Optional<Path>
     }
 
     private static Optional<CellStatus> statusIn(Path store) {
-        Object valid;
-        try {
-            valid = Edn.at(Edn.read(store.resolve("results.edn")), "valid?");
-        } catch (IOException | EdnException e) {
-            // The test crashed or was stopped, so only its history can be compared.
-            return Optional.empty();
-        }
-        if (valid instanceof Boolean isValid) {
-            return Optional.of(isValid ? CellStatus.VALID : CellStatus.INVALID);
-        }
-        return Optional.of(CellStatus.UNKNOWN);
+        CellResult result = new StoreReader(Optional.of(store), store.resolve("console.txt")).left();
+        // If the test was stopped, only its history can be compared.
+        return result.harnessFailure().isPresent() ? Optional.empty() : Optional.of(result.status());
     }
 }

@@ -173,7 +173,7 @@ public final class LogsCommand extends ArchiveCommand {
         // The store goes elsewhere, so that the link to the user's latest test stays as it is.
         FinishedTest result = new TestRunner(scratch.path(), StoreDetail.FOR_HUNT, TestProgress.NONE).run(test);
         Optional<Reproduction> failed = loaded.earlier()
-                .map(earlier -> Reproduction.of(earlier, GradedTest.of(result, List.of())))
+                .map(earlier -> Reproduction.of(earlier, result))
                 .filter(reproduction -> reproduction.answer() == Reproduction.Answer.NO);
         if (failed.isPresent()) {
             note(failed.get().explanation()

@@ -2,8 +2,8 @@ package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.divergence.HistoryDifference;
 import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.run.FinishedTest;
 import dev.glomers.checkers.Anomaly;
-import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.EdnException;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.HistoryFile;
@@ -31,10 +31,10 @@ record Reproduction(Answer answer, String explanation) {
     }
 
     /** Compares the histories if both exist and are deterministic, and otherwise how the two runs ended. */
-    static Reproduction of(EarlierResult earlier, GradedTest now) {
+    static Reproduction of(EarlierResult earlier, FinishedTest now) {
         Optional<History> before = earlier.history().flatMap(Reproduction::read);
         Optional<History> after = now.result().history();
-        if (before.isPresent() && after.isPresent() && now.test().plan().clock() == TestPlan.Clock.VIRTUAL) {
+        if (before.isPresent() && after.isPresent() && now.plan().clock() == TestPlan.Clock.VIRTUAL) {
             return ofHistories(before.get(), after.get(), earlier, now);
         }
         if (earlier.status().isEmpty()) {
@@ -42,17 +42,17 @@ record Reproduction(Answer answer, String explanation) {
         }
         CellStatus status = earlier.status().get();
         if (status == CellStatus.VALID
-                && now.status() == status
+                && CellStatus.of(now.result().status()) == status
                 && !earlier.failure().isEmpty()) {
             return new Reproduction(
                     Answer.UNKNOWN,
                     "The hunt found \"" + earlier.failure() + "\", an expectation that only its experiment checks.");
         }
-        if (now.status() == status && !hasOtherKinds(earlier, now)) {
+        if (CellStatus.of(now.result().status()) == status && !hasOtherKinds(earlier, now)) {
             String ending = status == CellStatus.CRASHED ? "ended by a crash" : status.label();
             return new Reproduction(Answer.YES, "Reproduced: the stored test was " + ending + ", too.");
         }
-        String chance = now.test().plan().clock() == TestPlan.Clock.REAL
+        String chance = now.plan().clock() == TestPlan.Clock.REAL
                 ? " On the real clock, a seed does not reproduce the timing."
                 : "";
         return new Reproduction(Answer.NO, "Not reproduced: the stored test was " + describe(earlier) + "." + chance);
@@ -62,17 +62,18 @@ record Reproduction(Answer answer, String explanation) {
      * Whether a hunt named kinds of anomalies, none of which the test shows now. Earlier releases used some names that
      * are not kinds, and these say nothing.
      */
-    private static boolean hasOtherKinds(EarlierResult earlier, GradedTest now) {
+    private static boolean hasOtherKinds(EarlierResult earlier, FinishedTest now) {
         List<String> names = List.of(earlier.failure().split(", ", -1));
-        List<Anomaly> anomalies = now.result().verdict().map(Verdict::anomalies).orElse(List.of());
+        List<Anomaly> anomalies = now.result().anomalies();
         return names.stream().allMatch(name -> AnomalyKinds.named(name).isPresent())
                 && anomalies.stream()
                         .map(Anomaly::kind)
                         .noneMatch(kind -> names.contains(kind.name()) || names.contains(kind.storedName()));
     }
 
-    private static Reproduction ofHistories(History before, History after, EarlierResult earlier, GradedTest now) {
-        String ended = earlier.status().isPresent() && earlier.status().get() != now.status()
+    private static Reproduction ofHistories(History before, History after, EarlierResult earlier, FinishedTest now) {
+        String ended = earlier.status().isPresent()
+                        && earlier.status().get() != CellStatus.of(now.result().status())
                 ? " The stored test was " + describe(earlier) + "."
                 : "";
         Optional<HistoryDifference> difference = HistoryDifference.between(before, after);

@@ -8,19 +8,18 @@ import dev.glomers.bench.shrink.FailureKind;
 import dev.glomers.bench.shrink.ShrinkOptions;
 import dev.glomers.bench.shrink.ShrinkResult;
 import dev.glomers.bench.shrink.Shrinker;
-import dev.glomers.runner.archive.CellRecord;
-import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.FormatOption;
 import dev.glomers.runner.cli.common.Terminal.Style;
 import dev.glomers.runner.experiment.Expectation;
 import dev.glomers.runner.report.command.FailureHints;
+import dev.glomers.runner.results.CellResult;
+import dev.glomers.runner.run.Grading;
 import dev.glomers.wire.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -100,12 +99,13 @@ public final class ShrinkCommand extends SingleTestCommand {
         TestPlan plan = shrunk.smallest().plan();
         new ShrinkSummary(screen).print(shrunk, scenarioOut, Path.of("").toAbsolutePath());
         screen.hint("Replay it", "replay", scenarioOut);
-        screen.hints(FailureHints.of(scenarioOut, plan, shrunk.failedReruns() == shrunk.reruns()));
-        if (plan.clock() == TestPlan.Clock.VIRTUAL) {
+        boolean missesLimit = missedLimits.contains(shrunk.kind());
+        screen.hints(FailureHints.of(scenarioOut, plan, !missesLimit && shrunk.failedReruns() == shrunk.reruns()));
+        if (plan.clock() == TestPlan.Clock.VIRTUAL && !missesLimit) {
             screen.hints(List.of(FailureHints.keep(scenarioOut)));
             screen.hint("After a fix, try every order of its messages", "replay", scenarioOut, "--all-orders");
         }
-        if (missedLimits.contains(shrunk.kind())) {
+        if (missesLimit) {
             String doubt =
                     "The limit is meant for the whole test, and a correct node may also miss it in a smaller one."
                             + " A replay judges no limits, so check your fix with the original cell.";
@@ -128,22 +128,14 @@ public final class ShrinkCommand extends SingleTestCommand {
         return json;
     }
 
-    /** What the checkers found in a run, or else the first limit of its cell that it missed. */
+    /** How a run fails, whichever verdict its cell expects, or else the first limit of the cell that it misses. */
     private FailureKind kind(TestResult run, List<Expectation> expectations) {
         FailureKind found = FailureKind.of(run);
-        if (found.isFailure() || expectations.isEmpty() || run.verdict().isEmpty()) {
+        if (found.isFailure()) {
             return found;
         }
-        SortedMap<String, Double> metrics = GradedTest.metrics(run);
-        for (Expectation expectation : expectations) {
-            CellRecord.ExpectationResult result = expectation.check(CellStatus.VALID, metrics);
-            // A short test may not have all measurements.
-            if (metrics.containsKey(result.metric()) && !result.met()) {
-                FailureKind missed = FailureKind.missed("misses " + result.metric() + " " + result.expected());
-                missedLimits.add(missed);
-                return missed;
-            }
-        }
-        return found;
+        FailureKind missed = Grading.of(expectations, CellResult.of(run)).failure();
+        missedLimits.add(missed);
+        return missed;
     }
 }

@@ -7,13 +7,16 @@ import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.run.FinishedTest;
 import dev.glomers.bench.run.StoreDetail;
 import dev.glomers.bench.run.TestRunner;
+import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.shrink.FailureKind;
 import dev.glomers.runner.archive.CellDirectory;
-import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
 import dev.glomers.runner.report.command.FailureHints;
+import dev.glomers.runner.results.CellResult;
+import dev.glomers.runner.run.Grading;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -30,51 +33,61 @@ import tools.jackson.databind.node.ObjectNode;
 record SingleRun(
         Path testsDirectory, VerdictFormat.Format format, Terminal terminal, PrintWriter out, PrintWriter err) {
     /** A test whose first run has ended. The path of its store is the one that the user knows. */
-    private record FirstRun(TestRunner runner, GradedTest graded, Path store) {}
+    private record FirstRun(TestRunner runner, FinishedTest test, Grading grading, Path store) {
+        ExitCode exitCode() {
+            if (grading.hasPassed()) {
+                return ExitCode.MET;
+            }
+            return test.result().status() == Status.UNKNOWN ? ExitCode.NOT_JUDGED : ExitCode.MISSED;
+        }
+
+        ObjectNode toJson() {
+            return VerdictJson.of(test.plan(), grading, store);
+        }
+    }
 
     /** Runs a test, and runs it again if it has failed or if it records its syscalls. */
     ExitCode test(LoadedTest loaded, PreparedTest test) throws IOException, InterruptedException {
         FirstRun first = runAndPrint(loaded, test);
-        GradedTest graded = first.graded();
         Optional<ReplayComparison> comparison = Optional.empty();
-        if (graded.test().plan().clock() == TestPlan.Clock.REAL) {
+        if (first.test().plan().clock() == TestPlan.Clock.REAL) {
             if (test.recordsSyscalls()) {
                 terminal.text("The test did not run twice, because it had to leave virtual time.", Style.BOLD);
             }
         } else if (test.recordsSyscalls()
-                || (graded.exitCode() == ExitCode.MISSED && graded.result().isReplayable())) {
+                || (first.exitCode() == ExitCode.MISSED && first.test().result().isReplayable())) {
             TestRunner runner = first.runner();
             try (ProgressLine progress = new ProgressLine(terminal, err)) {
                 comparison = Optional.of(
-                        progress.during("Running again", runner::status, () -> runner.runAgain(graded.test())));
+                        progress.during("Running again", runner::status, () -> runner.runAgain(first.test())));
             }
             new ComparisonScreen(terminal, comparison.get(), first.store())
-                    .print(graded.test().request());
+                    .print(first.test().request());
             if (format == VerdictFormat.Format.edn && !comparison.get().isReproduced()) {
                 err.println(new ComparisonText(comparison.get()).conclusion());
             }
         }
         boolean hasDiverged = comparison.isPresent() && !comparison.get().isReproduced();
-        ObjectNode json = VerdictJson.of(graded, first.store());
-        json.put("passed", graded.hasPassed() && !hasDiverged);
+        ObjectNode json = first.toJson();
+        json.put("passed", first.grading().hasPassed() && !hasDiverged);
         ComparisonJson.addTo(json, comparison, first.store());
         finish(first, json, !hasDiverged);
         if (hasDiverged) {
             return ExitCode.MISSED;
         }
         boolean lacksSecondRun = test.recordsSyscalls() && comparison.isEmpty();
-        return lacksSecondRun && graded.hasPassed() ? ExitCode.NOT_JUDGED : graded.exitCode();
+        return lacksSecondRun && first.grading().hasPassed() ? ExitCode.NOT_JUDGED : first.exitCode();
     }
 
     /** Runs a stored test, and says whether it did what it had done when it was stored. */
     ExitCode replay(LoadedTest loaded) throws IOException, InterruptedException {
         FirstRun run = runAndPrint(loaded, loaded.test());
-        Optional<Reproduction> reproduction = loaded.earlier().map(earlier -> Reproduction.of(earlier, run.graded()));
+        Optional<Reproduction> reproduction = loaded.earlier().map(earlier -> Reproduction.of(earlier, run.test()));
         reproduction.ifPresent(each -> terminal.text(each.explanation(), Style.BOLD));
-        ObjectNode json = VerdictJson.of(run.graded(), run.store());
+        ObjectNode json = run.toJson();
         json.put("reproduced", reproduction.map(Reproduction::isReproduced).orElse(null));
         finish(run, json, true);
-        return run.graded().exitCode();
+        return run.exitCode();
     }
 
     private FirstRun runAndPrint(LoadedTest loaded, PreparedTest test) throws IOException, InterruptedException {
@@ -86,22 +99,22 @@ record SingleRun(
         try (progress) {
             result = progress.during("Running", runner::status, () -> runner.run(test));
         }
-        GradedTest graded = GradedTest.of(result, loaded.expectations());
+        Grading grading = Grading.of(loaded.expectations(), CellResult.of(result.result()));
         Path store = testsDirectory.resolve(
                 directory.relativize(result.store().orElseThrow().directory()));
         // The notes of a regression test are known only after it has run.
         result.request().notes().stream()
                 .filter(note -> !test.notes().contains(note))
                 .forEach(new VerdictScreen(terminal)::warning);
-        summary.print(graded, store);
-        return new FirstRun(runner, graded, store);
+        summary.print(result, grading, store);
+        return new FirstRun(runner, result, grading, store);
     }
 
     /** Prints the last lines for people, or else the whole result in the format for programs. */
-    private void finish(FirstRun run, ObjectNode json, boolean mayBeShrunk) {
-        TestResult result = run.graded().result();
+    private void finish(FirstRun run, ObjectNode json, boolean mayReproduce) {
+        TestResult result = run.test().result();
         switch (format) {
-            case text -> printNextSteps(run.graded(), run.store(), mayBeShrunk);
+            case text -> printNextSteps(run, mayReproduce);
             case json -> VerdictJson.print(json, out);
             case edn -> {
                 result.earlyEnd().ifPresent(crash -> err.println(Terminal.multiline(crash.fullText())));
@@ -110,22 +123,24 @@ record SingleRun(
         }
     }
 
-    private void printNextSteps(GradedTest graded, Path store, boolean mayBeShrunk) {
+    private void printNextSteps(FirstRun run, boolean mayReproduce) {
         VerdictScreen screen = new VerdictScreen(terminal);
-        FinishedTest result = graded.test();
-        terminal.text("Store: " + store);
-        result.request()
+        FinishedTest test = run.test();
+        terminal.text("Store: " + run.store());
+        test.request()
                 .scenarioOut()
                 .filter(Files::exists)
                 .ifPresent(file -> screen.hint("Replay its scenario", "replay", file));
-        if (!graded.hasPassed()) {
+        // A store has no expectations, so a missed limit is no failure for the commands that take it.
+        boolean hasFailure = mayReproduce && FailureKind.of(test.result()).isFailure();
+        if (!run.grading().hasPassed()) {
             screen.hints(FailureHints.of(
-                    store, result.plan(), mayBeShrunk && graded.result().isReplayable()));
+                    run.store(), test.plan(), hasFailure && test.result().isReplayable()));
         }
-        if (mayBeShrunk
-                && graded.status() == CellStatus.INVALID
-                && result.request().scenario().isEmpty()) {
-            screen.hint("Shrink it", "shrink", store);
+        // A test that ended before its first operation has nothing to remove.
+        boolean hasOps = test.result().historyOrEmpty().size() > 0;
+        if (hasFailure && hasOps && test.request().scenario().isEmpty()) {
+            screen.hint("Shrink it", "shrink", run.store());
         }
     }
 }

@@ -55,7 +55,9 @@ record StoredComparison(LoadedTest loaded, Path target, Reference reference) {
 
     private Optional<String> differenceFrom(EarlierResult earlier) {
         return earlier.status()
-                .filter(status -> reference.isValid() && (status == CellStatus.INVALID || status == CellStatus.CRASHED))
+                .filter(status -> reference.isValid()
+                        && List.of(CellStatus.INVALID, CellStatus.HUNG, CellStatus.CRASHED)
+                                .contains(status))
                 .map(status -> "that one failed, and this one is valid");
     }
 

@@ -1,16 +1,16 @@
 package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.basis.BasisText;
-import dev.glomers.bench.check.StoredSpacetime;
+import dev.glomers.bench.run.FinishedTest;
 import dev.glomers.bench.run.TestProgress;
+import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.shrink.FailureKind;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Warning;
-import dev.glomers.runner.archive.CellRecord;
-import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.cli.common.Terminal;
-import dev.glomers.runner.experiment.Expectation;
+import dev.glomers.runner.run.Grading;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -56,56 +56,47 @@ final class TestSummary implements TestProgress {
     }
 
     /** @param store the test's store, as the user can name it */
-    void print(GradedTest test, Path store) {
+    void print(FinishedTest test, Grading grading, Path store) {
         TestResult result = test.result();
         result.warnings().stream()
-                .filter(warning -> !test.test().request().notes().contains(warning.text()))
+                .filter(warning -> !test.request().notes().contains(warning.text()))
                 .forEach(warning -> warnOnce("", warning.text()));
         result.coverage().lines().forEach(screen::paragraph);
         terminal.println();
-        printHeadline(test);
-        List<String> reasons = reasons(test, store);
-        reasons.stream().filter(reason -> !printed.contains(reason)).forEach(screen::paragraph);
-        result.verdict().ifPresent(verdict -> screen.anomalies(verdict.anomalies(), reasons));
+
+        printHeadline(grading);
+        List<String> reasons = reasons(grading, store);
+        reasons.stream()
+                .filter(reason -> !printed.contains(reason) || reason.equals(reasons.get(0)))
+                .forEach(screen::paragraph);
+        screen.anomalies(result.anomalies(), reasons);
         result.basis().ifPresent(basis -> screen.paragraph(BasisText.of(basis)));
         terminal.println();
     }
 
-    private void printHeadline(GradedTest test) {
-        boolean missesLimit = test.result().isValid() && !test.hasPassed();
-        String verdict = test.status().label();
-        if (test.hasPassed() && !test.result().isValid()) {
-            verdict += ", as expected";
+    private void printHeadline(Grading grading) {
+        TestResult result = grading.result().test();
+        String status = result.status().label();
+        String failure = result.status() == Status.INVALID ? ": " + FailureKind.of(result) : "";
+        if (grading.hasPassed()) {
+            screen.headline(Validity.VALID, result.isValid() ? status : status + ", as expected" + failure);
+        } else if (result.isValid()) {
+            screen.headline(Validity.INVALID, "valid, but it misses its expectations");
+        } else {
+            screen.headline(result.status() == Status.UNKNOWN ? Validity.UNKNOWN : Validity.INVALID, status + failure);
         }
-        Validity result = test.hasPassed()
-                ? Validity.VALID
-                : test.status() == CellStatus.UNKNOWN ? Validity.UNKNOWN : Validity.INVALID;
-        String failure = test.failure().isEmpty() ? "" : ": " + test.failure();
-        screen.headline(result, missesLimit ? "valid, but it misses its expectations" : verdict + failure);
     }
 
-    /** Why the test is not valid, and which expectations it missed: the most important text first. */
-    static List<String> reasons(GradedTest test, Path store) {
-        TestResult result = test.result();
+    /** The explanations of the result, and then the expectations that it has missed. */
+    static List<String> reasons(Grading grading, Path store) {
+        TestResult result = grading.result().test();
         List<String> reasons = new ArrayList<>();
         result.explanations().forEach(explanation -> reasons.add(explanation.fullText()));
-        if (result.earlyEnd().isPresent()) {
-            Path log =
-                    store.resolve("node-logs").resolve(result.earlyEnd().get().node() + ".log");
-            if (log.toFile().length() > 0) {
-                reasons.add("The node's whole output is in " + log);
-            }
-        }
-        for (CellRecord.ExpectationResult missed : test.missed()) {
-            // A verdict other than valid is explained above, and such a test may lack measurements.
-            if (result.isValid()
-                    || test.status() == CellStatus.INVALID && !missed.metric().equals(Expectation.Verdict.KEY)) {
-                reasons.add(missed.metric() + " is " + missed.found() + ", expected " + missed.expected() + ".");
-            }
-        }
-        if (result.isValid() && !test.hasPassed()) {
-            reasons.addAll(StoredSpacetime.costsOfStore(store));
-        }
+        result.earlyEnd()
+                .map(end -> store.resolve("node-logs").resolve(end.node() + ".log"))
+                .filter(log -> log.toFile().length() > 0)
+                .ifPresent(log -> reasons.add("The node's whole output is in " + log));
+        reasons.addAll(grading.misses());
         return reasons;
     }
 }

@@ -1,13 +1,14 @@
 package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.judgement.CheckReport;
+import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.text.EdnJson;
 import dev.glomers.checkers.Anomaly;
-import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.advice.ControlCharacters;
 import dev.glomers.checkers.advice.Warning;
 import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.run.Grading;
 import dev.glomers.wire.Json;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -20,21 +21,21 @@ import tools.jackson.databind.node.ObjectNode;
 final class VerdictJson {
     private VerdictJson() {}
 
-    static ObjectNode of(GradedTest test, Path store) {
-        TestResult result = test.result();
+    static ObjectNode of(TestPlan plan, Grading grading, Path store) {
+        TestResult result = grading.result().test();
         ObjectNode json = Json.object();
-        json.put("verdict", test.status().label());
-        json.put("passed", test.hasPassed());
-        json.put("workload", test.test().plan().workload().name());
-        json.put("seed", test.test().plan().seed());
-        json.put("clock", test.test().plan().clock().name().toLowerCase(Locale.ROOT));
-        json.set("anomalies", anomalies(result.verdict().map(Verdict::anomalies).orElse(List.of())));
-        json.set("findings", EdnJson.of(TestSummary.reasons(test, store)));
+        json.put("verdict", result.status().label());
+        json.put("passed", grading.hasPassed());
+        json.put("workload", plan.workload().name());
+        json.put("seed", plan.seed());
+        json.put("clock", plan.clock().name().toLowerCase(Locale.ROOT));
+        json.set("anomalies", anomalies(result.anomalies()));
+        json.set("findings", EdnJson.of(TestSummary.reasons(grading, store)));
         json.set(
                 "warnings",
                 EdnJson.of(result.warnings().stream().map(Warning::text).toList()));
         ArrayNode expectations = json.putArray("expectations");
-        for (CellRecord.ExpectationResult each : test.expectations()) {
+        for (CellRecord.ExpectationResult each : grading.results()) {
             expectations
                     .addObject()
                     .put("metric", each.metric())

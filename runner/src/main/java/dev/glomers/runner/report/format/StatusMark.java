@@ -50,7 +50,7 @@ public enum StatusMark implements Labeled {
                     case DISTURBED -> DISTURBED;
                     case MET, NONE -> GOOD;
                 };
-            case INVALID -> BAD;
+            case INVALID, HUNG -> BAD;
             case UNKNOWN -> UNSURE;
             case CRASHED, OUT_OF_MEMORY, TIMED_OUT, UNREADABLE -> BROKEN;
             case NOT_BUILT -> UNBUILT;

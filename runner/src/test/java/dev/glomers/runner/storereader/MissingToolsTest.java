@@ -1,11 +1,10 @@
-package dev.glomers.runner.results;
+package dev.glomers.runner.storereader;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.CellStatus;
-import dev.glomers.runner.storereader.SecondOpinion;
-import dev.glomers.runner.storereader.StoreReader;
+import dev.glomers.runner.results.CellResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,14 +32,14 @@ final class MissingToolsTest {
     @TempDir
     private Path folder = Path.of("");
 
-    private Findings read(int exitCode, String results) throws IOException {
+    private CellResult read(int exitCode, String results) throws IOException {
         Files.writeString(folder.resolve("results.edn"), results);
         return new StoreReader(Optional.of(folder), folder.resolve("console.txt")).read(exitCode);
     }
 
     @Test
     void withoutGnuplotAnUnknownVerdictSaysWhatIsMissing() throws IOException {
-        Findings findings = read(
+        CellResult findings = read(
                 2,
                 "{:perf {:latency-graph %s :valid? :unknown} :workload {:valid? true} :valid? :unknown}"
                         .formatted(NO_GNUPLOT));
@@ -73,7 +72,7 @@ final class MissingToolsTest {
         Files.writeString(folder.resolve("elle/G1c.txt"), "");
         Files.writeString(folder.resolve("elle/G-single.txt"), "");
 
-        Findings findings = read(2, "{:workload %s :valid? :unknown}".formatted(NO_DOT));
+        CellResult findings = read(2, "{:workload %s :valid? :unknown}".formatted(NO_DOT));
 
         assertEquals(
                 "The analysis found an anomaly and could not draw it, since graphviz (dot) is missing where it ran. So"
@@ -85,7 +84,7 @@ final class MissingToolsTest {
 
     @Test
     void anotherErrorOfACheckerIsExplainedByItsCause() throws IOException {
-        Findings findings = read(
+        CellResult findings = read(
                 2,
                 "{:workload {:valid? :unknown, :error {:via [{:type java.lang.NullPointerException}], :trace [], :cause"
                         + " \"no log\"}}, :valid? :unknown}");

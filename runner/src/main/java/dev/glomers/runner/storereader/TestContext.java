@@ -1,7 +1,8 @@
-package dev.glomers.runner.results;
+package dev.glomers.runner.storereader;
 
 import dev.glomers.bench.process.load.MachineLoad;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,9 +11,16 @@ import java.util.Optional;
  * @param executable the nodes' program on this machine, if it is known and is not one of ours
  * @param isOurs whether the nodes are our programs, which are known to flush their messages
  * @param conditions the load of the machine during the test, if it was measured
+ * @param faults the faults that the test has asked for
+ * @param hasLimits whether the cell has limits, so that it matters what the test spent its messages and time on
  */
-public record TestContext(Optional<Path> executable, boolean isOurs, Optional<MachineLoad> conditions) {
-    public static final TestContext NONE = new TestContext(Optional.empty(), false, Optional.empty());
+public record TestContext(
+        Optional<Path> executable,
+        boolean isOurs,
+        Optional<MachineLoad> conditions,
+        List<String> faults,
+        boolean hasLimits) {
+    public static final TestContext NONE = new TestContext(Optional.empty(), false, Optional.empty(), List.of(), false);
 
     /** Why the machine was busy: {@code other programs used 2.3 of 4 cores}; empty if it was not. */
     public Optional<String> disturbance() {

@@ -1,4 +1,4 @@
-package dev.glomers.runner.results;
+package dev.glomers.runner.storereader;
 
 import dev.glomers.bench.explain.Enumeration;
 import dev.glomers.checkers.edn.Edn;

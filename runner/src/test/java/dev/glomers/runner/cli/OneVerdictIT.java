@@ -1,0 +1,311 @@
+package dev.glomers.runner.cli;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
+import dev.glomers.bench.process.program.SearchPath;
+import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.replay.SavedTests;
+import dev.glomers.bench.simulation.Outcome;
+import dev.glomers.bench.simulation.Simulation;
+import dev.glomers.bench.text.ShellWords;
+import dev.glomers.checkers.advice.Advice;
+import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.wire.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Each plan of a table has the same status in the Java API, {@code test}, {@code run}, {@code hunt} and {@code replay}.
+ * Every command that these print is executed as it is printed, and so are the commands that those print.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class OneVerdictIT {
+    private static final Path PLAN_SCHEMA =
+            Path.of("../bench/src/main/resources/dev/glomers/bench/replay/plan-2.schema.json");
+    private static final Pattern COMMAND = Pattern.compile("(?m)\\bcd \\S+ && \\S*glomers .*$");
+    private static final Pattern HEADLINE = Pattern.compile("(?m)^[✓✗?] (\\w+)");
+    private static final String HTTP_WORKLOAD = """
+            workload:
+              requests:
+                add: {value: $1..5, http: POST /add/$value}
+                read: {read-only: true, http: GET /sum, reply: int}
+              check: counter
+            """;
+
+    /** What is tested. Each has one node that serves clients. */
+    enum Subject {
+        PROTOCOL,
+        PROCESS,
+        HTTP,
+        SYSTEM;
+
+        String yaml(Ending ending) {
+            return switch (this) {
+                // The program unique-ids refuses every request of a counter.
+                case PROTOCOL ->
+                    "workload: g-counter\nnode: {program: " + (ending == Ending.INVALID ? "unique-ids" : "g-counter")
+                            + "}\n";
+                case PROCESS -> "workload: g-counter\nnode: {command: [./counter.py, stdio, " + ending.bug + "]}\n";
+                case HTTP -> HTTP_WORKLOAD + "node: {command: [./counter.py, http, " + ending.bug + "]}\n";
+                case SYSTEM -> HTTP_WORKLOAD + """
+                        services:
+                          store: {command: [./counter.py, http, %s], ready: GET /}
+                          app: {command: [./counter.py, front, none], ready: GET /, after: [store], serves-clients: true}
+                        """.formatted(ending.bug);
+            };
+        }
+    }
+
+    /** How a test ends, with the bug of {@code counter.py} and the options that bring this about. */
+    enum Ending {
+        VALID(CellStatus.VALID, "none", "", 0),
+        INVALID(CellStatus.INVALID, "forget", "", 1),
+        /** The test ends before its fault begins. */
+        UNKNOWN(CellStatus.UNKNOWN, "none", ", nemesis: kill, nemesis-warmup: 60", 4),
+        HUNG(CellStatus.HUNG, "deadlock", "", 1),
+        CRASHED(CellStatus.CRASHED, "crash", "", 1),
+        MISSED_LIMIT(CellStatus.VALID, "none", "", 1);
+
+        private final CellStatus status;
+        private final String bug;
+        private final String options;
+        private final int exitCodeOfTest;
+
+        Ending(CellStatus status, String bug, String options, int exitCodeOfTest) {
+            this.status = status;
+            this.bug = bug;
+            this.options = options;
+            this.exitCodeOfTest = exitCodeOfTest;
+        }
+    }
+
+    private Path directory = Path.of("");
+    private GlomersInDirectory glomers;
+    private Ending ending = Ending.VALID;
+
+    /** The kinds of printed commands that have run for the current plan. */
+    private final Set<String> followed = new HashSet<>();
+
+    private final List<Executable> checks = new ArrayList<>();
+
+    @BeforeAll
+    void start(@TempDir Path temporary) throws IOException {
+        directory = temporary.toRealPath();
+        glomers = new GlomersInDirectory(directory);
+        Path node = Path.of("src/test/resources/one-verdict/counter.py");
+        Files.copy(node, directory.resolve("counter.py"), StandardCopyOption.COPY_ATTRIBUTES);
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+        glomers.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PROTOCOL,VALID", "PROTOCOL,INVALID", "PROTOCOL,UNKNOWN", "PROTOCOL,MISSED_LIMIT", "PROCESS,HUNG"})
+    void aPlanHasOneStatus(Subject subject, Ending expected) throws Exception {
+        if (subject != Subject.PROTOCOL) {
+            assumeTrue(TracerProgram.ourProblem().isEmpty(), "no virtual time");
+            assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not installed");
+        }
+        prepare(subject, expected);
+
+        String explanation = run();
+        test(explanation);
+        hunt();
+        checkPlans();
+
+        assertAll(checks);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({
+        "PROCESS,VALID",
+        "PROCESS,INVALID",
+        "PROCESS,UNKNOWN",
+        "PROCESS,CRASHED",
+        "PROCESS,MISSED_LIMIT",
+        "HTTP,VALID",
+        "HTTP,INVALID",
+        "HTTP,UNKNOWN",
+        "HTTP,HUNG",
+        "HTTP,CRASHED",
+        "HTTP,MISSED_LIMIT",
+        "SYSTEM,VALID",
+        "SYSTEM,INVALID",
+        "SYSTEM,UNKNOWN",
+        "SYSTEM,HUNG",
+        "SYSTEM,CRASHED",
+        "SYSTEM,MISSED_LIMIT"
+    })
+    void soHasEveryOtherPlanOfProcesses(Subject subject, Ending expected) throws Exception {
+        aPlanHasOneStatus(subject, expected);
+    }
+
+    private void prepare(Subject subject, Ending expected) throws IOException {
+        ending = expected;
+        followed.clear();
+        checks.clear();
+        for (String name : List.of("results", "regressions")) {
+            if (Files.exists(directory.resolve(name))) {
+                PathUtils.delete(directory.resolve(name));
+            }
+        }
+        String nodes = subject == Subject.SYSTEM ? "" : "node-count: 1, ";
+        Files.writeString(
+                directory.resolve("counter.yaml"),
+                "question: Does it count?\n" + subject.yaml(expected)
+                        + "options: {%sconcurrency: 2, rate: 5, time-limit: 2, latency: 5%s}\n"
+                                .formatted(nodes, expected.options)
+                        + (expected == Ending.MISSED_LIMIT ? "expectations: {op-latency.max: < 0 ms}\n" : ""));
+    }
+
+    /** Returns the cell's explanation. */
+    private String run() throws Exception {
+        Printed printed = glomers.run(List.of("run", "counter.yaml", "--engine", "embedded", "--seed", "1"));
+        List<Path> runs = find("run.json");
+        assertEquals(1, runs.size(), printed::toString);
+        CellRecord cell = Archive.read(runs.get(0).resolveSibling("")).cells().get(0);
+
+        expect(ending.status, cell.status(), "run", printed);
+        expect(ending == Ending.VALID ? 0 : 1, printed.exitCode(), "run", printed);
+        follow("run", printed);
+        return cell.explanation();
+    }
+
+    /** Runs the cell with {@code test}, and the plan that this has stored with {@code replay} and the Java API. */
+    private void test(String explanationOfCell) throws Exception {
+        Printed printed = glomers.run(List.of("test", "counter.yaml", "--seed", "1"));
+        expectHeadline("test", printed);
+        expect(ending.exitCodeOfTest, printed.exitCode(), "test", printed);
+        Path store = directory.resolve("results/tests/store/latest").toRealPath();
+        follow("test", printed);
+
+        Printed replayed = glomers.run(List.of("replay", store.toString(), "--format", "json"));
+        JsonNode json = Json.parse(replayed.out());
+        expect(ending.status.label(), json.path("verdict").asString(), "replay", replayed);
+        expect(true, json.path("reproduced").asBoolean(), "replay", replayed);
+
+        Outcome outcome =
+                Simulation.of(SavedTests.load(store, directory).plan()).run();
+        expect(ending.status.label(), outcome.status().label(), "the Java API", printed);
+        expect(ending.status == CellStatus.VALID, outcome.isValid(), "the Java API", printed);
+
+        if (ending.status != CellStatus.VALID) {
+            String reason = Advice.firstSentence(json.path("findings").path(0).asString());
+            expect(true, explanationOfCell.startsWith(reason), "run, with " + explanationOfCell, replayed);
+            expect(reason, Advice.firstSentence(outcome.explanations().get(0)), "the Java API", replayed);
+        }
+    }
+
+    private void hunt() throws Exception {
+        Printed printed =
+                glomers.run(List.of("hunt", "counter.yaml", "--seeds", "1", "--hunt", "seeds", "--jobs", "1"));
+        List<String> statuses = new ArrayList<>();
+        for (Path file : find("seed=1.json")) {
+            statuses.add(Json.parse(Files.readString(file)).path("status").asString());
+        }
+        // A hunt reports a fault that never took effect as its own shortcoming, and not as a failure of the nodes.
+        boolean isFailure = ending != Ending.VALID && ending != Ending.UNKNOWN;
+        expect(isFailure ? List.of(ending.status.label()) : List.of(), statuses, "hunt", printed);
+        expect(isFailure ? 1 : 0, printed.exitCode(), "hunt", printed);
+        expect(ending == Ending.UNKNOWN, printed.out().contains("Never reached in any test"), "hunt", printed);
+        follow("hunt", printed);
+    }
+
+    /** Executes the commands that another one has printed. Commands that differ only in their file run once. */
+    private void follow(String printer, Printed printed) throws Exception {
+        for (String line :
+                COMMAND.matcher(printed.out()).results().map(MatchResult::group).toList()) {
+            List<String> words = ShellWords.split(line).orElseThrow();
+            assertEquals(List.of("cd", directory.toString(), "&&"), words.subList(0, 3), line);
+            List<String> command = words.subList(4, words.size());
+            String kind = command.get(0) + " " + command.get(1).replaceAll(".*?(\\.txt|\\.json)?$", "$1")
+                    + command.subList(2, command.size());
+            if (followed.add(printer + " " + kind)) {
+                Printed next = glomers.run(command);
+                expectPromise(command, printer + " printed " + line, next);
+                // What a replay prints is what test prints.
+                follow(command.get(0).equals("replay") ? "test" : command.get(0), next);
+            }
+        }
+    }
+
+    private void expectPromise(List<String> command, String what, Printed printed) {
+        switch (command.get(0)) {
+            case "logs", "debug", "shrink", "keep" -> expect(0, printed.exitCode(), what, printed);
+            // The regression test fails for as long as the bug is there.
+            case "run" -> expect(1, printed.exitCode(), what, printed);
+            case "test", "replay" -> {
+                if (command.contains("--all-orders")) {
+                    expect(ending.status == CellStatus.VALID ? 0 : 1, printed.exitCode(), what, printed);
+                } else {
+                    expectHeadline(what, printed);
+                }
+            }
+            default -> fail("Say what this command promises: " + what);
+        }
+    }
+
+    private void checkPlans() throws IOException {
+        Schema schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+                .getSchema(Files.readString(PLAN_SCHEMA), InputFormat.JSON);
+        List<Path> plans = find("plan.json");
+        assertFalse(plans.isEmpty());
+        for (Path plan : plans) {
+            List<?> errors = schema.validate(Files.readString(plan), InputFormat.JSON);
+            assertTrue(errors.isEmpty(), () -> plan + ": " + errors);
+        }
+    }
+
+    private void expectHeadline(String what, Printed printed) {
+        String status = HEADLINE.matcher(printed.out())
+                .results()
+                .map(line -> line.group(1))
+                .findFirst()
+                .orElse("");
+        expect(ending.status.label(), status, what, printed);
+    }
+
+    /** Defers the assertion, so that a failure of this test lists all commands that disagree. */
+    private void expect(Object expected, Object actual, String what, Printed printed) {
+        checks.add(() -> assertEquals(expected, actual, () -> what + "\n" + printed.out() + printed.err()));
+    }
+
+    private List<Path> find(String suffix) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.filter(file -> file.toString().endsWith(suffix)).toList();
+        }
+    }
+}
