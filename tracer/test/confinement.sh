@@ -60,6 +60,23 @@ else
   skip 'process 1 of a service' 'it needs a static busybox'
 fi
 
+# Sends a command after one second, lets five more pass, and prints the output and the exit status of a supervised script.
+stopped() { # COMMAND POLICY SCRIPT
+  on_machine sh -c 'printf "%s\n" "+1000000000$1" +6000000000 | ./virtual-time -n -H n1 /run/glomers/start --supervise -r "$2" sh -c "$3"' \
+    sh "$@" | sed -n 's/^output //p; /^ended /p; /undisturbed/p'
+}
+draining='trap "sleep 2; echo drained; exit 3" TERM; (trap "echo child" TERM; sleep 99) & wait'
+for policy in never always; do
+  expect "$policy: only the main process gets the stop signal, and the node ends with it" $'drained\nended 3\n'"$undisturbed" \
+    "$(stopped '!stop 15 pid1' $policy "$draining")"
+  expect "$policy: process 1 ignores a stop signal without a handler" $'alive\n'"$undisturbed" \
+    "$(stopped '!stop 15 pid1' $policy 'sleep 2; echo alive; sleep 99')"
+  expect "$policy: another process does not" $'ended 143\n'"$undisturbed" "$(stopped '!stop 15' $policy 'sleep 99; echo alive')"
+  expect "$policy: no process ignores SIGKILL" $'ended 137\n'"$undisturbed" "$(stopped '!stop 9 pid1' $policy 'sleep 99; echo alive')"
+done
+expect 'a stop between two runs ends the node' $'ran\nended 143\n'"$undisturbed" \
+  "$(stopped '!stop 28 pid1' always 'echo ran; sleep 0.5')"
+
 check_host_calls() { # WHO
   for kind in host files ipc privileges; do
     expect "$1: $kind" "$(cat "$expected/host-calls-$kind.txt")" "$(in_node -a 198.18.0.1 -l ./host_calls $kind)"

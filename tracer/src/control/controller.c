@@ -128,6 +128,7 @@ static void run_step(nanos time, nanos steps_end, nanos continues_until) {
     } while (
         exit_status < 0
         && (feed_input() || receive_packets() || (!pipe_was_full && !first_ready() && advance_clock(shared->goal))));
+    if (exit_status >= 0) finish_stop();
     receive_packets();
     if (exit_status >= 0) finish_traffic();
     else tcp_emit_segments();

@@ -6,3 +6,6 @@
 // Begins or ends the fault of a COMMAND_FAULT while the node is idle. After a power failure, the tracer exits. Faults
 // of the disk are an error unless the disk is simulated.
 void apply_fault(const struct command *command);
+
+// Call this when the node has exited. After a stop signal, it kills the other processes, which closes their sockets.
+void finish_stop(void);

@@ -40,7 +40,7 @@ int to_virtual_pid(pid_t pid) {
     return first_vpid();
 }
 
-static bool runs_supervisor(pid_t pid) {
+bool runs_supervisor(pid_t pid) {
     char link[32];
     struct stat program, own;
     snprintf(link, sizeof link, "/proc/%d/exe", pid);

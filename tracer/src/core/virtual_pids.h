@@ -37,3 +37,6 @@ pid_t to_former_pid(int id);
 
 // Returns whether an id of the kernel belongs to this run now.
 bool is_own_pid(pid_t pid);
+
+// Returns whether the process with this id of the kernel runs the supervisor of cli/service.h.
+bool runs_supervisor(pid_t pid);

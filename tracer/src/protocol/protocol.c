@@ -54,12 +54,18 @@ static bool parse_segment(char *text, const char *end, struct segment *segment) 
 }
 
 static bool parse_fault(const char *text, struct command *command) {
-    static const char clock[] = "clock ";
+    static const char clock[] = "clock ", stop[] = "stop ";
     if (starts_with(text, clock)) {
         command->fault = FAULT_CLOCK;
         command->clock_offset = strtoll(text + strlen(clock), NULL, 10);
     } else if (!strcmp(text, "kill")) {
         command->fault = FAULT_KILL;
+    } else if (starts_with(text, stop)) {
+        char *rest;
+        command->fault = FAULT_STOP;
+        command->stop_signal = (int) strtol(text + strlen(stop), &rest, 10);
+        command->is_process_one = !strcmp(rest, " pid1");
+        return command->stop_signal > 0 && (command->is_process_one || !*rest);
     } else if (parse_disk_fault(text, &command->disk_fault)) {
         command->fault = FAULT_DISK;
     } else {

@@ -31,7 +31,7 @@ enum command_kind {
 };
 
 // Names the faults that the tracer can inject.
-enum fault { FAULT_CLOCK, FAULT_KILL, FAULT_DISK };
+enum fault { FAULT_CLOCK, FAULT_KILL, FAULT_STOP, FAULT_DISK };
 
 // Holds a parsed command. Only the fields for its kind are set, and its pointers lead into the parsed line.
 struct command {
@@ -44,6 +44,8 @@ struct command {
     enum fault fault;
     struct disk_fault disk_fault;
     int64_t clock_offset;  // FAULT_CLOCK sets the wall clock this many nanoseconds ahead in total.
+    int stop_signal;
+    bool is_process_one;  // The receiver ignores that signal unless it has a handler.
     int survey_steps;
     struct preemption preemption;
     const struct stop_points *stop_points;  // The next command of this kind overwrites them.

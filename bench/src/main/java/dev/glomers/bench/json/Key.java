@@ -12,7 +12,7 @@ public @interface Key {
     /** The key of a component, or the {@code type} of a record that implements a sealed interface. */
     String name() default "";
 
-    /** The value of a missing key: a number, true, or a text without quotes. */
+    /** The value of a missing key: JSON, or for a string or an enum, the text without quotes. */
     String absent() default "";
 
     /** Whether the keys of this component's record stand among those of the enclosing record. */

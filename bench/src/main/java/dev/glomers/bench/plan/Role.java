@@ -102,6 +102,13 @@ public record Role(
         return readiness instanceof Readiness.MaelstromInit;
     }
 
+    /** How the nodes are stopped gracefully, if they are processes. */
+    public Stop stop() {
+        return launch instanceof Launch.AsProcess process
+                ? process.supervision().stop()
+                : Stop.DEFAULT;
+    }
+
     public Role withCount(int nodes) {
         return new Role(name, nodes, launch, readiness, servesClients, aliases, after);
     }

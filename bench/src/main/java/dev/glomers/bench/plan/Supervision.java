@@ -18,8 +18,10 @@ import java.util.TreeMap;
 public record Supervision(
         SortedMap<String, String> files,
         Optional<String> init,
-        @Key(absent = "never") Restart restart) {
-    public static final Supervision NONE = new Supervision(new TreeMap<>(), Optional.empty(), Restart.NEVER);
+        @Key(absent = "never") Restart restart,
+        @Key(absent = "{}") Stop stop) {
+    public static final Supervision NONE =
+            new Supervision(new TreeMap<>(), Optional.empty(), Restart.NEVER, Stop.DEFAULT);
 
     /** The form of a name in {@link #files}. */
     public static final String FILE_NAME = "[A-Za-z0-9_][A-Za-z0-9_.-]*";

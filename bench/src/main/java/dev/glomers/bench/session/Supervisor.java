@@ -2,6 +2,7 @@ package dev.glomers.bench.session;
 
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Readiness;
+import dev.glomers.bench.plan.Stop;
 import dev.glomers.bench.plan.Supervision;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.image.Container;
@@ -21,6 +22,13 @@ final class Supervisor {
     private Supervisor() {}
 
     static NodeCommand command(Launch.AsProcess launch, Readiness readiness, Clock clock) {
+        Stop stop = launch.supervision().stop();
+        boolean isProcessOne = launch.container().isPresent() && !stop.hasInitProcess();
+        return withoutStop(launch, readiness, clock)
+                .stoppedBy(new NodeCommand.StopSignal(stop.signalNumber(), isProcessOne));
+    }
+
+    private static NodeCommand withoutStop(Launch.AsProcess launch, Readiness readiness, Clock clock) {
         List<String> options = options(launch, readiness);
         if (launch.container().isPresent()) {
             options.addAll(launch.arguments());
@@ -42,7 +50,10 @@ final class Supervisor {
     }
 
     static boolean isNeeded(Launch.AsProcess launch, Readiness readiness) {
-        return !launch.supervision().equals(Supervision.NONE)
+        Supervision supervision = launch.supervision();
+        return !supervision.files().isEmpty()
+                || supervision.init().isPresent()
+                || supervision.restart() != Supervision.Restart.NEVER
                 || readiness instanceof Readiness.Command
                 || readiness instanceof Readiness.Exit;
     }

@@ -28,6 +28,14 @@ public interface RunningNode {
     /** Kills the node's processes, and sends what their kernel still sends. {@link #kill} must follow. */
     default void closeSockets() {}
 
+    /**
+     * Sends the stop signal to the node's main process. From then on, the node exits when that process does, whatever
+     * its restart policy is. Returns false if nodes of this kind can't get signals.
+     */
+    default boolean requestStop() {
+        return false;
+    }
+
     /** Ends the node without a warning, even if it is suspended, and waits until it has ended. */
     void kill();
 

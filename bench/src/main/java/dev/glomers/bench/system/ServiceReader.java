@@ -3,11 +3,13 @@ package dev.glomers.bench.system;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.plan.Stop;
 import dev.glomers.bench.plan.Supervision;
 import dev.glomers.bench.plan.Supervision.Restart;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.program.NodeVariables;
 import dev.glomers.bench.process.program.SearchPath;
+import dev.glomers.bench.text.TimeWithUnit;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.yaml.Yaml;
 import java.nio.file.Files;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Reads one service, and reports its mistakes.
@@ -89,7 +92,21 @@ record ServiceReader(Path directory, Optional<NamedWorkload> workload) {
         return new Supervision(
                 texts(service, "files", Supervision.FILE_NAME, "a file name without a directory"),
                 service.text("init", "a shell script").map(NodeVariables::ofService),
-                restart(service));
+                restart(service),
+                stop(service));
+    }
+
+    private static Stop stop(Yaml.Mapping service) {
+        Function<String, Optional<String>> signal =
+                text -> Optional.of(text).filter(name -> Stop.numberOf(name).isPresent());
+        return new Stop(
+                service.get("stop-signal")
+                        .flatMap(value -> value.asParsed(Stop.EXPECTED_SIGNAL, signal))
+                        .orElse(Stop.DEFAULT.signal()),
+                service.get("stop-grace-period")
+                        .flatMap(value -> value.asParsed(TimeWithUnit.EXPECTED, TimeWithUnit::parse))
+                        .orElse(Stop.DEFAULT.gracePeriod()),
+                service.get("init-process").flatMap(ServiceReader::bool).orElse(false));
     }
 
     static List<String> words(Yaml list) {

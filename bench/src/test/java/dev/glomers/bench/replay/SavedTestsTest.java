@@ -9,6 +9,7 @@ import dev.glomers.bench.plan.FaultPlan;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.plan.Stop;
 import dev.glomers.bench.plan.Supervision;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
@@ -244,7 +245,8 @@ final class SavedTestsTest {
                 new Supervision(
                         new TreeMap<>(Map.of("db.conf", "port 1")),
                         Optional.of("prepare"),
-                        Supervision.Restart.ON_FAILURE),
+                        Supervision.Restart.ON_FAILURE,
+                        Stop.DEFAULT),
                 launch.supervision());
         assertEquals(new Readiness.Command(List.of("ping", "-q"), Duration.ofSeconds(5)), db.readiness());
         assertEquals(2, launch.container().orElseThrow().volumes().size());

@@ -35,7 +35,17 @@ public record NodeCommand(
         Path directory,
         SortedMap<String, String> environment,
         Optional<NodeVariables> variables,
-        Optional<Path> assertions) {
+        Optional<Path> assertions,
+        StopSignal stopSignal) {
+    /**
+     * The signal that asks the main process to exit.
+     *
+     * @param isForProcessOne whether the process ignores the signal unless it has a handler, as a container's first does
+     */
+    public record StopSignal(int number, boolean isForProcessOne) {
+        static final StopSignal DEFAULT = new StopSignal(15, false);
+    }
+
     /** The working directory of nodes in Maelstrom. */
     private static final Path DEFAULT_DIRECTORY = Path.of(System.getProperty("java.io.tmpdir"));
 
@@ -58,28 +68,51 @@ public record NodeCommand(
                 DEFAULT_DIRECTORY,
                 new TreeMap<>(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                StopSignal.DEFAULT);
     }
 
     /** Returns this command with these environment variables, and with another working directory if one is given. */
     public NodeCommand in(Optional<Path> otherDirectory, SortedMap<String, String> otherEnvironment) {
         Path resolved = otherDirectory.map(namedIn::resolve).orElse(directory);
-        return new NodeCommand(program, arguments, starter, namedIn, resolved, otherEnvironment, variables, assertions);
+        return new NodeCommand(
+                program, arguments, starter, namedIn, resolved, otherEnvironment, variables, assertions, stopSignal);
     }
 
     public NodeCommand startedBy(List<String> words) {
         return new NodeCommand(
-                program, arguments, List.copyOf(words), namedIn, directory, environment, variables, assertions);
+                program,
+                arguments,
+                List.copyOf(words),
+                namedIn,
+                directory,
+                environment,
+                variables,
+                assertions,
+                stopSignal);
+    }
+
+    public NodeCommand stoppedBy(StopSignal signal) {
+        return new NodeCommand(
+                program, arguments, starter, namedIn, directory, environment, variables, assertions, signal);
     }
 
     public NodeCommand withAssertionsIn(Path file) {
         return new NodeCommand(
-                program, arguments, starter, namedIn, directory, environment, variables, Optional.of(file));
+                program, arguments, starter, namedIn, directory, environment, variables, Optional.of(file), stopSignal);
     }
 
     public NodeCommand withVariables(NodeVariables ofNode) {
         return new NodeCommand(
-                program, arguments, starter, namedIn, directory, environment, Optional.of(ofNode), assertions);
+                program,
+                arguments,
+                starter,
+                namedIn,
+                directory,
+                environment,
+                Optional.of(ofNode),
+                assertions,
+                stopSignal);
     }
 
     /** The command of one node in a system of equal nodes. */

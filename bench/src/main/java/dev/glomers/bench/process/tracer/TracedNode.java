@@ -392,6 +392,14 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
     }
 
     @Override
+    public boolean requestStop() {
+        if (exitStatus == RUNNING) {
+            execute(new TracerCommand.Stop(life.nowNanos(), program.node().stopSignal()));
+        }
+        return true;
+    }
+
+    @Override
     public void closeSockets() {
         if (!isBetweenSteps || exitStatus != RUNNING || Thread.currentThread().isInterrupted()) {
             return;

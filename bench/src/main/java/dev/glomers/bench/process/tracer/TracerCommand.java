@@ -1,5 +1,6 @@
 package dev.glomers.bench.process.tracer;
 
+import dev.glomers.bench.process.program.NodeCommand;
 import dev.glomers.bench.races.Preemption;
 import dev.glomers.bench.sim.Segment;
 
@@ -38,6 +39,9 @@ sealed interface TracerCommand {
      * losses and exits.
      */
     record ChangeDisk(long atNanos, String fault) implements TracerCommand {}
+
+    /** Signals the main process. The node ends when that process does. */
+    record Stop(long atNanos, NodeCommand.StopSignal signal) implements TracerCommand {}
 
     /** Kills the node. The tracer responds with the last segments of the node's connections, and exits. */
     record Kill(long atNanos) implements TracerCommand {}

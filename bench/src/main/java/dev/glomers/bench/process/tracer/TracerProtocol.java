@@ -66,6 +66,9 @@ final class TracerProtocol {
             return "resume";
         } else if (command instanceof TracerCommand.Guest guest) {
             return DebugProtocol.format(guest);
+        } else if (command instanceof TracerCommand.Stop stop) {
+            return stop.atNanos() + "!stop " + stop.signal().number()
+                    + (stop.signal().isForProcessOne() ? " pid1" : "");
         } else if (command instanceof TracerCommand.Kill kill) {
             return kill.atNanos() + "!kill";
         }
