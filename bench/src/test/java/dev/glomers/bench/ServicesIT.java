@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.checkers.history.OpType;
 import dev.glomers.bench.cli.Bench;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.checkers.edn.Edn;
@@ -139,6 +140,60 @@ class ServicesIT {
                 test(APP + "  db: {command: [sh, -c, 'echo recovering; exec sleep 1000'], ready: {log: ready}}\n");
 
         assertTrue(run.console().matches("(?s).*Node db of the role db was not ready.*recovering.*"), run::toString);
+    }
+
+    /** Each of the two is ready only once the other one listens. */
+    private static String peer(String name, String other, String keys) {
+        return "  %s: {command: [python3, -m, http.server, 80], ready: {command: \"bash -c '</dev/tcp/%s/80'\"}%s}\n"
+                .formatted(name, other, keys);
+    }
+
+    @Test
+    void servicesWithoutADependencyStartTogether() throws IOException {
+        BenchRun run = test(peer("a", "b", "") + peer("b", "a", ", after: []") + APP);
+
+        assertEquals(Bench.VALID, run.exitCode(), run::toString);
+    }
+
+    @Test
+    void aServiceThatNeedsALaterOneIsToldTheKeyThatOrdersThem() throws IOException {
+        BenchRun run = test(peer("a", "b", "") + peer("b", "a", "") + APP, "--startup-timeout", "1");
+
+        String console = run.console().replaceAll("\\s+", " ");
+        assertTrue(console.matches(".*Node a .*Not started yet: b, app.*the key after.*"), run::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anApplicationMayWaitForADatabaseBelowIt(boolean isCompose) throws IOException {
+        Files.writeString(directory.resolve("compose.yaml"), "services:\n  app: {image: app}\n  db: {image: db}\n");
+        Files.writeString(directory.resolve("read.yaml"), """
+                workload:
+                  port: 80
+                  requests:
+                    read: {read-only: true, http: GET /, result: $status}
+                  check: convergence
+                """);
+        String services = """
+                services:
+                  app:
+                    image: none
+                    command: [bash, -c, 'for try in $$(seq TRIES); do sleep 1; (</dev/tcp/db/80) && exec python3 -m http.server 80; done']
+                    serves-clients: true
+                  db:
+                    image: none
+                    command: [python3, -m, http.server, 80]
+                """;
+        // Only in a Compose file does the database start before the application has used up its time.
+        Files.writeString(
+                directory.resolve("system.yaml"),
+                isCompose
+                        ? "compose: compose.yaml\n" + services.replace("TRIES", "3")
+                        : services.replace("    image: none\n", "").replace("TRIES", "9"));
+
+        BenchRun run = BenchRun.of(directory, "test -w read.yaml --bin system.yaml --time-limit 1 --startup-timeout 5");
+
+        assertTrue(run.history().clientOps().stream().anyMatch(op -> op.type() == OpType.OK), run::toString);
     }
 
     @ParameterizedTest

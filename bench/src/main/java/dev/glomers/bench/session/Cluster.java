@@ -4,7 +4,6 @@ import dev.glomers.bench.client.Client;
 import dev.glomers.bench.client.Clients;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.NodeControl;
-import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.RealTimeEventLoop;
@@ -23,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import tools.jackson.databind.node.ObjectNode;
@@ -41,39 +41,40 @@ record Cluster(
         Optional<List<String>> initialMembers,
         NodeWarnings warnings)
         implements NodeControl {
-    /** Starts the roles in the plan's order, each after all nodes of the earlier ones are ready. A client program is left to {@link ProgramRun}. */
+    /** Starts the nodes, and waits until they are ready. */
     void start() throws NodeFailure, InterruptedException {
         if (isOnRealClock()) {
             warnings.showLive();
         }
-        List<Role> roles = plan.nodeRoles();
-        List<Role> servers =
-                roles.stream().filter(role -> !plan.isClientProgram(role)).toList();
-        for (Role role : roles) {
-            if (servers.indexOf(role) != 0) {
-                plan.nodesOf(role).forEach(id -> node(id).reserveId());
-            }
-        }
-        for (Role role : servers) {
-            for (String id : plan.nodesOf(role)) {
-                Supervisor.readyText(role.readiness()).ifPresent(node(id)::awaitInLog);
-                node(id).start();
-            }
-            awaitReady(role);
-        }
+        new SystemStart(this).run();
     }
 
-    private void awaitReady(Role role) throws NodeFailure, InterruptedException {
-        Readiness readiness = role.readiness();
-        if (readiness instanceof Readiness.MaelstromInit) {
-            new SetupRequests(this).initialize(role);
-        } else if (readiness instanceof Readiness.OpenPort open) {
-            new ServerStart(this, role).await(open.port(), Optional.empty(), plan.startupTimeout(role));
-        } else if (readiness instanceof Readiness.HttpRequest http) {
-            new ServerStart(this, role).await(http.port(), Optional.of(http.request()), plan.startupTimeout(role));
-        } else if (!(readiness instanceof Readiness.Immediate)) {
-            new ServerStart(this, role).awaitLog(plan.startupTimeout(role));
+    /** Begins a life of a node, whose readiness a {@link ServerStart} can then check. */
+    void launch(String id) throws NodeFailure {
+        Supervisor.readyText(plan.roleOf(id).readiness()).ifPresent(node(id)::awaitInLog);
+        node(id).start();
+    }
+
+    /**
+     * Checks a server that has just been started again, without blocking the event loop.
+     *
+     * @param done is told true once the node is ready, or false once it has ended or used up its time
+     */
+    public void whenReady(String id, Consumer<Boolean> done) {
+        Role role = plan.roleOf(id);
+        long endNanos = loop.nowNanos() + plan.startupTimeout(role).toNanos();
+        Optional<RunningNode> life = node(id).running();
+        BooleanSupplier isAlive = () -> node(id).isRunning() && node(id).running().equals(life);
+        poll(new ServerStart(this, role, List.of(id)), isAlive, endNanos, done);
+    }
+
+    private void poll(ServerStart server, BooleanSupplier isAlive, long endNanos, Consumer<Boolean> done) {
+        if (!server.isReady() && isAlive.getAsBoolean() && loop.nowNanos() < endNanos) {
+            loop.schedule(ServerStart.PAUSE_NANOS, () -> poll(server, isAlive, endNanos, done));
+            return;
         }
+        server.abandon();
+        done.accept(server.isReady() && isAlive.getAsBoolean());
     }
 
     /** Stops every node. Returns the first crash, if a node crashed. */
@@ -133,7 +134,7 @@ record Cluster(
             return;
         }
         try {
-            node.start();
+            launch(id);
         } catch (NodeFailure e) {
             warn(id, "Node " + id + " could not be started again: " + e.getMessage());
             done.accept(Keyword.of("start-failed"));

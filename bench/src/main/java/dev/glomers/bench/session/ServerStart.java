@@ -1,5 +1,6 @@
 package dev.glomers.bench.session;
 
+import java.util.function.UnaryOperator;
 import dev.glomers.bench.client.Client;
 import dev.glomers.bench.client.http.HttpClient;
 import dev.glomers.bench.client.http.ReadinessProbe;
@@ -17,77 +18,57 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Waits until all nodes of a role are ready, if they are servers. A server that is not ready is probed again. */
+/** Finds out when the nodes of a role are ready, if they are servers. A server that is not ready is probed again. */
 final class ServerStart implements ReadinessProbe.Fixes {
-    private static final long PAUSE_NANOS = 100_000_000;
-    private static final long MORE_CRASHES_NANOS = 1_000_000_000;
+    static final long PAUSE_NANOS = 100_000_000;
 
     private final Cluster cluster;
     private final EventLoop loop;
     private final Role role;
+
     /** Why each node is not ready yet. A node that is ready has no entry. */
     private final Map<String, Advice> unready = new LinkedHashMap<>();
 
-    ServerStart(Cluster cluster, Role role) {
+    private boolean isAbandoned;
+
+    /** Begins to check nodes that have just been started. The event loop does the rest. */
+    ServerStart(Cluster cluster, Role role, List<String> ids) {
         this.cluster = cluster;
         this.loop = cluster.loop();
         this.role = role;
+        if (role.readiness() instanceof Readiness.OpenPort open) {
+            probe(ids, new ReadinessProbe(open.port(), Optional.empty(), this));
+        } else if (role.readiness() instanceof Readiness.HttpRequest http) {
+            probe(ids, new ReadinessProbe(http.port(), Optional.of(http.request()), this));
+        } else if (Supervisor.readyText(role.readiness()).isPresent()) {
+            ids.forEach(this::watchLog);
+        }
     }
 
-    /** @param request the HTTP request that must succeed; empty if it is enough that the port is open */
-    void await(int port, Optional<String> request, Duration timeout) throws NodeFailure, InterruptedException {
-        ReadinessProbe probe = new ReadinessProbe(port, request, this);
-        for (String id : cluster.plan().nodesOf(role)) {
+    Role role() {
+        return role;
+    }
+
+    boolean isReady() {
+        return unready.isEmpty();
+    }
+
+    /** Stops the checks. */
+    void abandon() {
+        isAbandoned = true;
+    }
+
+    private void probe(List<String> ids, ReadinessProbe probe) {
+        for (String id : ids) {
             unready.put(id, new Advice("it did not answer", ""));
             Client client = cluster.clients().open();
             probeUntilReady(probe, id, client, new HttpClient(client));
-        }
-        awaitAll(timeout);
-    }
-
-    /** The nodes must already be looking for the text. */
-    void awaitLog(Duration timeout) throws NodeFailure, InterruptedException {
-        String cause = role.readiness() instanceof Readiness.LogText log
-                ? "it did not log \"" + log.text() + "\""
-                : role.readiness() instanceof Readiness.Exit
-                        ? "its command did not exit with 0"
-                        : "its readiness command did not succeed";
-        for (String id : cluster.plan().nodesOf(role)) {
-            unready.put(id, new Advice(cause, "correct its readiness check, or raise startup-timeout"));
-            watchUntilReady(id);
-        }
-        awaitAll(timeout);
-    }
-
-    private void watchUntilReady(String id) {
-        if (cluster.node(id).awaitsLog()) {
-            loop.schedule(PAUSE_NANOS, () -> watchUntilReady(id));
-        } else {
-            unready.remove(id);
-        }
-    }
-
-    private void awaitAll(Duration timeout) throws NodeFailure, InterruptedException {
-        long endNanos = loop.nowNanos() + timeout.toNanos();
-        List<TestNode> nodes =
-                cluster.plan().nodesOf(role).stream().map(cluster::node).toList();
-        loop.runUntil(() -> loop.nowNanos() >= endNanos
-                || unready.isEmpty()
-                || nodes.stream().anyMatch(node -> !node.canSend()));
-        if (nodes.stream().anyMatch(TestNode::hasCrashed)) {
-            // Other servers may be about to crash, too, and the error should name all of them.
-            long lastNanos = loop.nowNanos() + MORE_CRASHES_NANOS;
-            loop.schedule(MORE_CRASHES_NANOS, () -> {});
-            loop.runUntil(() -> loop.nowNanos() >= lastNanos);
-        }
-        if (!unready.isEmpty()) {
-            throw failure(timeout);
         }
     }
 
     private void probeUntilReady(ReadinessProbe probe, String id, Client client, HttpClient http) {
         probe.probe(http, id, problem -> {
-            if (problem.isPresent()) {
+            if (problem.isPresent() && !isAbandoned) {
                 unready.put(id, problem.get());
                 loop.schedule(PAUSE_NANOS, () -> probeUntilReady(probe, id, client, http));
             } else {
@@ -97,14 +78,35 @@ final class ServerStart implements ReadinessProbe.Fixes {
         });
     }
 
-    private NodeFailure failure(Duration timeout) {
+    private void watchLog(String id) {
+        if (cluster.node(id).awaitsLog() && !isAbandoned) {
+            unready.putIfAbsent(id, new Advice(missingLine(), "correct its readiness check, or raise startup-timeout"));
+            loop.schedule(PAUSE_NANOS, () -> watchLog(id));
+        } else {
+            unready.remove(id);
+        }
+    }
+
+    private String missingLine() {
+        if (role.readiness() instanceof Readiness.LogText log) {
+            return "it did not log \"" + log.text() + "\"";
+        }
+        return role.readiness() instanceof Readiness.Exit ? "its command did not exit with 0" : "its readiness command did not succeed";
+    }
+
+    /**
+     * Explains why the first node is not ready.
+     *
+     * @param withContext adds what the caller knows about the other roles
+     */
+    NodeFailure failure(UnaryOperator<Advice> withContext) {
         Map.Entry<String, Advice> first = unready.entrySet().iterator().next();
         boolean isOne = unready.size() == 1;
         String ofRole = cluster.plan().namedRoles().isEmpty() ? "" : " of the role " + role.name();
         String failed = NodeNames.subject(unready.keySet()) + ofRole + (isOne ? " was" : " were") + " not ready within "
-                + Seconds.shown(timeout.toNanos()) + (isOne ? ": " : ". Node " + first.getKey() + ": ");
+                + Seconds.shown(cluster.plan().startupTimeout(role).toNanos()) + (isOne ? ": " : ". Node " + first.getKey() + ": ");
         return SetupFailure.withStderr(
-                first.getKey(), cluster.node(first.getKey()), first.getValue().after(failed));
+                first.getKey(), cluster.node(first.getKey()), withContext.apply(first.getValue().after(failed)));
     }
 
     @Override

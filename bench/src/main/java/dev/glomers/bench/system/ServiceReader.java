@@ -82,6 +82,9 @@ record ServiceReader(Path directory, Optional<NamedWorkload> workload) {
     }
 
     private static Optional<List<String>> after(Yaml.Mapping service) {
+        if (service.get("after").orElse(null) instanceof Yaml.Sequence list && list.items().isEmpty()) {
+            return Optional.of(List.of());
+        }
         return service.get("after")
                 .map(list -> list.asList("a list of services").stream()
                         .flatMap(item -> item.asText("the name of a service").stream())

@@ -114,6 +114,7 @@ final class YamlSchemas {
         definitions.put("response", parse("status | pattern"));
         definitions.put("responses", parse("response | [response]"));
         definitions.put("service-or-none", anyOf(List.of(parse("service"), enumOf(List.of("none")))));
+        definitions.put("empty-list", SchemaNotation.ofType("array").put("maxItems", 0));
         definitions.put("routes", parse("{mock}"));
         definitions.put("fault-targets", parse("string | [string]"));
         definitions.put("named-node", parse("command | node"));
