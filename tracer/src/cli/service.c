@@ -1,9 +1,12 @@
 // The supervisor, which prepares a service, starts its command, and restarts it.
 #include "cli/service.h"
 
+#include "core/virtual_pids.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <signal.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -63,6 +66,7 @@ static void parse_service(int argc, char **argv, struct service *service) {
     }
     service->command = argv + optind;
     errno = EINVAL;
+    if (*service->check && !service->ready_text) stop("use", "-c without -t");
     if (!*service->command) stop("run", "an empty command");
 }
 
@@ -146,11 +150,21 @@ static void check_in_background(const struct service *service) {
     _exit(0);
 }
 
-// Returns the exit code of the command's last run.
+// Only the tracer gives out such high ids, and it keeps the signal within the node. On the wall clock, the same call would
+// reach all processes of the user.
+static void kill_other_processes(void) {
+    if (getpid() > MAX_REAL_PID) kill(-1, SIGKILL);
+}
+
+// Returns the exit code of the command's last run. As in a container, no process of one run lives to see the next.
 static int supervise(const struct service *service) {
-    for (;; sleep(1)) {
+    for (;;) {
         int code = run(service->command, INHERITED);
-        if (!(code ? service->restarts_on_failure : service->restarts_always)) return code;
+        bool restarts = code ? service->restarts_on_failure : service->restarts_always;
+        if (restarts || service->image_directory) kill_other_processes();
+        if (!restarts) return code;
+        sleep(1);
+        if (*service->check) check_in_background(service);
     }
 }
 
@@ -174,7 +188,7 @@ int start_service(int argc, char **argv) {
     storage = getenv("GLOMERS_STORAGE");
     prepare(&service);
     bool is_one_shot = service.ready_text && !*service.check;
-    if (service.ready_text && *service.check) check_in_background(&service);
+    if (*service.check) check_in_background(&service);
     if (!is_one_shot && !service.restarts_on_failure) execute(service.command, STDERR_FILENO);
     if (!is_one_shot) return supervise(&service);
     if (!has_mark(".finished")) {

@@ -135,6 +135,20 @@ class ServicesIT {
     }
 
     @Test
+    void aRestartEndsTheProcessesThatTheCommandHasLeftBehind() throws IOException {
+        BenchRun run = test(APP + """
+                  worker:
+                    command: [sh, -c, '[ -e /tmp/again ] && exec sleep 99; : >/tmp/again; setsid sh -c "sleep 2; echo survived" & echo first; exit 1']
+                    ready: {command: sleep 3}
+                    restart: on-failure
+                """);
+
+        assertEquals(Bench.VALID, run.exitCode(), run::toString);
+        assertTrue(run.text("node-logs/worker.log").contains("first"));
+        assertFalse(run.text("node-logs/worker.log").contains("survived"));
+    }
+
+    @Test
     void aServiceThatIsNeverReadyIsNamedWithTheEndOfItsLog() throws IOException {
         BenchRun run =
                 test(APP + "  db: {command: [sh, -c, 'echo recovering; exec sleep 1000'], ready: {log: ready}}\n");
