@@ -29,6 +29,7 @@ struct service {
     char **check;      // The words of the readiness command, followed by null.
     char *ready_text;  // Without a check, a service that has this text runs only once.
     bool restarts_on_failure, restarts_always;
+    bool may_exit;  // The node stays idle after the command has exited with 0.
 };
 
 static const char *storage;
@@ -50,13 +51,14 @@ static void parse_service(int argc, char **argv, struct service *service) {
     char **file = service->files = calloc((size_t) argc, sizeof(char *));
     char **word = service->check = calloc((size_t) argc, sizeof(char *));
     if (!file || !word) stop("read", "the options");
-    for (int option; (option = getopt(argc, argv, "+I:f:i:c:t:r:")) > 0;) {
+    for (int option; (option = getopt(argc, argv, "+I:f:i:c:t:r:x")) > 0;) {
         switch (option) {
         case 'I': service->image_directory = take(optarg); break;
         case 'f': *file++ = take(optarg); break;
         case 'i': service->init = take(optarg); break;
         case 'c': *word++ = take(optarg); break;
         case 't': service->ready_text = take(optarg); break;
+        case 'x': service->may_exit = true; break;
         case 'r':
             service->restarts_always = !strcmp(optarg, "always");
             service->restarts_on_failure = strcmp(optarg, "never") != 0;
@@ -72,6 +74,7 @@ static void parse_service(int argc, char **argv, struct service *service) {
 
 static const char *in_storage(const char *name) {
     static char path[PATH_MAX];
+    if (*name == '/') return name;
     snprintf(path, sizeof path, "%s/%s", storage, name);
     return path;
 }
@@ -89,12 +92,16 @@ static void set_mark(const char *name) {
 
 static bool has_mark(const char *name) { return !access(in_storage(name), F_OK); }
 
-static void enter_directory(char *path) {
-    if (!chdir(path)) return;
+static void create_parents(char *path) {
     for (char *slash = path; (slash = strchr(slash + 1, '/')); *slash = '/') {
         *slash = 0;
         mkdir(path, 0755);
     }
+}
+
+static void enter_directory(char *path) {
+    if (!chdir(path)) return;
+    create_parents(path);
     mkdir(path, 0755);
     if (chdir(path)) stop("enter the working directory", path);
 }
@@ -150,8 +157,8 @@ static void check_in_background(const struct service *service) {
     _exit(0);
 }
 
-// Only the tracer gives out such high ids, and it keeps the signal within the node. On the wall clock, the same call would
-// reach all processes of the user.
+// Only the tracer gives out such high ids, and it keeps the signal within the node. On the wall clock, the same call
+// would reach all processes of the user.
 static void kill_other_processes(void) {
     if (getpid() > MAX_REAL_PID) kill(-1, SIGKILL);
 }
@@ -172,7 +179,8 @@ static void prepare(const struct service *service) {
     if (service->image_directory) enter_directory(service->image_directory);
     for (char **file = service->files; *file; file++) {
         char *text = *file;
-        const char *name = strsep(&text, "=");
+        char *name = strsep(&text, "=");
+        if (*name == '/') create_parents(name);
         write_file(name, text ? text : "");
     }
     if (service->init && !has_mark(".initialized")) {
@@ -189,13 +197,12 @@ int start_service(int argc, char **argv) {
     prepare(&service);
     bool is_one_shot = service.ready_text && !*service.check;
     if (*service.check) check_in_background(&service);
-    if (!is_one_shot && !service.restarts_on_failure) execute(service.command, STDERR_FILENO);
-    if (!is_one_shot) return supervise(&service);
-    if (!has_mark(".finished")) {
+    if (!is_one_shot && !service.restarts_on_failure && !service.may_exit) execute(service.command, STDERR_FILENO);
+    if (!is_one_shot || !has_mark(".finished")) {
         int code = supervise(&service);
-        if (code) return code;
-        set_mark(".finished");
+        if (code || !(is_one_shot || service.may_exit)) return code;
+        if (is_one_shot) set_mark(".finished");
     }
-    fprintf(stderr, "%s\n", service.ready_text);
+    fprintf(stderr, "%s\n", is_one_shot ? service.ready_text : "The command has exited with 0, which it may.");
     for (;;) pause();
 }

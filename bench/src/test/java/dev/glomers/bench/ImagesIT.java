@@ -102,6 +102,13 @@ class ImagesIT {
     }
 
     @Test
+    void aFileMayHaveAnAbsolutePathInTheImage() throws IOException {
+        BenchRun run = test("  app: {image: app.tar, files: {/conf/setting: \"of-$NODE\\n\"}}\n");
+
+        assertTrue(run.text("node-logs/app.log").contains("70 /data of-app "), run::toString);
+    }
+
+    @Test
     void aReadOnlyVolumeCannotBeWritten() throws IOException {
         BenchRun run = test("  app: {image: app.tar, volumes: [\"./conf:/conf:ro\"]}\n");
 

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.checkers.history.OpType;
 import dev.glomers.bench.cli.Bench;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.history.OpType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -135,6 +135,19 @@ class ServicesIT {
     }
 
     @Test
+    void aJobMayExitWithZeroAndItsNamesMayHaveDots() throws IOException {
+        String job =
+                "  shop.job: {command: [sh, -c, 'echo $NODES(shop.job); exit $$CODE'], may-exit: true, env: {a.b-c: d}}\n";
+
+        BenchRun finished = test(job + APP, "--", "--shop.job.env.CODE", "0");
+        assertEquals(Bench.VALID, finished.exitCode(), finished::toString);
+        assertTrue(finished.text("node-logs/shop.job.log").startsWith("198.18."));
+
+        BenchRun failed = test(job + APP, "--", "--shop.job.env.CODE", "3");
+        assertTrue(failed.console().contains("Node shop.job crashed"), failed::toString);
+    }
+
+    @Test
     void aRestartEndsTheProcessesThatTheCommandHasLeftBehind() throws IOException {
         BenchRun run = test(APP + """
                   worker:
@@ -207,7 +220,7 @@ class ServicesIT {
 
         BenchRun run = BenchRun.of(directory, "test -w read.yaml --bin system.yaml --time-limit 1 --startup-timeout 5");
 
-        assertTrue(run.history().clientOps().stream().anyMatch(op -> op.type() == OpType.OK), run::toString);
+        assertTrue(run.history().clientOps().anyMatch(op -> op.type() == OpType.OK), run::toString);
     }
 
     @ParameterizedTest

@@ -20,7 +20,7 @@ public record FaultScopes(Map<Fault, List<Scope>> scopes) {
     /** In a link, this stands for the clients that Glomers runs, unless a role has this name. */
     public static final String CLIENTS = "clients";
 
-    private static final String NAME = "[A-Za-z0-9][A-Za-z0-9_-]*?";
+    private static final String NAME = "[A-Za-z0-9_][A-Za-z0-9_.-]*?";
     private static final String SCOPE = " *(" + NAME + ")(?: *-> *(" + NAME + "))? *";
     private static final String ENTRY = " *[a-z-]+:" + SCOPE + "(?:," + SCOPE + ")*";
 

@@ -52,6 +52,9 @@ public sealed interface Launch {
         public AsProcess {
             arguments = List.copyOf(arguments);
             environment = Collections.unmodifiableSortedMap(new TreeMap<>(environment));
+            if (container.isEmpty() && supervision.files().keySet().stream().anyMatch(name -> name.startsWith("/"))) {
+                throw new IllegalArgumentException("Only in an image can the name of a file be an absolute path.");
+            }
         }
 
         /** A launch of only the command. */

@@ -26,11 +26,11 @@ public record Role(
     /** The name of the role in a test whose nodes are all equal. */
     public static final String DEFAULT_NAME = "node";
 
-    /** The form of an alias. */
-    public static final String ALIAS = "[A-Za-z0-9][A-Za-z0-9_.-]*";
-
     /** The form of a name. */
-    public static final String NAME = "[A-Za-z0-9][A-Za-z0-9_-]*";
+    public static final String NAME = "[A-Za-z0-9_][A-Za-z0-9_.-]*";
+
+    /** The form of an alias. */
+    public static final String ALIAS = NAME;
 
     public Role {
         aliases = List.copyOf(aliases);
@@ -50,8 +50,9 @@ public record Role(
                                 + " is a mock, so it is one server that is ready at once and serves no clients. Use Role.mock.");
             }
         } else if (!name.matches(NAME)) {
-            throw new IllegalArgumentException("The name of a role is a host name of letters, digits, - and _, but \""
-                    + name + "\" is not. Choose a name such as app or db.");
+            throw new IllegalArgumentException(
+                    "The name of a role is a host name of letters, digits, ., - and _, but \"" + name
+                            + "\" is not. Choose a name such as app or db.");
         }
     }
 

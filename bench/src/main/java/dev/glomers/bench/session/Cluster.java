@@ -64,7 +64,8 @@ record Cluster(
         Role role = plan.roleOf(id);
         long endNanos = loop.nowNanos() + plan.startupTimeout(role).toNanos();
         Optional<RunningNode> life = node(id).running();
-        BooleanSupplier isAlive = () -> node(id).isRunning() && node(id).running().equals(life);
+        BooleanSupplier isAlive =
+                () -> node(id).isRunning() && node(id).running().equals(life);
         poll(new ServerStart(this, role, List.of(id)), isAlive, endNanos, done);
     }
 

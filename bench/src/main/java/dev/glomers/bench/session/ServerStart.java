@@ -1,6 +1,5 @@
 package dev.glomers.bench.session;
 
-import java.util.function.UnaryOperator;
 import dev.glomers.bench.client.Client;
 import dev.glomers.bench.client.http.HttpClient;
 import dev.glomers.bench.client.http.ReadinessProbe;
@@ -9,14 +8,13 @@ import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.NodeNames;
 import dev.glomers.bench.sim.Seconds;
-import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
 import dev.glomers.checkers.advice.Advice;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Finds out when the nodes of a role are ready, if they are servers. A server that is not ready is probed again. */
 final class ServerStart implements ReadinessProbe.Fixes {
@@ -91,7 +89,9 @@ final class ServerStart implements ReadinessProbe.Fixes {
         if (role.readiness() instanceof Readiness.LogText log) {
             return "it did not log \"" + log.text() + "\"";
         }
-        return role.readiness() instanceof Readiness.Exit ? "its command did not exit with 0" : "its readiness command did not succeed";
+        return role.readiness() instanceof Readiness.Exit
+                ? "its command did not exit with 0"
+                : "its readiness command did not succeed";
     }
 
     /**
@@ -104,9 +104,12 @@ final class ServerStart implements ReadinessProbe.Fixes {
         boolean isOne = unready.size() == 1;
         String ofRole = cluster.plan().namedRoles().isEmpty() ? "" : " of the role " + role.name();
         String failed = NodeNames.subject(unready.keySet()) + ofRole + (isOne ? " was" : " were") + " not ready within "
-                + Seconds.shown(cluster.plan().startupTimeout(role).toNanos()) + (isOne ? ": " : ". Node " + first.getKey() + ": ");
+                + Seconds.shown(cluster.plan().startupTimeout(role).toNanos())
+                + (isOne ? ": " : ". Node " + first.getKey() + ": ");
         return SetupFailure.withStderr(
-                first.getKey(), cluster.node(first.getKey()), withContext.apply(first.getValue().after(failed)));
+                first.getKey(),
+                cluster.node(first.getKey()),
+                withContext.apply(first.getValue().after(failed)));
     }
 
     @Override

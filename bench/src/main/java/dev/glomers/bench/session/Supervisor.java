@@ -52,6 +52,7 @@ final class Supervisor {
     static boolean isNeeded(Launch.AsProcess launch, Readiness readiness) {
         Supervision supervision = launch.supervision();
         return !supervision.files().isEmpty()
+                || supervision.mayExit()
                 || supervision.init().isPresent()
                 || supervision.restart() != Supervision.Restart.NEVER
                 || readiness instanceof Readiness.Command
@@ -79,6 +80,9 @@ final class Supervisor {
         supervision.files().forEach((name, text) -> Collections.addAll(options, "-f", name + "=" + text));
         supervision.init().ifPresent(script -> Collections.addAll(options, "-i", script));
         Collections.addAll(options, "-r", supervision.restart().label());
+        if (supervision.mayExit()) {
+            options.add("-x");
+        }
         if (readiness instanceof Readiness.Command check) {
             check.command().forEach(word -> Collections.addAll(options, "-c", word));
         }

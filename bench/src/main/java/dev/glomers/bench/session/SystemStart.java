@@ -1,11 +1,11 @@
 package dev.glomers.bench.session;
 
 import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
 import dev.glomers.checkers.advice.Advice;
-import dev.glomers.bench.plan.TestPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -80,8 +80,12 @@ final class SystemStart {
 
     private void awaitOneServer() throws NodeFailure, InterruptedException {
         long endNanos = loop.nowNanos()
-                + starting.stream().mapToLong(server -> plan.startupTimeout(server.role()).toNanos()).max().orElseThrow();
-        List<TestNode> nodes = starting.stream().flatMap(server -> nodesOf(server.role())).toList();
+                + starting.stream()
+                        .mapToLong(server -> plan.startupTimeout(server.role()).toNanos())
+                        .max()
+                        .orElseThrow();
+        List<TestNode> nodes =
+                starting.stream().flatMap(server -> nodesOf(server.role())).toList();
         loop.runUntil(() -> loop.nowNanos() >= endNanos
                 || starting.stream().anyMatch(ServerStart::isReady)
                 || nodes.stream().anyMatch(node -> !node.canSend()));
@@ -101,7 +105,10 @@ final class SystemStart {
         }
         if (ready.isEmpty() && !letOthersOvertake()) {
             // An application that is not ready has probably waited for its database.
-            ServerStart cause = starting.stream().filter(server -> !server.role().servesClients()).findFirst().orElse(starting.get(0));
+            ServerStart cause = starting.stream()
+                    .filter(server -> !server.role().servesClients())
+                    .findFirst()
+                    .orElse(starting.get(0));
             throw cause.failure(advice -> withOtherRoles(advice, cause.role()));
         }
     }
@@ -113,7 +120,10 @@ final class SystemStart {
     }
 
     private Advice withOtherRoles(Advice advice, Role late) {
-        List<String> alsoLate = starting.stream().map(server -> server.role().name()).filter(name -> !name.equals(late.name())).toList();
+        List<String> alsoLate = starting.stream()
+                .map(server -> server.role().name())
+                .filter(name -> !name.equals(late.name()))
+                .toList();
         String cause = advice.cause() + (alsoLate.isEmpty() ? "" : ". Also not ready: " + String.join(", ", alsoLate));
         if (unstarted.isEmpty()) {
             return new Advice(cause, advice.fix(), advice.evidence());

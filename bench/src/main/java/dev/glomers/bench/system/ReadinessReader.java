@@ -26,6 +26,9 @@ record ReadinessReader(Optional<NamedWorkload> workload) {
     /** The check that a service or its image names. Empty if they name none, and after a mistake. */
     Optional<Readiness> ownCheck(Yaml.Mapping service, Optional<ImageConfig> image) {
         Optional<Yaml> written = service.get("ready");
+        if (written.orElse(null) instanceof Yaml.Scalar word && word.text().equals("none")) {
+            return Optional.empty();
+        }
         if (written.isPresent()) {
             return keys(written.get()).map(this::check);
         }

@@ -30,7 +30,7 @@ import java.util.function.Function;
  */
 record ServiceReader(Path directory, Optional<NamedWorkload> workload) {
     static final int MAX_COUNT = 100;
-    static final String VARIABLE = "[A-Za-z_][A-Za-z0-9_.]*";
+    static final String VARIABLE = "[^=\\x00]+";
 
     /** The result is incomplete or empty after a mistake. */
     Optional<Role> read(String name, Yaml.Mapping own, boolean isOnlyService) {
@@ -44,7 +44,9 @@ record ServiceReader(Path directory, Optional<NamedWorkload> workload) {
         Optional<ImageKeys> image = ImageKeys.areIn(all) ? ImageKeys.read(all, directory) : Optional.empty();
         ReadinessReader readiness = new ReadinessReader(workload);
         Optional<Readiness> check = readiness.ownCheck(all, image.map(ImageKeys::config));
-        Supervision supervision = supervision(all);
+        boolean servesClients = servesClients(name, all, isOnlyService);
+        boolean mayExit = all.get("may-exit").flatMap(ServiceReader::bool).orElse(false) && !servesClients;
+        Supervision supervision = supervision(mayExit, all);
         if (check.orElse(null) instanceof Readiness.Exit && supervision.restart() == Restart.ALWAYS) {
             all.get("restart").orElseThrow().refuse("always, for a service that exits", "never or on-failure", "");
         }
@@ -53,7 +55,6 @@ record ServiceReader(Path directory, Optional<NamedWorkload> workload) {
                 .asNumber(1, MAX_COUNT)
                 .orElse(1L)
                 .intValue();
-        boolean servesClients = servesClients(name, all, isOnlyService);
         List<String> aliases = aliases(all);
         Optional<List<String>> after = after(all);
         Optional<Launch.AsProcess> launch = ImageKeys.areIn(all)
@@ -82,7 +83,8 @@ record ServiceReader(Path directory, Optional<NamedWorkload> workload) {
     }
 
     private static Optional<List<String>> after(Yaml.Mapping service) {
-        if (service.get("after").orElse(null) instanceof Yaml.Sequence list && list.items().isEmpty()) {
+        if (service.get("after").orElse(null) instanceof Yaml.Sequence list
+                && list.items().isEmpty()) {
             return Optional.of(List.of());
         }
         return service.get("after")
@@ -91,11 +93,18 @@ record ServiceReader(Path directory, Optional<NamedWorkload> workload) {
                         .toList());
     }
 
-    private static Supervision supervision(Yaml.Mapping service) {
+    private static Supervision supervision(boolean mayExit, Yaml.Mapping service) {
         return new Supervision(
-                texts(service, "files", Supervision.FILE_NAME, "a file name without a directory"),
+                ImageKeys.areIn(service)
+                        ? texts(
+                                service,
+                                "files",
+                                Supervision.FILE_NAME + "|" + Supervision.PATH_IN_IMAGE,
+                                "a file name or an absolute path")
+                        : texts(service, "files", Supervision.FILE_NAME, "a file name without a directory"),
                 service.text("init", "a shell script").map(NodeVariables::ofService),
                 restart(service),
+                mayExit,
                 stop(service));
     }
 

@@ -10,6 +10,7 @@ import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.yaml.Yaml;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ public record SystemReader(Path directory) {
     public static final String KEY = "services";
 
     private static final String EXPECTED = "a map from names to services";
-    private static final String NAME = "[A-Za-z0-9][A-Za-z0-9_-]{0,49}";
+    private static final int MAX_NAME_LENGTH = 63;
 
     /**
      * Returns the services in the order in which they start. The result is incomplete after a mistake.
@@ -94,24 +95,30 @@ public record SystemReader(Path directory) {
     }
 
     private static void checkName(String name, Yaml.Place place) {
-        if (!name.matches(NAME)) {
-            place.refuse("the name \"" + name + "\"", "a host name of up to 50 letters, digits, - and _", "");
+        if (!name.matches(Role.NAME) || name.length() > MAX_NAME_LENGTH) {
+            place.refuse(
+                    "the name \"" + name + "\"",
+                    "a host name of up to " + MAX_NAME_LENGTH + " letters, digits, ., - and _",
+                    "");
         } else if (Packet.isClient(name) || Services.IDS.contains(name) || name.equalsIgnoreCase("localhost")) {
             place.refuse("the name " + name + ", which has another meaning in a test", "another name", "");
         }
     }
 
     private static void set(Map<String, Yaml.Mapping> written, String path, Yaml.Scalar value) {
-        List<String> keys = List.of(path.split("\\.", 3));
-        Yaml.Mapping service = written.get(keys.get(0));
-        if (service == null || keys.size() == 1) {
+        // Names can have dots, too.
+        Optional<String> name = written.keySet().stream()
+                .filter(each -> path.startsWith(each + "."))
+                .max(Comparator.comparingInt(String::length));
+        if (name.isEmpty()) {
             value.refuse(
                     "a value for " + path,
                     "a service and one of its keys, such as app.count or app.env.FIXED; the services are "
                             + String.join(", ", written.keySet()),
-                    service == null ? Nearest.hint(keys.get(0), written.keySet()) : "");
+                    written.containsKey(path) ? "" : Nearest.hint(path.split("\\.", -1)[0], written.keySet()));
         } else {
-            written.put(keys.get(0), with(service, keys.subList(1, keys.size()), value));
+            List<String> keys = List.of(path.substring(name.get().length() + 1).split("\\.", 2));
+            written.computeIfPresent(name.get(), (same, service) -> with(service, keys, value));
         }
     }
 

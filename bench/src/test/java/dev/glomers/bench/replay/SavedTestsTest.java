@@ -246,6 +246,7 @@ final class SavedTestsTest {
                         new TreeMap<>(Map.of("db.conf", "port 1")),
                         Optional.of("prepare"),
                         Supervision.Restart.ON_FAILURE,
+                        false,
                         Stop.DEFAULT),
                 launch.supervision());
         assertEquals(new Readiness.Command(List.of("ping", "-q"), Duration.ofSeconds(5)), db.readiness());

@@ -80,7 +80,8 @@ public final class ReadinessProbe {
         }
         return new Advice(
                 cause,
-                "look in its log for what it waits for. If it listens only at localhost, let it listen at $ADDRESS:" + port + ". If it uses another port, " + fixes.changePort(Optional.empty()));
+                "look in its log for what it waits for. If it listens only at localhost, let it listen at $ADDRESS:"
+                        + port + ". If it uses another port, " + fixes.changePort(Optional.empty()));
     }
 
     private Advice unready(HttpAnswer answer) {

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  */
 public record NodeVariables(String id, String address, List<String> peers, Map<String, List<String>> roles) {
     private static final Pattern VARIABLE = Pattern.compile(
-            "(?<!\\$)(?<dollars>\\$++)(?:(?<name>ADDRESS|NODE|PEERS|STORAGE)\\b|NODES\\((?<role>[\\w-]+)\\))(?<port>:\\d+)?");
+            "(?<!\\$)(?<dollars>\\$++)(?:(?<name>ADDRESS|NODE|PEERS|STORAGE)\\b|NODES\\((?<role>[\\w.-]+)\\))(?<port>:\\d+)?");
 
     public NodeVariables {
         peers = List.copyOf(peers);
@@ -109,6 +109,8 @@ public record NodeVariables(String id, String address, List<String> peers, Map<S
         environment.put("GLOMERS_ADDRESS", address);
         environment.put("GLOMERS_PEERS", String.join(",", peers));
         roles.forEach((role, addresses) -> environment.put(
-                "GLOMERS_NODES_" + role.toUpperCase(Locale.ROOT).replace('-', '_'), String.join(",", addresses)));
+                "GLOMERS_NODES_"
+                        + role.toUpperCase(Locale.ROOT).replace('-', '_').replace('.', '_'),
+                String.join(",", addresses)));
     }
 }
