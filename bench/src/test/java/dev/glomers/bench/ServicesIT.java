@@ -198,7 +198,7 @@ class ServicesIT {
                 workload:
                   port: 80
                   requests:
-                    read: {read-only: true, http: GET /, result: $status}
+                    read: {read-only: true, http: GET /, reply: text, result: $status}
                   check: convergence
                 """);
         String services = """

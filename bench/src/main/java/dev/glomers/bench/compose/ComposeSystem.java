@@ -22,8 +22,10 @@ import java.util.stream.Stream;
  * @param services a map from names to our keys of a service
  * @param ports the ports that these services publish
  * @param sources what the archive keeps of each file that was read, by its path from the experiment
+ * @param added the services that only the experiment has
  */
-public record ComposeSystem(Yaml.Mapping services, List<PublishedPort> ports, Map<String, String> sources) {
+public record ComposeSystem(
+        Yaml.Mapping services, List<PublishedPort> ports, Map<String, String> sources, Set<String> added) {
     public static final String KEY = "compose";
 
     /** The keys of the long form of {@link #KEY}. */
@@ -49,7 +51,7 @@ public record ComposeSystem(Yaml.Mapping services, List<PublishedPort> ports, Ma
     }
 
     private static ComposeSystem none(Yaml compose) {
-        return new ComposeSystem(Trees.emptyMap(compose.place()), List.of(), Map.of());
+        return new ComposeSystem(Trees.emptyMap(compose.place()), List.of(), Map.of(), Set.of());
     }
 
     private static ComposeSystem translate(
@@ -99,7 +101,11 @@ public record ComposeSystem(Yaml.Mapping services, List<PublishedPort> ports, Ma
         services.putAll(added.entries());
         notices.warnAt(compose.place());
         support.warnOfUnused();
-        return new ComposeSystem(new Yaml.Mapping(own.place(), services), ports, sources.records());
+        return new ComposeSystem(
+                new Yaml.Mapping(own.place(), services),
+                ports,
+                sources.records(),
+                added.entries().keySet());
     }
 
     /** Reports a system with too many services. Comparing all pairs of them would take minutes. */

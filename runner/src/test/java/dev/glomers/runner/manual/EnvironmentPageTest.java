@@ -67,7 +67,10 @@ final class EnvironmentPageTest {
         SortedMap<String, Path> used = new TreeMap<>();
         for (String module : MODULES) {
             for (Path file : filesIn(PROJECT.resolve(module).resolve("src/main/java"))) {
-                addNames(file, IN_JAVA, used);
+                // The plans of earlier releases have variables that no process gets any more.
+                if (!file.endsWith("PlanMigration.java")) {
+                    addNames(file, IN_JAVA, used);
+                }
             }
         }
         for (Path file : filesIn(PROJECT.resolve("tracer/src"))) {
