@@ -6,14 +6,10 @@ import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.Stop;
 import dev.glomers.bench.plan.Supervision;
 import dev.glomers.bench.plan.Supervision.Restart;
-import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.program.NodeVariables;
-import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.text.TimeWithUnit;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.yaml.Yaml;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -29,8 +25,9 @@ import java.util.function.Function;
  * @param workload empty if it has mistakes, or does not matter to the caller
  */
 record ServiceReader(Path directory, Optional<NamedWorkload> workload) {
-    static final int MAX_COUNT = 100;
-    static final String VARIABLE = "[^=\\x00]+";
+    private static final int MAX_COUNT = 100;
+    private static final String COMMAND = "a list of a program and its arguments";
+    private static final String VARIABLE = "[^=\\x00]+";
 
     /** The result is incomplete or empty after a mistake. */
     Optional<Role> read(String name, Yaml.Mapping own, boolean isOnlyService) {
@@ -58,7 +55,7 @@ record ServiceReader(Path directory, Optional<NamedWorkload> workload) {
         List<String> aliases = aliases(all);
         Optional<List<String>> after = after(all);
         Optional<Launch.AsProcess> launch = ImageKeys.areIn(all)
-                ? image.flatMap(keys -> keys.launch(all, environment(all, used), user(all)))
+                ? image.flatMap(keys -> keys.launch(all, environment(all, used), CommandReader.user(all)))
                 : launch(all, used);
         if (launch.isEmpty() || !name.matches(Role.NAME)) {
             return Optional.empty();
@@ -122,10 +119,11 @@ record ServiceReader(Path directory, Optional<NamedWorkload> workload) {
     }
 
     static List<String> words(Yaml list) {
-        return list.asList("a list of a program and its arguments", fixForCommand(list)).stream()
-                .flatMap(word -> word.asValue("a single value").stream())
-                .map(word -> NodeVariables.ofService(word.text()))
-                .toList();
+        return texts(CommandReader.words(list, COMMAND));
+    }
+
+    private static List<String> texts(List<Yaml.Scalar> words) {
+        return words.stream().map(word -> NodeVariables.ofService(word.text())).toList();
     }
 
     private static List<String> aliases(Yaml.Mapping service) {
@@ -139,14 +137,6 @@ record ServiceReader(Path directory, Optional<NamedWorkload> workload) {
                                 .stream())
                 .distinct()
                 .toList();
-    }
-
-    private static Optional<String> user(Yaml.Mapping service) {
-        return service.get("user")
-                .flatMap(value -> value.asParsed(
-                        TestOption.USER.expected(),
-                        text -> Optional.of(text)
-                                .filter(each -> TestOption.USER.mistake(each).isEmpty())));
     }
 
     private static SortedMap<String, String> environment(Yaml.Mapping all, Optional<ReadyMade> used) {
@@ -178,69 +168,24 @@ record ServiceReader(Path directory, Optional<NamedWorkload> workload) {
             // The unknown key has been reported, and may be a misspelled command, image or use.
             return Optional.empty();
         }
-        String expected = "a list of a program and its arguments";
-        List<Yaml.Scalar> words =
-                all.required("command", expected, "add command: [./my-server], image: NAME or use: postgres").stream()
-                        .flatMap(list -> list.asList(expected, fixForCommand(list)).stream())
-                        .flatMap(word -> word.asValue("a single value").stream())
-                        .toList();
-        Optional<Path> workingDirectory = workingDirectory(ServiceKeys.SERVICE.valueIn(all, "cwd"));
-        Optional<Path> programs = used.flatMap(ReadyMade::directory);
-        if (words.isEmpty() || workingDirectory.isEmpty()) {
+        List<Yaml.Scalar> words = all.required(
+                        "command", COMMAND, "add command: [./my-server], image: NAME or use: postgres")
+                .map(list -> CommandReader.words(list, COMMAND))
+                .orElse(List.of());
+        CommandReader reader = CommandReader.ofExperiment(directory);
+        Optional<Path> cwd = reader.workingDirectory(ServiceKeys.SERVICE.valueIn(all, "cwd"), true);
+        if (words.isEmpty() || cwd.isEmpty()) {
             return Optional.empty();
         }
+        Optional<Path> programs = used.flatMap(ReadyMade::directory);
         SortedMap<String, String> environment = new TreeMap<>();
         programs.ifPresent(first -> environment.put("PATH", first + ":/usr/bin:/bin"));
         environment.putAll(environment(all, used));
-        Optional<String> user = user(all);
-        List<String> arguments = words.stream()
-                .skip(1)
-                .map(word -> NodeVariables.ofService(word.text()))
-                .toList();
-        return program(words.get(0), workingDirectory.get(), programs)
-                .map(program ->
-                        new Launch.AsProcess(program, arguments, workingDirectory, environment, directory, user));
-    }
-
-    private static String fixForCommand(Yaml command) {
-        return command instanceof Yaml.Scalar line
-                ? "write a list: [" + String.join(", ", line.text().strip().split("\\s+", -1)) + "]"
-                : "";
-    }
-
-    private Optional<Path> workingDirectory(Yaml written) {
-        Optional<Path> path = written.asText("a path").flatMap(text -> resolve(directory, text, written));
-        return path.isEmpty() || Files.isDirectory(path.get())
-                ? path
-                : written.refuse(
-                        "no directory at " + path.get(), "a directory", "a path is relative to the experiment's file");
-    }
-
-    private static Optional<Path> resolve(Path base, String text, Yaml written) {
-        try {
-            return Optional.of(base.resolve(text).normalize());
-        } catch (InvalidPathException e) {
-            return written.refuse("a path", "");
-        }
-    }
-
-    private static Optional<Path> program(Yaml.Scalar written, Path workingDirectory, Optional<Path> programs) {
-        String name = written.text();
-        if (name.contains("/")) {
-            Optional<Path> file = resolve(workingDirectory, name, written);
-            if (file.isEmpty() || Files.isRegularFile(file.get()) && Files.isExecutable(file.get())) {
-                return file;
-            }
-            String fix = Files.isRegularFile(file.get()) ? "allow it with chmod +x" : "build it, or correct the path";
-            return written.refuse("no executable at " + file.get(), "an executable", fix);
-        }
-        return programs.flatMap(first -> resolve(first, name, written))
-                .filter(Files::isExecutable)
-                .or(() -> SearchPath.ours().find(name))
-                .or(() -> written.refuse(
-                        "no program " + written.describe() + " in the PATH",
-                        "an installed program, or a path",
-                        "install it, or write ./" + name + " for a file of yours"));
+        Optional<String> user = CommandReader.user(all);
+        List<String> arguments = texts(words.subList(1, words.size()));
+        return (all.has("cwd") ? new CommandReader(cwd.get(), "cwd") : reader)
+                .program(words.get(0), programs)
+                .map(program -> new Launch.AsProcess(program, arguments, cwd, environment, directory, user));
     }
 
     private static SortedMap<String, String> environment(Yaml.Mapping service) {
@@ -249,16 +194,8 @@ record ServiceReader(Path directory, Optional<NamedWorkload> workload) {
 
     private static SortedMap<String, String> texts(
             Yaml.Mapping map, String key, String namePattern, String nameExpected) {
-        SortedMap<String, String> texts = new TreeMap<>();
-        map.entries(key, ServiceKeys.SERVICE.key(key).expected()).forEach((name, entry) -> {
-            if (!name.matches(namePattern)) {
-                entry.key().refuse("\"" + name + "\"", nameExpected, "");
-                return;
-            }
-            entry.value()
-                    .asValue("a single value")
-                    .ifPresent(value -> texts.put(name, NodeVariables.ofService(value.text())));
-        });
+        SortedMap<String, String> texts = CommandReader.texts(map, key, namePattern, nameExpected);
+        texts.replaceAll((name, text) -> NodeVariables.ofService(text));
         return texts;
     }
 

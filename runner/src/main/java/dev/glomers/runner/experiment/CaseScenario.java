@@ -3,6 +3,7 @@ package dev.glomers.runner.experiment;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.scenario.ScenarioException;
+import dev.glomers.bench.system.CommandReader;
 import dev.glomers.bench.yaml.Yaml;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +21,7 @@ record CaseScenario(Yaml.Scalar name, Path file, Scenario scenario) {
         if (name.isEmpty()) {
             return Optional.empty();
         }
-        Optional<Path> file = NodeReader.path(directory, name.get().text()).filter(Files::isRegularFile);
+        Optional<Path> file = CommandReader.path(directory, name.get().text()).filter(Files::isRegularFile);
         if (file.isEmpty()) {
             return value.refuse(value.describe() + ", which is not a file in the experiment's directory", EXPECTED, "");
         }

@@ -2,6 +2,7 @@ package dev.glomers.runner.experiment;
 
 import dev.glomers.bench.definition.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
+import dev.glomers.bench.system.CommandReader;
 import dev.glomers.bench.text.Nearest;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.Workloads;
@@ -386,7 +387,7 @@ final class CellMaker {
             // The experiment's own workload has mistakes, which are reported.
             return Optional.empty();
         }
-        Path file = NodeReader.path(directory, name.text()).orElse(directory);
+        Path file = CommandReader.path(directory, name.text()).orElse(directory);
         try {
             boolean isName = WorkloadLoader.names().contains(name.text());
             return Optional.of(WorkloadLoader.find(isName ? name.text() : file.toString(), directory));

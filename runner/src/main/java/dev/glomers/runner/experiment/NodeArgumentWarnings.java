@@ -1,6 +1,7 @@
 package dev.glomers.runner.experiment;
 
 import dev.glomers.bench.plan.TestOption;
+import dev.glomers.bench.system.CommandReader;
 import dev.glomers.bench.text.OptionWords;
 import dev.glomers.bench.yaml.Yaml;
 import java.nio.file.Files;
@@ -25,7 +26,7 @@ final class NodeArgumentWarnings {
             if (fix.isPresent()) {
                 warn(place, argument, fix.get());
             } else if (!argument.startsWith("/")) {
-                NodeReader.path(experimentDirectory, argument)
+                CommandReader.path(experimentDirectory, argument)
                         .filter(Files::isRegularFile)
                         .ifPresent(file -> place.warn(
                                 "\"" + argument + "\", which is a file in the experiment's directory",

@@ -1,19 +1,15 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.bench.process.program.SearchPath;
+import dev.glomers.bench.system.CommandReader;
 import dev.glomers.bench.text.Nearest;
 import dev.glomers.bench.text.ShellWords;
 import dev.glomers.bench.yaml.Yaml;
 import dev.glomers.protocol.Programs;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * Reads a node that needs no directory of its own: a program's name, an executable's path from the experiment's
@@ -21,7 +17,6 @@ import java.util.regex.Pattern;
  */
 record NodeReader(Path folder) {
     private static final String EXPECTED = ExperimentKeys.expected("node");
-    static final Pattern NAME = Pattern.compile("[A-Za-z0-9._+-]+");
 
     Optional<Case.Node> read(Yaml value) {
         if (value instanceof Yaml.Mapping mapping) {
@@ -82,10 +77,7 @@ record NodeReader(Path folder) {
         if (value instanceof Yaml.Scalar scalar) {
             return value.asText(expected).isPresent() ? List.of(scalar) : List.of();
         }
-        List<Yaml.Scalar> line = new ArrayList<>();
-        List<Yaml> items = value.asList(expected);
-        items.forEach(item -> item.asValue("a single value").ifPresent(line::add));
-        return line.size() == items.size() ? line : List.of();
+        return CommandReader.words(value, expected);
     }
 
     private Optional<Case.Node> program(Yaml.Scalar name, SortedMap<String, Yaml.Scalar> arguments) {
@@ -98,13 +90,9 @@ record NodeReader(Path folder) {
 
     private Optional<Case.Node> command(List<Yaml.Scalar> line, SortedMap<String, Yaml.Scalar> arguments) {
         Yaml.Scalar first = line.get(0);
-        Optional<Path> executable = path(folder, first.text());
-        if (executable.isEmpty()) {
-            first.refuse("a path", "");
-        }
         List<String> fixed = words(line.subList(1, line.size()));
-        return executable
-                .filter(file -> isExecutable(first, file))
+        return CommandReader.ofExperiment(folder)
+                .executable(first, first.text())
                 .map(file -> new Case.Node(first, new NodeSpec.Command(file, fixed), arguments));
     }
 
@@ -113,71 +101,15 @@ record NodeReader(Path folder) {
         return line.stream().map(word -> ShellWords.withHome(word.text())).toList();
     }
 
-    /** Whether the file can run; if not, this reports why. */
-    boolean isExecutable(Yaml.Scalar written, Path file) {
-        if (!Files.isRegularFile(file)) {
-            String found = (Files.isDirectory(file) ? "a directory at " : "no file at ") + file;
-            written.refuse(found, "an executable", fixForPath(written.text()));
-            return false;
-        }
-        if (!Files.isExecutable(file)) {
-            String fix = "allow it with chmod +x " + ShellWords.quoted(file);
-            written.refuse(file + ", which is not executable", "an executable", fix);
-            return false;
-        }
-        return true;
-    }
-
-    /** The path from a directory, unless the text can't be one. */
-    static Optional<Path> path(Path directory, String text) {
-        try {
-            return Optional.of(directory
-                    .resolve(ShellWords.withHome(text))
-                    .toAbsolutePath()
-                    .normalize());
-        } catch (InvalidPathException e) {
-            return Optional.empty();
-        }
-    }
-
     /** What to write instead of a text that is not the name of one of our programs. */
-    private String fixForProgram(String written) {
-        List<String> words = split(written);
+    private static String fixForProgram(String written) {
+        List<String> words = CommandReader.split(written);
         String first = words.get(0);
         if (words.size() > 1 && Programs.names().contains(first)) {
             return "put arguments below args: {program: " + first + ", args: {...}}";
         }
-        return fixForCommand(words)
+        return CommandReader.fixForInstalledProgram(words)
                 .or(() -> Nearest.to(written.strip(), Programs.names()).map(near -> "did you mean " + near + "?"))
                 .orElse("for your own executable, write its path: ./" + first);
-    }
-
-    /** What to write instead of a text that is not the path of a file. */
-    private String fixForPath(String written) {
-        List<String> words = split(written);
-        if (words.size() > 1 && Files.isRegularFile(folder.resolve(words.get(0)))) {
-            return asList(words.get(0), words);
-        }
-        return fixForCommand(words)
-                .or(() -> ShellWords.fixForTilde(written))
-                .orElse("a path is relative to the experiment's directory; did you build it?");
-    }
-
-    private static List<String> split(String written) {
-        return List.of(written.strip().split("\\s+", -1));
-    }
-
-    /** What to write for a command that a shell would find in the PATH. */
-    private static Optional<String> fixForCommand(List<String> words) {
-        return Optional.of(words.get(0))
-                .filter(name -> NAME.matcher(name).matches())
-                .flatMap(SearchPath.ours()::find)
-                .map(file -> words.size() > 1 ? asList(file.toString(), words) : "write the absolute path: " + file);
-    }
-
-    private static String asList(String executable, List<String> words) {
-        List<String> line = new ArrayList<>(words);
-        line.set(0, executable);
-        return "put arguments into a list: {command: [" + String.join(", ", line) + "]}";
     }
 }

@@ -3,6 +3,7 @@ package dev.glomers.runner.experiment;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.replay.NodeChoice;
 import dev.glomers.bench.replay.SystemFile;
+import dev.glomers.bench.system.CommandReader;
 import dev.glomers.runner.archive.CellStatus;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -131,8 +132,8 @@ public sealed interface NodeSpec {
         /** The file that makes it this node: of one that an interpreter runs, what that is given. */
         public Optional<Path> ownFile() {
             Stream<String> given = isName() ? arguments.stream() : Stream.empty();
-            return given.flatMap(
-                            argument -> NodeReader.path(workplace.orElseThrow().folder(), argument).stream())
+            return given.flatMap(argument ->
+                            CommandReader.path(workplace.orElseThrow().folder(), argument).stream())
                     .filter(Files::isRegularFile)
                     .findFirst()
                     .or(this::file);

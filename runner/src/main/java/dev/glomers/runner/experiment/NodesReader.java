@@ -1,5 +1,6 @@
 package dev.glomers.runner.experiment;
 
+import dev.glomers.bench.system.CommandReader;
 import dev.glomers.bench.text.ShellWords;
 import dev.glomers.bench.yaml.Yaml;
 import dev.glomers.runner.archive.ArchiveException;
@@ -145,7 +146,7 @@ record NodesReader(SubmissionReader submissionReader) {
     /** @throws IOException if it is a zip that can't be unpacked */
     private List<Found> matching(String pattern) throws IOException {
         Path experimentDirectory = submissionReader.folder();
-        Optional<Path> zip = NodeReader.path(experimentDirectory, pattern)
+        Optional<Path> zip = CommandReader.path(experimentDirectory, pattern)
                 .filter(file -> pattern.toLowerCase(Locale.ROOT).endsWith(".zip") && Files.isRegularFile(file));
         if (zip.isPresent()) {
             List<Found> found = children(Unpacker.unpackZip(zip.get()), "*");
@@ -174,7 +175,7 @@ record NodesReader(SubmissionReader submissionReader) {
     private static Stream<Found> inside(Found directory, String part) {
         return WILDCARD.matcher(part).find()
                 ? children(directory.folder(), part).stream()
-                : NodeReader.path(directory.folder(), part).filter(Files::isDirectory).stream()
+                : CommandReader.path(directory.folder(), part).filter(Files::isDirectory).stream()
                         .map(child -> new Found(directory.name(), child));
     }
 

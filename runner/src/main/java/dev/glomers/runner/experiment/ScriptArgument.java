@@ -1,5 +1,6 @@
 package dev.glomers.runner.experiment;
 
+import dev.glomers.bench.system.CommandReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -68,6 +69,6 @@ final class ScriptArgument {
     }
 
     private static boolean exists(String word, Path directory) {
-        return NodeReader.path(directory, word).filter(Files::exists).isPresent();
+        return CommandReader.path(directory, word).filter(Files::exists).isPresent();
     }
 }

@@ -1,7 +1,7 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.program.SearchPath;
+import dev.glomers.bench.system.CommandReader;
 import dev.glomers.bench.text.Nearest;
 import dev.glomers.bench.yaml.Yaml;
 import dev.glomers.protocol.Programs;
@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * Reads an experiment's {@code node}, or one entry of its {@code nodes}, which have the same keys: the commands, the
@@ -33,8 +32,9 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
     private static final List<String> KEYS_WITHOUT_SETUP = List.of("program", "command", "args");
     private static final String COMMAND = "command";
     private static final String CHALLENGES = "challenges";
-    private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
-    /** Files that an interpreter runs. */
+
+    /** For Maelstrom, a shell has to set the variables. */
+    private static final String VARIABLE = "[A-Za-z_][A-Za-z0-9_]*";
 
     /** The experiment's directory. */
     Path folder() {
@@ -70,7 +70,7 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
         return node.get(COMMAND).orElse(null) instanceof Yaml.Sequence words
                 && !words.items().isEmpty()
                 && words.items().get(0) instanceof Yaml.Scalar first
-                && NodeReader.NAME.matcher(first.text()).matches()
+                && first.text().matches(CommandReader.PROGRAM_NAME)
                 && !isFile(folder(), first.text())
                 && SearchPath.ours().find(first.text()).isPresent();
     }
@@ -107,7 +107,8 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
     }
 
     private Optional<Place> place(String name, Yaml.Mapping node, Optional<Path> handedIn) {
-        SortedMap<String, String> environment = environment(node);
+        SortedMap<String, String> environment =
+                CommandReader.texts(node, "env", VARIABLE, "a variable's name: letters, digits and underscores");
         Optional<NodeBuild.Revision> revision = node.get("git").flatMap(this::revision);
         Optional<String> script = node.text("build", "a command line for a shell");
         Optional<NodeBuild> build = revision.isPresent() || script.isPresent()
@@ -117,38 +118,13 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
         Optional<Yaml> cwd = node.get("cwd");
         Optional<Path> directory = cwd.isEmpty()
                 ? Optional.of(root)
-                : node.text("cwd", "a directory").flatMap(text -> NodeReader.path(root, text));
+                : CommandReader.ofExperiment(root).workingDirectory(cwd.get(), !node.has("git") && handedIn.isEmpty());
         if (directory.isEmpty() || node.has("git") && revision.isEmpty()) {
             return Optional.empty();
         }
-        if (cwd.isPresent() && revision.isEmpty() && handedIn.isEmpty() && !Files.isDirectory(directory.get())) {
-            String fix = "a path is relative to the experiment's directory";
-            return cwd.get().refuse("no directory at " + directory.get(), "a directory", fix);
-        }
         boolean isFixed = cwd.isPresent() || build.isPresent() || handedIn.isPresent();
-        NodeSetup setup = new NodeSetup(name, directory.get(), environment, build, user(node));
+        NodeSetup setup = new NodeSetup(name, directory.get(), environment, build, CommandReader.user(node));
         return Optional.of(new Place(setup, isFixed, handedIn.isPresent()));
-    }
-
-    private static Optional<String> user(Yaml.Mapping node) {
-        String expected = TestOption.USER.expected();
-        return node.get("user").flatMap(value -> value.asValue(expected)).flatMap(user -> {
-            boolean isValid = TestOption.USER.mistake(user.text()).isEmpty();
-            return isValid ? Optional.of(user.text()) : user.refuse(expected, "");
-        });
-    }
-
-    private static SortedMap<String, String> environment(Yaml.Mapping node) {
-        SortedMap<String, String> environment = new TreeMap<>();
-        node.entries("env", "a map of variables to values").forEach((name, entry) -> {
-            if (!VARIABLE.matcher(name).matches()) {
-                entry.key().refuse("\"" + name + "\"", "a variable's name: letters, digits and underscores", "");
-            }
-            entry.value()
-                    .asValue("a single value, \"\" for an empty one")
-                    .ifPresent(scalar -> environment.put(name, scalar.text()));
-        });
-        return environment;
     }
 
     private Optional<NodeBuild.Revision> revision(Yaml value) {
@@ -178,7 +154,7 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
             return Optional.empty();
         }
         Yaml.Scalar first = line.get(0);
-        Optional<Path> path = NodeReader.path(folder(), first.text());
+        Optional<Path> path = CommandReader.path(folder(), first.text());
         if (first.text().isBlank() || path.isEmpty()) {
             return first.refuse("a path, or a name that is in the PATH", "");
         }
@@ -211,7 +187,9 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
 
     private static boolean isFile(Path directory, String word) {
         return !word.isBlank()
-                && NodeReader.path(directory, word).filter(Files::isRegularFile).isPresent();
+                && CommandReader.path(directory, word)
+                        .filter(Files::isRegularFile)
+                        .isPresent();
     }
 
     /** A path from the node's directory. A file that is not there may be in the experiment's. */
@@ -220,7 +198,7 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
         if (!isThere && (isHandedIn || !isFile(folder(), word)) || isThere && !word.startsWith("/")) {
             return word;
         }
-        Path file = NodeReader.path(isThere ? directory : folder(), word).orElseThrow();
+        Path file = CommandReader.path(isThere ? directory : folder(), word).orElseThrow();
         return file.startsWith(directory) ? "./" + directory.relativize(file) : file.toString();
     }
 
@@ -242,8 +220,7 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
         Yaml.Scalar first = line.get(0);
         String program = words.get(0);
         if (program.contains("/")) {
-            boolean unused = nodeReader.isExecutable(
-                    first, NodeReader.path(directory, program).orElseThrow());
+            CommandReader.ofExperiment(directory).executable(first, program);
         } else if (SearchPath.ours().find(program).isEmpty()) {
             String fix = "install it, unless the nodes run in a container that has it; for a file write ./" + program;
             first.place().warn("\"" + program + "\", which is not in the PATH here", fix);
