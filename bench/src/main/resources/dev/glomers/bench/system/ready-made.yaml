@@ -7,19 +7,29 @@
 #   mounted-variables
 #            variables that name a file of the user, each with the path at which the image expects that file
 #
-# Each keeps its data in $STORAGE, or in a volume that its image declares.
+# Each keeps its data in $STORAGE, or in a volume that its image declares. As in the official images, the database's own
+# client loads SCHEMA into a temporary server that has no TCP port. That server logs to a file, so that the last lines of
+# a failed init are those of the client.
 
 postgres:
   on-machine:
     needs: {programs: [initdb, postgres], package: postgresql}
     also-in: [/usr/lib/postgresql/*/bin, /usr/pgsql-*/bin]
     user: nobody
-    # In single-user mode, an empty line after a semicolon ends the input that is executed together.
     init: |
       initdb -D "$STORAGE/data" -U postgres -A trust --no-sync --wal-segsize=1 --locale=C -E UTF8 >/dev/null
       echo 'host all all all trust' >>"$STORAGE/data/pg_hba.conf"
       if [ -n "${SCHEMA:-}" ]; then
-        postgres --single -j -D "$STORAGE/data" -c exit_on_error=on -c fsync=off postgres <"$SCHEMA" >/dev/null
+        log="$STORAGE/init.log"
+        pg_ctl start -s -D "$STORAGE/data" -l "$log" -o "-h '' -k /tmp -c fsync=off -c shared_buffers=16MB" || { cat "$log" >&2; exit 1; }
+        PGCLIENTENCODING=${PGCLIENTENCODING:-UTF8} psql -X -q -v ON_ERROR_STOP=1 -h /tmp -U postgres -d postgres -f "$SCHEMA" \
+          </dev/null >/dev/null 2>"$STORAGE/psql.log" || {
+          # The report of a crash quotes the last line, so the one with the place of the error comes once more.
+          cat "$STORAGE/psql.log" >&2
+          grep '^psql:' "$STORAGE/psql.log" | tail -n 1 >&2
+          exit 1
+        }
+        pg_ctl stop -s -D "$STORAGE/data"
       fi
     command: [postgres, -D, $STORAGE/data, -h, "*", -k, /tmp, -c, shared_buffers=16MB]
     ready: {log: ready to accept connections}
@@ -46,14 +56,15 @@ mariadb:
         innodb-log-file-size=4M
         innodb-use-native-aio=0
     init: |
-      mariadb-install-db --defaults-file="$STORAGE/my.cnf" --datadir="$STORAGE/data" --skip-test-db >/dev/null
-      mariadbd --defaults-file="$STORAGE/my.cnf" --skip-networking --skip-grant-tables &
-      until mariadb --no-defaults -S /tmp/mariadb.sock -e '' 2>/dev/null; do kill -0 $!; sleep 0.1; done
-      {
-        echo "FLUSH PRIVILEGES; CREATE USER root@'%'; GRANT ALL ON *.* TO root@'%' WITH GRANT OPTION;"
-        echo "CREATE DATABASE test; USE test;"
-      } | cat - "${SCHEMA:-/dev/null}" >"$STORAGE/init.sql"
-      mariadb --no-defaults -S /tmp/mariadb.sock <"$STORAGE/init.sql"
+      mariadb-install-db --defaults-file="$STORAGE/my.cnf" --datadir="$STORAGE/data" --skip-test-db --auth-root-authentication-method=normal >/dev/null
+      mariadbd --defaults-file="$STORAGE/my.cnf" --skip-networking 2>"$STORAGE/init.log" &
+      client() { mariadb --no-defaults -S /tmp/mariadb.sock -u root --default-character-set=utf8mb4 --abort-source-on-error "$@"; }
+      until client -e '' 2>/dev/null; do kill -0 $! 2>/dev/null || { cat "$STORAGE/init.log" >&2; exit 1; }; sleep 0.1; done
+      client -e "CREATE USER root@'%'; GRANT ALL ON *.* TO root@'%' WITH GRANT OPTION; CREATE DATABASE test"
+      if [ -n "${SCHEMA:-}" ]; then
+        echo "Loading $SCHEMA" >&2
+        client test <"$SCHEMA" >/dev/null
+      fi
       kill $!
       wait $!
     command: [mariadbd, --defaults-file=$STORAGE/my.cnf]
@@ -81,11 +92,22 @@ mysql:
         innodb-redo-log-capacity=8M
         innodb-use-native-aio=0
     init: |
-      {
-        echo "CREATE USER root@'%'; GRANT ALL ON *.* TO root@'%' WITH GRANT OPTION; CREATE DATABASE test; USE test;"
-        if [ -n "${SCHEMA:-}" ]; then cat "$SCHEMA"; fi
-      } >"$STORAGE/init.sql"
+      echo "CREATE USER root@'%'; GRANT ALL ON *.* TO root@'%' WITH GRANT OPTION; CREATE DATABASE test; USE test;" >"$STORAGE/init.sql"
+      if [ -n "${SCHEMA:-}" ] && ! command -v mysql >/dev/null; then
+        echo "Without the client mysql, SCHEMA can only have plain statements. Install conda-forge's mysql-client." >&2
+        cat "$SCHEMA" >>"$STORAGE/init.sql"
+        SCHEMA=
+      fi
       mysqld --defaults-file="$STORAGE/my.cnf" --initialize-insecure --init-file="$STORAGE/init.sql"
+      if [ -n "${SCHEMA:-}" ]; then
+        mysqld --defaults-file="$STORAGE/my.cnf" --skip-networking 2>"$STORAGE/init.log" &
+        client() { mysql --no-defaults -S /tmp/mysql.sock -u root --default-character-set=utf8mb4 "$@"; }
+        until client -e 'DO 0' 2>/dev/null; do kill -0 $! 2>/dev/null || { cat "$STORAGE/init.log" >&2; exit 1; }; sleep 0.1; done
+        echo "Loading $SCHEMA" >&2
+        client --loose-commands --loose-system-command test <"$SCHEMA" >/dev/null
+        kill $!
+        wait $!
+      fi
     command: [mysqld, --defaults-file=$STORAGE/my.cnf]
   in-image:
     env: {MYSQL_ALLOW_EMPTY_PASSWORD: "yes", MYSQL_DATABASE: test, MYSQL_INITDB_SKIP_TZINFO: "yes"}
