@@ -5,6 +5,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ArgumentsSource;
 
@@ -21,12 +22,15 @@ import org.junit.jupiter.params.provider.ArgumentsSource;
  * <p>Each seed is a separate test with the seed in its name. The system property {@code glomers.seed} replays a single
  * seed, which can be any number: {@code mvn test -Dtest=MySetTest -Dglomers.seed=17}. With
  * {@code -Dglomers.seeds=1000}, each test runs with at least 1,000 seeds, for example every night.
+ *
+ * <p>As in a hunt, a seed whose fault happens to hit no node passes with a warning.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @ParameterizedTest(name = "seed {0}")
 @ArgumentsSource(TestArguments.class)
+@ExtendWith(SeedsExtension.class)
 public @interface Seeds {
     /** The number of seeds, at least one. */
     int value();

@@ -187,6 +187,11 @@ public record TestResult(
                 isReplayable);
     }
 
+    /** The same result, as if the harness had observed nothing beside the verdict. */
+    public TestResult withoutObserved() {
+        return new TestResult(scene, verdict, List.of(), warnings, evidence, metrics, coverage, basis, isReplayable);
+    }
+
     /** The same result after its pictures were drawn, which can add to the verdict. */
     public TestResult withAnalysis(Verdict whole, List<String> costs, Optional<VerdictBasis> found) {
         return new TestResult(

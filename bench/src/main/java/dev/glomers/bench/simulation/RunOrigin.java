@@ -29,7 +29,7 @@ record RunOrigin(TestPlan plan, Optional<Scenario> followed, long testSeed) {
 
     Outcome run() {
         Recording recording = new Recording().withAllWarnings();
-        return outcomeOf(Session.run(plan, followed, recording), recording);
+        return outcomeOf(SeedSeries.excuse(plan, Session.run(plan, followed, recording)), recording);
     }
 
     Outcome outcomeOf(TestResult result, Recording recording) {

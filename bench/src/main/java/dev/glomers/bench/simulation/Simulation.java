@@ -503,11 +503,18 @@ public final class Simulation {
         return new RunOrigin(planOfSeed(), scenario).run();
     }
 
-    /** Runs the test with every seed from 1 to {@code count}. Each run starts when the stream needs its outcome. */
+    /**
+     * Runs the test with every seed from 1 to {@code count}. Each run starts when the stream needs its outcome. As in
+     * a hunt, a seed whose fault happens to hit no node passes with a warning.
+     */
     public Stream<Outcome> runSeeds(int count) {
         TestPlan usual = checkedPlan();
-        return LongStream.rangeClosed(1, positive("seeds", count))
-                .mapToObj(each -> new RunOrigin(hunt.play(usual, each), scenario).run());
+        return LongStream.rangeClosed(1, positive("seeds", count)).mapToObj(each -> {
+            SeedSeries series = new SeedSeries();
+            try (series) {
+                return new RunOrigin(hunt.play(usual, each), scenario).run();
+            }
+        });
     }
 
     /**

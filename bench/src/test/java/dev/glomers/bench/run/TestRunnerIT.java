@@ -1,15 +1,21 @@
 package dev.glomers.bench.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.explain.Explanation;
+import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.plan.TestOption;
+import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.replay.SavedTests;
 import dev.glomers.bench.session.Assertions;
 import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.advice.Warning;
 import java.io.IOException;
@@ -62,6 +68,28 @@ final class TestRunnerIT {
         assertEquals(Explanation.Kind.VERDICT, idle.explanations().get(0).kind());
         assertEquals(Status.UNKNOWN, alone.status());
         assertEquals(Explanation.Kind.MISSED_FAULT, alone.explanations().get(0).kind());
+    }
+
+    @Test
+    void aTestOfAHuntThatFindsNothingRunsOnlyOnce() throws Exception {
+        int[] starts = {0};
+        Launch silent = new Launch.InThisJvm(List.of(), () -> node -> {
+            starts[0]++;
+            node.on("echo", request -> {});
+        });
+        TestPlan plan = TestPlan.builder(Workloads.find("echo").orElseThrow())
+                .equalNodes(silent, List.of("n0", "n1"))
+                .build()
+                .with(TestOption.TIME_LIMIT, 2)
+                .with(TestOption.NEMESIS, "partition")
+                .with(TestOption.NEMESIS_INTERVAL, "0.2");
+
+        FinishedTest test =
+                new TestRunner(directory, StoreDetail.ONLY_FAILURES, TestProgress.NONE).run(PreparedTest.of(plan));
+
+        assertFalse(test.result().hasGrounds());
+        assertEquals(Optional.empty(), test.store());
+        assertEquals(2, starts[0]);
     }
 
     @Test

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.junit.Seeds;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.FaultPlan;
+import dev.glomers.bench.session.Status;
 import dev.glomers.bench.sim.Latency;
 import dev.glomers.bench.sim.Machine;
 import dev.glomers.checkers.Validity;
@@ -21,6 +23,38 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class SimulationTest {
+    private static Simulation withFault(Fault fault, int nodes) {
+        return Simulation.of("echo", Echo::new).nodes(nodes).rate(1).nemesis(fault);
+    }
+
+    @Test
+    void aRunWhoseFaultAffectedNoNodeIsUnknown() {
+        for (Simulation missing : List.of(
+                withFault(Fault.RESET, 3),
+                withFault(Fault.PARTITION, 1),
+                withFault(Fault.PARTITION, 3).seed(8))) {
+            Outcome outcome = missing.run();
+
+            assertEquals(Status.UNKNOWN, outcome.status());
+            assertEquals(Validity.UNKNOWN, outcome.validity());
+            assertTrue(outcome.explanations().get(0).startsWith("The fault "), outcome::toString);
+            assertThrows(AssertionError.class, outcome::assertValid);
+        }
+    }
+
+    @Test
+    void aSeriesOfSeedsOnlyExcusesAFaultThatOtherSeedsTest() {
+        assertTrue(withFault(Fault.PARTITION, 3).runSeeds(8).allMatch(Outcome::isValid));
+        assertTrue(withFault(Fault.PARTITION, 1).runSeeds(2).noneMatch(Outcome::isValid));
+        assertTrue(withFault(Fault.RESET, 3).runSeeds(2).noneMatch(Outcome::isValid));
+        assertFalse(withFault(Fault.PARTITION, 3).seed(8).run().isValid(), "the series has ended");
+    }
+
+    @Seeds(8)
+    void aSeedWhoseFaultHappensToMissDoesNotFailItsSeries(long seed) {
+        withFault(Fault.PARTITION, 3).seed(seed).run().assertValid();
+    }
+
     /** What a reader of the README writes. */
     private static final class Echo implements Protocol {
         @Override

@@ -3,18 +3,39 @@ package dev.glomers.bench.stacks;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.debug.Investigation;
+import dev.glomers.bench.debug.Moments;
+import dev.glomers.bench.debug.Reference;
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.process.SearchBudget;
+import dev.glomers.bench.process.program.SearchPath;
+import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.regression.RegressionDraft;
 import dev.glomers.bench.replay.PreparedTest;
+import dev.glomers.bench.replay.SavedTests;
 import dev.glomers.bench.run.FinishedTest;
 import dev.glomers.bench.run.StoreDetail;
 import dev.glomers.bench.screen.TestScreen;
+import dev.glomers.bench.session.Status;
+import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.shrink.FailureKind;
+import dev.glomers.bench.shrink.ScenarioRun;
+import dev.glomers.bench.shrink.ShrinkListener;
+import dev.glomers.bench.shrink.ShrinkOptions;
+import dev.glomers.bench.shrink.ShrinkResult;
+import dev.glomers.bench.shrink.Shrinker;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.checkers.Availability;
+import dev.glomers.checkers.advice.Warning;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,6 +97,7 @@ class HangsIT {
         run.assertBeginsWith("Node n0 has not answered since 0.56 s.");
         run.assertBeginsWith("waits for a " + lock + " in " + node.place("deadlock"));
         run.assertBeginsWith("waits for a " + lock + " in " + node.place("other side"));
+        assertEquals(Status.HUNG, run.test.result().status());
         assertFalse(run.firstLines.contains(node.place("idle")), run.firstLines);
         assertTrue(Files.readString(run.stacks()).contains(node.place("idle")));
         return run;
@@ -103,7 +125,7 @@ class HangsIT {
     }
 
     @Test
-    void nodesThatHangAtTheSameLinesShareAWarning() throws Exception {
+    void nodesThatHangAtTheSameLinesShareAnExplanation() throws Exception {
         Run run = run(PlantedNode.C, "deadlock", "--node-count 3 --time-limit 3");
 
         assertEquals(1, run.hangs().size());
@@ -145,6 +167,7 @@ class HangsIT {
         Run run = run(node, "silence", "");
 
         assertEquals(List.of(), run.hangs());
+        assertNotEquals(Status.HUNG, run.test.result().status());
         assertTrue(Files.readString(run.stacks()).contains(node.place("idle")));
     }
 
@@ -158,21 +181,71 @@ class HangsIT {
                 .seed(1)
                 .run();
 
-        String second = outcome.toString().lines().toList().get(1);
-        assertTrue(second.contains("waits for a mutex in " + PlantedNode.C.place("deadlock")), outcome::toString);
+        assertEquals(Status.HUNG, outcome.status());
+        String first = outcome.toString().lines().toList().get(0);
+        assertTrue(first.contains("waits for a mutex in " + PlantedNode.C.place("deadlock")), outcome::toString);
     }
 
     @Tag("long")
     @Test
-    void aLoopIsAlsoNamedIfTheTestFallsBackToTheRealClock() throws Exception {
+    void aLoopThatDoesNotEndOnTheRealClockEitherIsAHangInVirtualTime() throws Exception {
         PreparedTest test = PlantedNode.C.test(directory, "loop", "--compute-limit 1");
 
         Run run = run(
                 new PreparedTest(test.plan(), Optional.empty(), Optional.empty(), true, List.of()), StoreDetail.ALL);
 
-        run.assertBeginsWith("The main thread is running in " + PlantedNode.C.place("loop") + ".");
-        assertEquals(TestPlan.Clock.REAL, run.test.plan().clock());
+        assertEquals(Status.HUNG, run.test.result().status());
+        assertTrue(run.hangs().get(0).text().contains(PlantedNode.C.place("loop")));
+        assertEquals(TestPlan.Clock.VIRTUAL, run.test.plan().clock());
         assertTrue(Files.exists(run.stacks()));
+    }
+
+    private static PreparedTest lockedBroadcast(String bug) throws IOException {
+        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
+        assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not in the PATH");
+        Path node = Path.of("src/test/resources/nodes/hanging/broadcast.py").toAbsolutePath();
+        String line = "test -w broadcast --node-count 2 --concurrency 8 --rate 10 --time-limit 1 --seed 1 --bin " + node
+                + " -- " + bug;
+        return SavedTests.fromCommandLine(List.of(line.split(" ", -1)), directory);
+    }
+
+    @Test
+    void aLockThatIsNeverReleasedCanBeDebuggedShrunkAndKept() throws Exception {
+        PreparedTest test = lockedBroadcast("leak");
+        Reference reference = Reference.of(test);
+        Explanation hang = reference.result().explanations().get(0);
+        assertEquals(Status.HUNG, reference.result().status());
+
+        try (Investigation investigation = new Investigation(reference)) {
+            investigation.goTo(new Moments(reference).find(Moments.FAILURE, 0).moment());
+            assertEquals(
+                    hang.key(),
+                    Suspects.blocked(Stacks.read(investigation.processes(hang.node())))
+                            .place());
+        }
+        ShrinkResult.Shrunk shrunk = assertInstanceOf(
+                ShrinkResult.Shrunk.class,
+                Shrinker.shrink(
+                        test.plan(),
+                        test.scenario(),
+                        ShrinkOptions.within(SearchBudget.ofTrials(4)),
+                        ShrinkListener.NONE));
+        ScenarioRun smallest = shrunk.smallest();
+        assertTrue(shrunk.isSmaller());
+        assertEquals(FailureKind.ofHang(hang.key()), FailureKind.of(smallest.play()));
+        assertTrue(RegressionDraft.of(smallest.plan(), smallest.scenario(), "hang", 0, "", directory)
+                .isPresent());
+    }
+
+    @Test
+    void aLongQueueForALockIsNoHang() throws Exception {
+        TestResult result =
+                run(lockedBroadcast("slow"), StoreDetail.FOR_HUNT).test.result();
+
+        assertNotEquals(Status.HUNG, result.status());
+        assertTrue(
+                result.warnings().stream().anyMatch(warning -> warning.kind() == Warning.Kind.HANG),
+                result.warnings()::toString);
     }
 
     @Test
