@@ -183,7 +183,8 @@ public final class Orders {
 
     private void take(Beginning beginning, ScenarioRun run, Watched play) {
         plays++;
-        if (judge(run, play.outcome()) == Validity.INVALID) {
+        Validity validity = judge(run, play.outcome(), !beginning.delays().isEmpty());
+        if (validity == Validity.INVALID) {
             failure = new Failure(played.count() + 1, run, delays(beginning), play.outcome());
             return;
         }
@@ -191,7 +192,7 @@ public final class Orders {
         if (!played.add(trace.places())) {
             return;
         }
-        undecided += judge(run, play.outcome()) == Validity.UNKNOWN ? 1 : 0;
+        undecided += validity == Validity.UNKNOWN ? 1 : 0;
         messages = plays == 1 ? trace.messages() : messages;
         for (Beginning other : trace.others(maxLateNanos, late::add)) {
             if (waiting.size() >= MAX_WAITING) {
@@ -218,13 +219,13 @@ public final class Orders {
                 Map.of(), trace(run, new Beginning(Map.of(), List.of())).places()));
     }
 
-    /** As in a hunt, too few replies are no failure: messages are late on purpose. */
-    private static Validity judge(ScenarioRun run, TestResult outcome) {
+    /** As in a hunt, too few replies are no failure if messages are late on purpose. */
+    private static Validity judge(ScenarioRun run, TestResult outcome, boolean hasLateMessages) {
         FailureKind kind = FailureKind.of(outcome);
         if (outcome.status() == Status.UNKNOWN) {
             return Validity.UNKNOWN;
         }
-        if (!kind.isFailure() || kind.isOnlyMissingReplies()) {
+        if (!kind.isFailure() || (hasLateMessages && kind.isOnlyMissingReplies())) {
             return Validity.VALID;
         }
         return run.endsTooEarly(kind) ? Validity.UNKNOWN : Validity.INVALID;

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The ending that a run needs if its nodes must agree in the end: all faults are over, clients invoke no ops for a
+ * The ending that a run needs if its nodes must agree or answer in the end: all faults are over, clients invoke no ops for a
  * while, and then they read. Without this ending, correct nodes would fail, too.
  *
  * @param restNanos how long clients invoke no ops; 0 if the run can end in any way
@@ -21,7 +21,9 @@ record QuietEnding(long restNanos) {
         // With the usual ten seconds in real time, there would only be time for a few trials.
         long seconds = clock == Clock.REAL ? 3 : Session.RECOVERY_SECONDS;
         QuietEnding quietEnding = new QuietEnding(Duration.ofSeconds(seconds).toNanos());
-        return kind.isDisagreement() && quietEnding.begin(events) < events.size() ? quietEnding : ANY;
+        return (kind.isDisagreement() || kind.isUnanswered()) && quietEnding.begin(events) < events.size()
+                ? quietEnding
+                : ANY;
     }
 
     /** The index of the first event after the pause; the number of events if there is no pause. */

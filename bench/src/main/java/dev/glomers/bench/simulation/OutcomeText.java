@@ -8,6 +8,7 @@ import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.TestResult;
 import dev.glomers.checkers.Anomaly;
+import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.advice.Cut;
@@ -69,11 +70,7 @@ final class OutcomeText {
         List<String> explanations = outcome.explanations();
         return switch (outcome.status()) {
             case VALID -> List.of("The run is valid.");
-            case INVALID -> {
-                List<String> lines = anomalies(outcome.verdict());
-                result.first(Explanation.Kind.HANG).ifPresent(hang -> lines.add(1, "  " + hang.text()));
-                yield lines;
-            }
+            case INVALID -> anomalies(outcome.verdict(), headline(result));
             case UNKNOWN ->
                 section(
                         result.observed().isEmpty()
@@ -85,11 +82,22 @@ final class OutcomeText {
         };
     }
 
-    private static List<String> anomalies(Verdict verdict) {
+    /** Of an invalid run: a hang, or why requests failed, or else the clearest anomaly. */
+    private static String headline(TestResult result) {
+        Anomaly first = result.anomalies().get(0);
+        Explanation main = result.explanations().get(0);
+        if (main.kind() == Explanation.Kind.HANG) {
+            return main.text() + "\n  " + sentence(first);
+        }
+        boolean isMissingResponse = first.kind().category() == AnomalyKind.Category.PROGRESS;
+        return isMissingResponse ? first.kind().name() + ": " + main.text() : sentence(first);
+    }
+
+    private static List<String> anomalies(Verdict verdict, String headline) {
         List<Anomaly> anomalies = verdict.anomalies();
         List<String> lines = new ArrayList<>();
 
-        lines.add("The run is invalid. " + sentence(anomalies.get(0)));
+        lines.add("The run is invalid. " + headline);
         List<String> others = new ArrayList<>();
         for (Anomaly anomaly : anomalies.subList(1, Math.min(MAX_ANOMALIES, anomalies.size()))) {
             // The further lines of an explanation, such as its advice, mostly repeat those of the first anomaly.

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.bench.nodes.ShippedNodes;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
+import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
@@ -104,7 +105,7 @@ class MembershipTest {
         List<String> told = new ArrayList<>();
         for (Supplier<Protocol> nodes : List.<Supplier<Protocol>>of(ShippedNodes.of("echo"), () -> silent)) {
             Outcome outcome = play("echo", nodes, "membership");
-            outcome.assertValid();
+            assertEquals(Validity.VALID, outcome.verdict().validity());
             told.add(outcome.warnings().stream()
                     .filter(warning -> warning.contains("answer add_member and remove_member"))
                     .findFirst()

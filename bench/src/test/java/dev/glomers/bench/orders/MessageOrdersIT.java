@@ -121,11 +121,18 @@ class MessageOrdersIT {
     }
 
     @Test
+    void aScenarioInWhichNoRequestSucceedsFailsInItsOwnOrder() {
+        ScenarioRun run = run("echo", () -> node -> {}, 1, 1, "0 client 0 echo \"a\"");
+
+        assertEquals(1, played(run).failure().orElseThrow().number());
+    }
+
+    @Test
     void whatIsLeftIsCountedIfTheTimeIsShort() {
-        String reads = IntStream.range(0, 6)
-                .mapToObj(client -> "0 client " + client + " read [0 nil]\n")
+        String writes = IntStream.range(0, 6)
+                .mapToObj(client -> "0 client " + client + " write [0 1]\n")
                 .collect(Collectors.joining());
-        ScenarioRun run = run("lin-kv", OwnedRegisters::right, 1, 6, reads);
+        ScenarioRun run = run("lin-kv", OwnedRegisters::right, 1, 6, writes);
         Orders.Result orders = new Orders(run, LATE_NANOS, plays -> plays < 20).play();
         assertTrue(orders.count() <= 24, () -> orders.count() + " orders");
         assertTrue(orders.left() > 10 && orders.count() + orders.left() <= 720, () -> orders.left() + " left");

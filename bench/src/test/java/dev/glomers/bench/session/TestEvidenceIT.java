@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
-import dev.glomers.checkers.Verdict;
+import dev.glomers.checkers.Validity;
 import dev.glomers.node.Node;
 import dev.glomers.node.Protocol;
 import dev.glomers.program.ProgramArgumentException;
@@ -13,6 +13,7 @@ import dev.glomers.wire.Json;
 import dev.glomers.wire.Message;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -44,8 +45,7 @@ final class TestEvidenceIT {
     }
 
     private static List<EvidenceGap.Kind> gaps(Simulation simulation) {
-        Verdict verdict = ((Outcome.Judged) simulation.run()).verdict();
-        return TestEvidence.in(verdict.results()).orElseThrow().gaps().stream()
+        return Session.run(simulation.run().plan(), Optional.empty()).evidence().gaps().stream()
                 .map(EvidenceGap::kind)
                 .toList();
     }
@@ -100,6 +100,8 @@ final class TestEvidenceIT {
         Simulation simulation = Simulation.of("g-set", tiring).nodes(1).rate(10).timeLimit(Duration.ofSeconds(2));
 
         assertEquals(List.of(EvidenceGap.Kind.NO_FINAL_READ), gaps(simulation));
-        simulation.run().assertValid();
+        Outcome outcome = simulation.run();
+        assertEquals(Status.UNKNOWN, outcome.status());
+        assertEquals(Validity.VALID, outcome.verdict().validity(), "the verdict is that of Maelstrom");
     }
 }
