@@ -25,7 +25,7 @@ import dev.glomers.checkers.workload.FailureSentences;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -152,7 +152,7 @@ final class AnomalySummary {
 
     /** A sentence about the first id that a single node gave out twice. */
     private static Optional<String> repeatedByOneNode(History history) {
-        Set<List<@Nullable Object>> given = new HashSet<>();
+        Set<List<@Nullable Object>> given = new LinkedHashSet<>();
         return history.clientOps()
                 .filter(op -> op.isOk("generate") && history.node(op).isPresent())
                 .filter(op -> !given.add(Arrays.asList(history.node(op).orElseThrow(), op.value())))

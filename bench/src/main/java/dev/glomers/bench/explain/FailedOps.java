@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +24,7 @@ public final class FailedOps {
     private static final int MAX_KINDS = 5;
     private static final int MAX_TEXT = 160;
     /** Functions of kafka that always end in :info. Maelstrom's statistics ignore them, too. */
-    public static final Set<String> NEVER_OK = Set.of("crash", "debug-topic-partitions");
+    public static final List<String> NEVER_OK = List.of("crash", "debug-topic-partitions");
 
     private static final String MALFORMED = "with a malformed response";
     private static final int MAX_ERROR = 120;

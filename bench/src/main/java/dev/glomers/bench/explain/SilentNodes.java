@@ -9,8 +9,8 @@ import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Scene;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -76,8 +76,8 @@ public final class SilentNodes {
 
     /** Names the requests that are special, because a node has nothing to report. */
     private static Map<Op, String> kinds(History history) {
-        Map<Op, String> kinds = new IdentityHashMap<>();
-        Set<Object> known = new HashSet<>();
+        Map<Op, String> kinds = new TreeMap<>(Comparator.comparingInt(Op::index));
+        Set<Object> known = new LinkedHashSet<>();
         history.clientOps().forEach(op -> {
             Object key = op.value() instanceof List<?> pair && pair.size() == 2 ? pair.get(0) : null;
             if (op.isOk("assign") && op.value() instanceof Collection<?> keys && !keys.isEmpty()) {

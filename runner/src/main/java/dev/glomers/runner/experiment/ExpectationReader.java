@@ -85,7 +85,7 @@ record ExpectationReader(MatrixReader matrixReader, List<String> caseNames) {
 
     /** Empty for a mistake; an empty expectation for any verdict. */
     private static Optional<Optional<Expectation>> verdict(Yaml value) {
-        String expected = "valid, invalid, unknown, crashed, timed-out or any";
+        String expected = "valid, invalid, unknown, hung, crashed, timed-out or any";
         return value.asText(expected).flatMap(text -> {
             Optional<Expectation> verdict = verdictOf(text);
             if (verdict.isEmpty() && !text.equals("any")) {

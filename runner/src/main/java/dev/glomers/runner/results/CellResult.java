@@ -109,7 +109,7 @@ public record CellResult(
     /** Names the node's log after a text about a crash or an error in that log, and says what muting means. */
     private String inCell(Warning warning) {
         String addition = switch (warning.kind()) {
-            case CRASH, LOGGED_ERROR -> logs.place(warning.node());
+            case CRASH, LATE_START, LOGGED_ERROR -> logs.place(warning.node());
             case MUTED -> "All later output was ignored.";
             default -> "";
         };
@@ -122,7 +122,8 @@ public record CellResult(
                 return inCell(warning);
             }
         }
-        boolean isCrash = explanation.kind() == Explanation.Kind.CRASH;
+        boolean isCrash =
+                explanation.kind() == Explanation.Kind.CRASH || explanation.kind() == Explanation.Kind.LATE_START;
         return Advice.more(explanation.text(), isCrash ? logs.place(explanation.node()) : "");
     }
 

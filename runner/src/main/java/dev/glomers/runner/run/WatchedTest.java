@@ -111,7 +111,7 @@ public record WatchedTest(HarnessOutcome outcome, Optional<MachineLoad> conditio
                 cell.node() instanceof NodeSpec.Command command ? command.file() : Optional.empty(),
                 cell.node() instanceof NodeSpec.Program,
                 conditions,
-                CellTask.faults(cell),
+                effects -> CellTask.missedFaults(cell, effects),
                 cell.expectations().stream().anyMatch(Expectation.Figure.class::isInstance));
         return new StoreReader(outcome.store(), attempt.console(), context);
     }

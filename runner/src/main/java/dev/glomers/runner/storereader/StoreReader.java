@@ -249,16 +249,19 @@ public final class StoreReader {
     }
 
     private List<Explanation> missedFaults(EdnMap results, Path directory) {
+        if (scene.isEmpty()) {
+            return List.of();
+        }
+        FaultEffects effects = new FaultEffects(scene.get().history());
+        List<FaultEffects.Missed> missed = context.missedFaults().apply(effects);
         // The bench names its faults in its results. A scenario replaces them by its own.
-        List<String> faults = isOfBench(results) && Files.notExists(directory.resolve("scenario.txt"))
-                ? results.map("bench").items("nemesis").stream()
-                        .map(EdnMap::name)
-                        .toList()
-                : context.faults();
-        return scene.stream()
-                .flatMap(known -> new FaultEffects(known.history()).missed(faults, nodeCount()).stream())
-                .map(Explanation::of)
-                .toList();
+        if (isOfBench(results) && Files.notExists(directory.resolve("scenario.txt"))) {
+            List<String> faults = results.map("bench").items("nemesis").stream()
+                    .map(EdnMap::name)
+                    .toList();
+            missed = effects.missed(faults, scene.get().nodes().size());
+        }
+        return missed.stream().map(Explanation::of).toList();
     }
 
     /** What the messages show about the first anomaly, and what happened to its value. */
@@ -283,13 +286,6 @@ public final class StoreReader {
 
     private static boolean isOfBench(EdnMap results) {
         return !results.map("bench").entries().isEmpty();
-    }
-
-    /** The largest integer if it is unknown. */
-    private int nodeCount() {
-        return scene.map(known -> known.nodes().size())
-                .filter(count -> count > 0)
-                .orElse(Integer.MAX_VALUE);
     }
 
     private List<Warning> warnings(EdnMap results, TestEvidence evidence) {
@@ -324,6 +320,15 @@ public final class StoreReader {
                         Collections.emptySortedMap(),
                         new MachineLoad.Starvation(0, 0))
                 .describe();
+    }
+
+    /** The content of a history.edn, if it can be read. */
+    public static Optional<History> historyIn(Path file) {
+        try {
+            return Optional.of(HistoryFile.read(file));
+        } catch (IOException | EdnException e) {
+            return Optional.empty();
+        }
     }
 
     /** The content of a results.edn, if it can be read. */

@@ -78,9 +78,8 @@ class ExplanationsIT {
 
         assertSays(
                 screen,
-                "valid in ",
-                "✗ missed",
-                MISSING + "Nodes n",
+                "✗ unknown",
+                MISSING + "4 of 5 nodes were muted",
                 " were muted: each printed a body without src, dest and body around it.\n    Fix: print messages of the form");
         assertEquals(1, screen.split("muted:", -1).length - 1, screen);
         assertOmits(screen, "✓");
@@ -105,11 +104,11 @@ class ExplanationsIT {
     }
 
     @Test
-    void anImportedTestOfMaelstromWithAMutedNodeIsMissed() {
+    void anImportedTestOfMaelstromWithAMutedNodeIsUnknown() {
         String store = "src/test/resources/stores/broken/print-midway";
         String screen = Printed.by("import", store, "--results", results()).out();
 
-        assertSays(screen, "missed", MISSING + "Node n0 was muted after 0.6 s");
+        assertSays(screen, "unknown", MISSING, "Node n0 was muted after 0.6 s");
     }
 
     @Test

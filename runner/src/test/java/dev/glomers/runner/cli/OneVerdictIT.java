@@ -265,8 +265,8 @@ final class OneVerdictIT {
     private void expectPromise(List<String> command, String what, Printed printed) {
         switch (command.get(0)) {
             case "logs", "debug", "shrink", "keep" -> expect(0, printed.exitCode(), what, printed);
-            // The regression test fails for as long as the bug is there.
-            case "run" -> expect(1, printed.exitCode(), what, printed);
+            // A regression test fails for as long as the bug is there, and a hunt of one seed finds it again.
+            case "run", "hunt" -> expect(1, printed.exitCode(), what, printed);
             case "test", "replay" -> {
                 if (command.contains("--all-orders")) {
                     expect(ending.status == CellStatus.VALID ? 0 : 1, printed.exitCode(), what, printed);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.store.TemporaryLocation;
+import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Hunt.TestRecord;
 import dev.glomers.runner.archive.HuntFailure;
@@ -246,7 +247,7 @@ final class HuntRunIT {
     @Test
     void whatIsKnownIsFoundAndDoesNotCount() {
         Found found = new Found();
-        found.known.add("invalid");
+        found.known.add(AnomalyKind.UNNAMED.name());
         HuntRun.Result result =
                 huntRun(List.of(cell("a")), limits(1, 30, LONG, 1, 1), found).execute();
         assertEquals(new HuntRun.Result(HuntStop.ALL_TRIED, 30, 0), result);

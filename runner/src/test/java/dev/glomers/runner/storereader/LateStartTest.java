@@ -44,7 +44,11 @@ final class LateStartTest {
         List<Sent> journal = new ArrayList<>(List.of(INIT));
         Collections.addAll(journal, sent);
         Warning why = new MaelstromNode(
-                        "n0", journal, panic, "up", new TestContext(Optional.empty(), isOurs, load, List.of(), false))
+                        "n0",
+                        journal,
+                        panic,
+                        "up",
+                        new TestContext(Optional.empty(), isOurs, load, effects -> List.of(), false))
                 .explain();
         return why.kind() + ": " + why.text();
     }

@@ -158,7 +158,7 @@ final class StoreReaderTest {
         CellResult findings = new StoreReader(
                         Optional.of(store),
                         store.resolve("console.txt"),
-                        new TestContext(Optional.of(node), false, Optional.empty(), List.of(), false))
+                        new TestContext(Optional.of(node), false, Optional.empty(), effects -> List.of(), false))
                 .read(255);
 
         assertTrue(

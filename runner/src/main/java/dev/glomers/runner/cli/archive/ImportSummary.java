@@ -9,7 +9,6 @@ import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning.Kind;
-import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.summary.Summary;
@@ -34,11 +33,7 @@ public record ImportSummary(Terminal terminal) {
 
     private static final SummaryTable<CellRecord> TESTS = new SummaryTable<>(
             List.of(
-                    text(
-                            "verdict",
-                            cell -> cell.grade() == Grade.MISSED
-                                    ? "missed"
-                                    : cell.status().label()),
+                    text("verdict", cell -> cell.status().label()),
                     text("began (UTC)", cell -> ArchiveReport.date(cell.start())),
                     text(NODE, cell -> of(cell, NODE)),
                     text(WORKLOAD, cell -> of(cell, WORKLOAD)),
@@ -54,7 +49,6 @@ public record ImportSummary(Terminal terminal) {
                     text(WORKLOAD, cells -> of(cells.get(0), WORKLOAD)),
                     figure("tests", cells -> Integer.toString(cells.size())),
                     count("valid", CellGroup::passes),
-                    count("missed", cell -> cell.grade() == Grade.MISSED),
                     count("invalid", cell -> cell.status() == CellStatus.INVALID),
                     count("unknown", cell -> cell.status() == CellStatus.UNKNOWN),
                     count("no verdict", cell -> !cell.status().isVerdict()),
@@ -94,8 +88,8 @@ public record ImportSummary(Terminal terminal) {
         for (CellRecord cell : cells) {
             String store = of(cell, WORKLOAD) + "/" + of(cell, "repeat");
             String title = cell.parameters().containsKey(NODE) ? of(cell, NODE) + ": " + store : store;
-            if (cell.grade() == Grade.MISSED && cells.size() <= MAX_TESTS) {
-                terminal.remark(title, Terminal.Style.BAD, cell.explanation());
+            if (cell.status() == CellStatus.UNKNOWN && cells.size() <= MAX_TESTS) {
+                terminal.remark(title, Terminal.Style.DOUBTFUL, cell.explanation());
             }
             for (String warning : cell.warnings(Kind.OTHER_VERDICT)) {
                 if (++count <= MAX_REMARKS) {

@@ -1,6 +1,7 @@
 package dev.glomers.runner.cli.single;
 
 import dev.glomers.checkers.Lazy;
+import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.IfReadable;
@@ -25,6 +26,11 @@ record EarlierResult(Supplier<Optional<CellStatus>> lazyStatus, String failure, 
     /** Empty if the run left no results. */
     Optional<CellStatus> status() {
         return lazyStatus.get();
+    }
+
+    /** Empty if the history was not kept. A damaged one is as good as none. */
+    Optional<History> readHistory() {
+        return history.flatMap(StoreReader::historyIn);
     }
 
     static EarlierResult ofStore(Path store) {

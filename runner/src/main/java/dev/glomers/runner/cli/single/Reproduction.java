@@ -4,13 +4,9 @@ import dev.glomers.bench.divergence.HistoryDifference;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.run.FinishedTest;
 import dev.glomers.checkers.Anomaly;
-import dev.glomers.checkers.edn.EdnException;
 import dev.glomers.checkers.history.History;
-import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.stored.AnomalyKinds;
 import dev.glomers.runner.archive.CellStatus;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +28,7 @@ record Reproduction(Answer answer, String explanation) {
 
     /** Compares the histories if both exist and are deterministic, and otherwise how the two runs ended. */
     static Reproduction of(EarlierResult earlier, FinishedTest now) {
-        Optional<History> before = earlier.history().flatMap(Reproduction::read);
+        Optional<History> before = earlier.readHistory();
         Optional<History> after = now.result().history();
         if (before.isPresent() && after.isPresent() && now.plan().clock() == TestPlan.Clock.VIRTUAL) {
             return ofHistories(before.get(), after.get(), earlier, now);
@@ -91,14 +87,5 @@ record Reproduction(Answer answer, String explanation) {
             return "ended by a crash";
         }
         return status.label() + (earlier.failure().isEmpty() ? "" : " (" + earlier.failure() + ")");
-    }
-
-    private static Optional<History> read(Path file) {
-        try {
-            return Optional.of(HistoryFile.read(file));
-        } catch (IOException | EdnException e) {
-            // A damaged history is as good as none.
-            return Optional.empty();
-        }
     }
 }

@@ -4,13 +4,10 @@ import dev.glomers.bench.debug.Reference;
 import dev.glomers.bench.divergence.HistoryDifference;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Role;
-import dev.glomers.checkers.edn.EdnException;
 import dev.glomers.checkers.history.History;
-import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.cli.common.Terminal;
 import java.io.File;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -32,7 +29,7 @@ record StoredComparison(LoadedTest loaded, Path target, Reference reference) {
             return false;
         }
         EarlierResult earlier = loaded.earlier().get();
-        Optional<History> stored = earlier.history().flatMap(StoredComparison::read);
+        Optional<History> stored = earlier.readHistory();
         Optional<String> difference = stored.isPresent() ? differenceFrom(stored.get()) : differenceFrom(earlier);
         Path record = earlier.history().orElse(target);
         List<String> changed = Files.exists(record) ? filesChangedAfter(record) : List.of();
@@ -76,14 +73,5 @@ record StoredComparison(LoadedTest loaded, Path target, Reference reference) {
                 .filter(file -> file.isAbsolute() && file.isFile() && file.lastModified() > storedMillis)
                 .map(File::toString)
                 .toList();
-    }
-
-    private static Optional<History> read(Path file) {
-        try {
-            return Optional.of(HistoryFile.read(file));
-        } catch (IOException | EdnException e) {
-            // A damaged history is as good as none.
-            return Optional.empty();
-        }
     }
 }

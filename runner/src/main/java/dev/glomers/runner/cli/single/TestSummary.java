@@ -6,6 +6,7 @@ import dev.glomers.bench.run.TestProgress;
 import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.shrink.FailureKind;
+import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Warning;
@@ -66,12 +67,29 @@ final class TestSummary implements TestProgress {
 
         printHeadline(grading);
         List<String> reasons = reasons(grading, store);
-        reasons.stream()
-                .filter(reason -> !printed.contains(reason) || reason.equals(reasons.get(0)))
-                .forEach(screen::paragraph);
+        List<String> shown = new ArrayList<>();
+        for (String reason : reasons) {
+            // The first reason stands below the headline, even if it was a warning while the test ran.
+            if (shown.isEmpty() || !printed.contains(reason)) {
+                shown.add(withoutRepetition(reason, shown, result.anomalies()));
+            }
+        }
+        shown.forEach(screen::paragraph);
         screen.anomalies(result.anomalies(), reasons);
         result.basis().ifPresent(basis -> screen.paragraph(BasisText.of(basis)));
         terminal.println();
+    }
+
+    /** The text about a picture describes its anomaly, as the checker's summary may just have done. Its end remains. */
+    private static String withoutRepetition(String text, List<String> shown, List<Anomaly> anomalies) {
+        for (Anomaly anomaly : anomalies.subList(0, Math.min(anomalies.size(), Anomaly.MAX_PER_KIND))) {
+            String words = anomaly.explanation();
+            boolean isShown = shown.stream().anyMatch(earlier -> VerdictScreen.says(earlier, words));
+            if (isShown && text.contains(words) && !text.endsWith(words)) {
+                return text.substring(text.indexOf(words) + words.length()).strip();
+            }
+        }
+        return text;
     }
 
     private void printHeadline(Grading grading) {
