@@ -8,6 +8,7 @@ import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
+import dev.glomers.runner.run.Grading;
 import java.util.Collections;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -42,6 +43,13 @@ record HuntTest(PreparedTest test, SortedMap<String, String> conditions, Cell ex
                         each -> each instanceof Expectation.Verdict verdict && verdict.expected() != CellStatus.VALID);
         boolean hasLimits = !cell.withoutLimits().equals(cell);
         return !isScenario && !mustFail && !(hasLimits && seed % 2 == 1);
+    }
+
+    /** A hunt reports only what it can blame on the nodes, and not on the machine or on its own conditions. */
+    boolean isFailure(Grading grading) {
+        return !grading.hasPassed()
+                && !grading.isInconclusive()
+                && !(mayTimeOut && grading.failure().isOnlyMissingReplies());
     }
 
     boolean isVaried() {

@@ -20,7 +20,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Runs single tests of a hunt on a {@link TestPool}, and decides whether they have failed. */
+/** Runs single tests of a hunt on a {@link TestPool}, and records their failures. */
 public record HuntTestRunner(TestPool pool) {
     /** The name of a failure that vanished in a second run. */
     private static final String NOT_REPRODUCIBLE = "not-reproducible";
@@ -44,9 +44,7 @@ public record HuntTestRunner(TestPool pool) {
         HuntTestResult.Reached reached = new HuntTestResult.Reached(
                 result.faults(), result.test().hasGrounds(), result.test().coverage());
         Grading grading = Grading.of(planned.expected(), result, test.disturbance());
-        boolean hasPassed = grading.hasPassed()
-                || grading.isInconclusive()
-                || (planned.mayTimeOut() && grading.failure().isOnlyMissingReplies());
+        boolean hasPassed = !planned.isFailure(grading);
         Optional<Replay> replay = test.outcome() instanceof HarnessOutcome.Completed completed
                 ? completed.test().replay().map(SecondRun::toReplay)
                 : Optional.empty();

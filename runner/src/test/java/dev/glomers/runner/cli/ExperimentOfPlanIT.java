@@ -109,6 +109,32 @@ final class ExperimentOfPlanIT {
         shell(1, command);
     }
 
+    @Test
+    @Tag("long")
+    void aHuntRunsAPassingTestOnceEvenIfItsFaultsLeaveTheClientsNoChance() throws IOException {
+        Files.writeString(directory.resolve("refusing.py"), """
+            import json, sys
+            with open("starts", "a") as starts:
+                starts.write("start\\n")
+            for line in sys.stdin:
+                message = json.loads(line)
+                is_init = message["body"]["type"] == "init"
+                body = {"type": "init_ok"} if is_init else {"type": "error", "code": 11, "text": "no leader"}
+                body["in_reply_to"] = message["body"]["msg_id"]
+                print(json.dumps({"src": message["dest"], "dest": message["src"], "body": body}), flush=True)
+            """);
+        Files.writeString(directory.resolve("refusing.yaml"), """
+            question: How often does a test run?
+            workload: lin-kv
+            node: {command: [python3, refusing.py]}
+            options: {node-count: 2, concurrency: 4, time-limit: 2, nemesis: partition, nemesis-interval: 0.2}
+            """);
+
+        glomers(0, "hunt @/refusing.yaml --seeds 2 --hunt seeds -j 1 --no-shrink");
+
+        assertEquals(4, Files.readAllLines(directory.resolve("starts")).size());
+    }
+
     /** Two experiments whose services differ only in their scripts. Leaves a store of the one that fails. */
     private void testTheLossyOfTwoSystems() throws IOException {
         for (String name : List.of("correct", "lossy")) {

@@ -145,10 +145,15 @@ abstract class SingleTestCommand extends ArchiveCommand {
     /** A node that has been moved since its test was stored is a wrong input, not a failure of the test. */
     static void requireNodes(TestPlan plan) {
         for (Role role : plan.nodeRoles()) {
-            if (role.launch() instanceof Launch.AsProcess process
-                    && process.program().isAbsolute()
-                    && !Files.exists(process.program())) {
-                throw new UserError(process.program() + ": found no such file, but it is the node of this test"
+            if (!(role.launch() instanceof Launch.AsProcess process)
+                    || process.container().isPresent()) {
+                continue;
+            }
+            Path needed = process.program().isAbsolute()
+                    ? process.program()
+                    : process.directory().orElse(process.namedIn());
+            if (!Files.exists(needed)) {
+                throw new UserError(needed + ": found no such file, but it is the node of this test"
                         + "\n    name the node with --node PATH, and its arguments after --");
             }
         }

@@ -81,8 +81,9 @@ public record Summary(Terminal terminal, Run run) {
                 .filter(cell -> cell.status() == CellStatus.INVALID)
                 .filter(cell -> cell.argv().contains("--nemesis") && !Replay.hasDiffered(cell.replay()))
                 .findFirst()
-                .ifPresent(cell -> terminal.println("To shrink a failure to its fewest ops: "
-                        + Terminal.printable(RerunCommands.shrink(cell, run.manifest(), run.directory()))));
+                .flatMap(cell -> RerunCommands.shrink(cell, run.manifest(), run.directory()))
+                .ifPresent(command ->
+                        terminal.println("To shrink a failure to its fewest ops: " + Terminal.printable(command)));
         printLoad();
         basis(run).ifPresent(terminal::text);
         printVerdict(run.cells());

@@ -46,6 +46,7 @@ public final class FailureHints {
                 directory,
                 showsFailure
                         && isOfProcesses(cell.argv())
+                        && !TestHints.isNodeGone(cell.argv())
                         && !Replay.hasDiffered(cell.replay())
                         && SavedTests.isInVirtualTime(directory));
     }

@@ -2,12 +2,9 @@ package dev.glomers.runner.report.command;
 
 import dev.glomers.bench.compat.DisguisedNodes;
 import dev.glomers.bench.definition.WorkloadLoader;
-import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.process.program.DirectoryShell;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.runner.archive.CellRecord;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,15 +109,11 @@ record HarnessCommand(
 
     /** Whether another executable's path existed not only in the container, or only during the run. */
     private boolean isExecutableHere() {
-        Optional<Path> directory = take(new ArrayList<>(flags), "--cwd").map(Path::of);
-        if (executable.equals(Optional.of(DirectoryShell.PROGRAM.toString()))) {
-            directory = DisguisedNodes.withoutShell(Launch.process(DirectoryShell.PROGRAM, nodeArguments))
-                    .directory();
-        }
-        boolean isGone = directory.isPresent() && !Files.isDirectory(directory.get());
+        List<String> node = executable.map(path -> List.of("--bin", path)).orElse(List.of());
         return executable
-                .filter(path -> path.startsWith(RerunCommands.FOLDER_IN_IMAGE) || isGone)
-                .isEmpty();
+                        .filter(path -> path.startsWith(RerunCommands.FOLDER_IN_IMAGE))
+                        .isEmpty()
+                && !TestHints.isNodeGone(command(node, Optional.empty()));
     }
 
     private List<String> command(List<String> node, Optional<String> firstNodeArgument) {

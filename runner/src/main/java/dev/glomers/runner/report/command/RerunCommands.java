@@ -133,12 +133,17 @@ public record RerunCommands(String engine, String note, String glomers, String h
         return start.glomers("hunt", hunt.run().engine(), find.cell(), seed);
     }
 
-    /** The command that finds the fewest ops with which a cell of this run fails. */
-    public static String shrink(CellRecord cell, RunManifest manifest, Path directory) {
+    /** The command that finds the fewest ops with which a cell of this run fails. Empty if its node is gone. */
+    public static Optional<String> shrink(CellRecord cell, RunManifest manifest, Path directory) {
         if (manifest.engine().equals("embedded")) {
-            return TestHints.command("shrink", Archive.cellFolder(directory, cell.id()), List.of());
+            String command = TestHints.command("shrink", Archive.cellFolder(directory, cell.id()), List.of());
+            return TestHints.isNodeGone(cell.argv()) ? Optional.empty() : Optional.of(command);
         }
         // The bench can't reproduce a test of another engine, so it has to find a failure of its own first.
-        return new RunInvocation(manifest, directory).glomers("hunt", "embedded", cell.id(), List.of());
+        RunInvocation start = new RunInvocation(manifest, directory);
+        // A hunt takes no revision.
+        return start.repeated("--revision").isEmpty()
+                ? Optional.of(start.glomers("hunt", "embedded", cell.id(), List.of()))
+                : Optional.empty();
     }
 }

@@ -2,11 +2,15 @@ package dev.glomers.runner.report.command;
 
 import dev.glomers.bench.compat.DisguisedNodes;
 import dev.glomers.bench.definition.WorkloadLoader;
+import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.process.program.DirectoryShell;
 import dev.glomers.bench.process.program.Launchers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /** Writes the commands of {@code glomers} that run, replay or shrink a single test. */
 public final class TestHints {
@@ -28,13 +32,25 @@ public final class TestHints {
     /** Whether {@link #test} can convert these arguments. {@code glomers test} takes other nodes only from files. */
     static boolean canConvert(List<String> argv) {
         List<String> flags = argv.subList(0, argv.contains("--") ? argv.indexOf("--") : argv.size());
-        String executable = flags.indexOf("--bin") >= 0 && flags.indexOf("--bin") + 1 < flags.size()
-                ? flags.get(flags.indexOf("--bin") + 1)
-                : "";
-        // The flag --node gives a meaning to spaces and to an equals sign.
         return Collections.disjoint(flags, List.of("--system", "--cwd", "--env", "--nodes"))
-                && executable.matches("[^\\s=]*")
-                && !DisguisedNodes.isSystem(executable);
+                && value(flags, "--bin").filter(DisguisedNodes::isSystem).isEmpty();
+    }
+
+    /** Whether the directory of a test's node existed only during the run, as that of a revision of Git does. */
+    static boolean isNodeGone(List<String> argv) {
+        int end = argv.contains("--") ? argv.indexOf("--") : argv.size();
+        List<String> flags = argv.subList(0, end);
+        Optional<Path> directory = value(flags, "--cwd").map(Path::of);
+        if (end < argv.size() && value(flags, "--bin").equals(Optional.of(DirectoryShell.PROGRAM.toString()))) {
+            Launch.AsProcess shell = Launch.process(DirectoryShell.PROGRAM, argv.subList(end + 1, argv.size()));
+            directory = DisguisedNodes.withoutShell(shell).directory();
+        }
+        return directory.isPresent() && !Files.isDirectory(directory.get());
+    }
+
+    private static Optional<String> value(List<String> flags, String flag) {
+        int index = flags.indexOf(flag);
+        return index < 0 || index + 1 == flags.size() ? Optional.empty() : Optional.of(flags.get(index + 1));
     }
 
     /**

@@ -222,9 +222,19 @@ final class RerunCommandsTest {
     @Test
     void aNodeWhoseFolderIsGoneHasNoCommandForTheTestAlone(@TempDir Path folder) {
         for (Path place : List.of(folder, folder.resolve("gone"))) {
-            List<RerunCommands> ways = ways(
-                    1L, "test", "-w", "echo", "--bin", "/bin/sh", "--", "-c", "x", "node", place.toString(), "./run");
+            List<RerunCommands> ways = ways(1L, "test", "-w", "echo", "--bin", "./run", "--cwd", place.toString());
             assertEquals(Files.exists(place), !harness(ways, "bench").isEmpty(), ways::toString);
+        }
+    }
+
+    @Test
+    void aSystemIsReplayedFromItsCellAndHasNoCommandsForMaelstrom() {
+        for (String flag : List.of("--system", "--bin")) {
+            List<RerunCommands> ways = ways(1L, "test", "-w", "echo", flag, "/home/me/shop.yaml", "--seed", "1");
+
+            assertTrue(harness(ways, "bench").contains("glomers replay "), ways::toString);
+            assertEquals(
+                    List.of("bench"), ways.stream().map(RerunCommands::engine).toList());
         }
     }
 
