@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 
 #define UNCHANGED UINT32_MAX
@@ -35,6 +36,14 @@ void simulate_accounts(const char *ids) {
 void give_first_account(struct thread *t) {
     t->account = first_account;
     t->process->groups = first_groups;
+}
+
+void apply_set_user_id(struct thread *t) {
+    char path[32];
+    struct stat s;
+    if (!shared->sealed.simulates_accounts) return;
+    snprintf(path, sizeof path, "/proc/%d/exe", t->tid);
+    if (!stat(path, &s) && (s.st_mode & S_ISUID)) t->account.user.effective = t->account.user.saved = 0;
 }
 
 static bool may_become(const struct id_set *own, uint32_t id) {

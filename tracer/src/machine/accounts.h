@@ -11,6 +11,10 @@ void simulate_accounts(const char *ids);
 // Gives the first thread of the command its ids.
 void give_first_account(struct thread *t);
 
+// After an execve of a set-user-ID program, makes root the effective user. Files have no owners, and nearly all such
+// programs belong to root.
+void apply_set_user_id(struct thread *t);
+
 // Handles getuid, setresgid, setgroups and the other syscalls that read or change a thread's ids.
 void on_account_call(struct thread *t);
 

@@ -7,6 +7,7 @@
 #include "core/resume.h"
 #include "core/threads.h"
 #include "debug/debugger.h"
+#include "machine/accounts.h"
 #include "machine/fixed_paths.h"
 #include "machine/randomness.h"
 #include "patch/cycle_counter.h"
@@ -98,6 +99,7 @@ void on_exec_event(struct thread *t) {
     release_from_debugger(t->process, -1);
     open_memory(t->process);
     account_exec(t->process);
+    apply_set_user_id(t);
     int status = run_to_syscall_exit(t);
     if (!WIFSTOPPED(status)) return on_exit_event(t, status);
     get_registers(t->tid, &t->registers);

@@ -56,6 +56,9 @@ class ImagesIT {
         }
         ArchiveBuilder layer =
                 new ArchiveBuilder().file("entrypoint", ENTRYPOINT).file("etc/passwd", "app:x:70:70::/:/bin/sh\n");
+        layer.file("bin/root-id", Files.readAllBytes(Path.of("/usr/bin/id")), "4755")
+                .fifo("pipe")
+                .compressedWithZstd();
         for (String file : files) {
             layer.file(file.substring(1), Files.readAllBytes(Path.of(file)));
         }
@@ -106,6 +109,21 @@ class ImagesIT {
         BenchRun run = test("  app: {image: app.tar, files: {/conf/setting: \"of-$NODE\\n\"}}\n");
 
         assertTrue(run.text("node-logs/app.log").contains("70 /data of-app "), run::toString);
+    }
+
+    @Test
+    void anImageKeepsItsFifosAndItsSetUserIdPrograms() throws IOException {
+        BenchRun run = test("""
+                  job:
+                    image: app.tar
+                    user: app
+                    entrypoint: [sh, -ec, 'test -p /pipe; test -u /bin/root-id; echo $(id -u) $(root-id -u) $(root-id -ru)']
+                    ready: {exits: true}
+                  app: {image: app.tar, volumes: ["./conf:/conf"], serves-clients: true}
+                """);
+
+        assertEquals(Bench.VALID, run.exitCode(), run::toString);
+        assertTrue(run.text("node-logs/job.log").contains("70 0 70\n"), run.text("node-logs/job.log"));
     }
 
     @Test

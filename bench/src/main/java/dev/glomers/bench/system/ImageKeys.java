@@ -8,6 +8,7 @@ import dev.glomers.bench.process.image.ImageBuild;
 import dev.glomers.bench.process.image.ImageConfig;
 import dev.glomers.bench.process.image.ImageException;
 import dev.glomers.bench.process.image.Images;
+import dev.glomers.bench.process.image.PullPolicy;
 import dev.glomers.bench.process.image.Volume;
 import dev.glomers.bench.process.program.NodeVariables;
 import dev.glomers.bench.yaml.Yaml;
@@ -27,7 +28,7 @@ import java.util.TreeSet;
 /** Reads the keys of a service that runs in a container image, with Docker's semantics. */
 record ImageKeys(Image image, ImageConfig config, Path directory) {
     /** These keys need an image. */
-    static final List<String> ONLY_WITH_IMAGE = List.of("entrypoint", "volumes");
+    static final List<String> ONLY_WITH_IMAGE = List.of("entrypoint", "volumes", "pull");
 
     private static final String VOLUME = "SOURCE:TARGET, SOURCE:TARGET:ro or TARGET, with an absolute TARGET";
     private static final String USABLE = "an image that can run here";
@@ -40,7 +41,8 @@ record ImageKeys(Image image, ImageConfig config, Path directory) {
     static Optional<ImageKeys> read(Yaml.Mapping service, Path directory) {
         Yaml written = service.get("build").or(() -> service.get("image")).orElseThrow();
         try {
-            Optional<Image> image = service.has("build") ? built(written, directory) : named(written, directory);
+            Optional<Image> image =
+                    service.has("build") ? built(written, directory) : named(written, pullPolicy(service), directory);
             return image.isEmpty()
                     ? Optional.empty()
                     : Optional.of(new ImageKeys(image.get(), Images.configOf(image.get()), directory));
@@ -51,7 +53,27 @@ record ImageKeys(Image image, ImageConfig config, Path directory) {
         }
     }
 
-    private static Optional<Image> named(Yaml written, Path directory) throws IOException {
+    /** The targets of the volumes that the image of a service declares. */
+    static List<String> declaredVolumes(Yaml.Mapping service, Path directory) {
+        Optional<ImageKeys> keys = areIn(service) ? read(service, directory) : Optional.empty();
+        return keys.map(ImageKeys::declaredVolumes).orElse(List.of());
+    }
+
+    private List<String> declaredVolumes() {
+        return config.volumes().stream()
+                .flatMap(declared -> target("/" + declared).stream())
+                .toList();
+    }
+
+    private static PullPolicy pullPolicy(Yaml.Mapping service) {
+        // After a mistake, nothing is downloaded.
+        return ServiceKeys.SERVICE
+                .valueIn(service, "pull")
+                .asParsed(PullPolicy.EXPECTED, PullPolicy::parse)
+                .orElse(PullPolicy.NEVER);
+    }
+
+    private static Optional<Image> named(Yaml written, PullPolicy policy, Path directory) throws IOException {
         Optional<String> name = written.asText("the name of an image, or a path that ends with .tar");
         if (name.isEmpty()) {
             return Optional.empty();
@@ -59,7 +81,7 @@ record ImageKeys(Image image, ImageConfig config, Path directory) {
         return Optional.of(
                 name.get().endsWith(".tar")
                         ? Images.inArchive(directory.resolve(name.get()).normalize())
-                        : Images.inEngine(name.get()));
+                        : Images.inEngine(name.get(), policy));
     }
 
     private static Optional<Image> built(Yaml written, Path directory) throws IOException {
@@ -94,9 +116,7 @@ record ImageKeys(Image image, ImageConfig config, Path directory) {
     /** @param environment the service's own variables */
     Optional<Launch.AsProcess> launch(
             Yaml.Mapping service, SortedMap<String, String> environment, Optional<String> user) {
-        List<String> command = new ArrayList<>(words(service, "entrypoint", config.entrypoint()));
-        // An entrypoint of the service also discards the image's command.
-        command.addAll(words(service, "command", service.has("entrypoint") ? List.of() : config.command()));
+        List<String> command = command(service);
         if (command.isEmpty()) {
             return service.place()
                     .refuseWhole(
@@ -133,20 +153,40 @@ record ImageKeys(Image image, ImageConfig config, Path directory) {
         }
     }
 
-    private static List<String> words(Yaml.Mapping service, String key, List<String> ofImage) {
+    /**
+     * The engine takes the image's command if the service has neither a word of a command nor one of an entrypoint. An
+     * entrypoint of one empty word discards both those of the image.
+     */
+    List<String> command(Yaml.Mapping service) {
+        List<String> entrypoint = words(service, "entrypoint");
+        List<String> arguments = words(service, "command");
+        List<String> command = new ArrayList<>();
+        if (!service.has("entrypoint")) {
+            config.entrypoint().forEach(word -> command.add(NodeVariables.literal(word)));
+        } else {
+            command.addAll(entrypoint);
+        }
+        if (command.equals(List.of(""))) {
+            command.clear();
+        }
+        if (entrypoint.isEmpty() && arguments.isEmpty()) {
+            config.command().forEach(word -> command.add(NodeVariables.literal(word)));
+        }
+        command.addAll(arguments);
+        return command;
+    }
+
+    private static List<String> words(Yaml.Mapping service, String key) {
         return service.get(key)
-                .map(list ->
-                        list instanceof Yaml.Sequence items && items.items().isEmpty()
-                                ? List.<String>of()
-                                : ServiceReader.words(list))
-                .orElse(ofImage.stream().map(NodeVariables::literal).toList());
+                .filter(list ->
+                        !(list instanceof Yaml.Sequence items && items.items().isEmpty()))
+                .map(ServiceReader::words)
+                .orElse(List.of());
     }
 
     private List<Volume> volumes(Yaml.Mapping service) {
         Map<String, Volume> byTarget = new TreeMap<>();
-        for (String declared : config.volumes()) {
-            target("/" + declared).ifPresent(target -> byTarget.put(target, Volume.Own.anonymous(target)));
-        }
+        declaredVolumes().forEach(target -> byTarget.put(target, Volume.Own.anonymous(target)));
         mountsOfVariables(service).forEach(volume -> byTarget.put(volume.target(), volume));
         Set<String> taken = new TreeSet<>();
         for (Yaml item : service.get("volumes")

@@ -43,7 +43,7 @@ record ServiceReader(Path directory, Optional<NamedWorkload> workload) {
         Optional<Readiness> check = readiness.ownCheck(all, image.map(ImageKeys::config));
         boolean servesClients = servesClients(name, all, isOnlyService);
         boolean mayExit = all.get("may-exit").flatMap(ServiceReader::bool).orElse(false) && !servesClients;
-        Supervision supervision = supervision(mayExit, all);
+        Supervision supervision = supervision(mayExit, all, image);
         if (check.orElse(null) instanceof Readiness.Exit && supervision.restart() == Restart.ALWAYS) {
             all.get("restart").orElseThrow().refuse("always, for a service that exits", "never or on-failure", "");
         }
@@ -90,7 +90,7 @@ record ServiceReader(Path directory, Optional<NamedWorkload> workload) {
                         .toList());
     }
 
-    private static Supervision supervision(boolean mayExit, Yaml.Mapping service) {
+    private static Supervision supervision(boolean mayExit, Yaml.Mapping service, Optional<ImageKeys> image) {
         return new Supervision(
                 ImageKeys.areIn(service)
                         ? texts(
@@ -102,15 +102,16 @@ record ServiceReader(Path directory, Optional<NamedWorkload> workload) {
                 service.text("init", "a shell script").map(NodeVariables::ofService),
                 restart(service),
                 mayExit,
-                stop(service));
+                stop(service, image));
     }
 
-    private static Stop stop(Yaml.Mapping service) {
+    private static Stop stop(Yaml.Mapping service, Optional<ImageKeys> image) {
         Function<String, Optional<String>> signal =
                 text -> Optional.of(text).filter(name -> Stop.numberOf(name).isPresent());
         return new Stop(
                 service.get("stop-signal")
                         .flatMap(value -> value.asParsed(Stop.EXPECTED_SIGNAL, signal))
+                        .or(() -> image.map(keys -> keys.config().stopSignal()).flatMap(signal))
                         .orElse(Stop.DEFAULT.signal()),
                 service.get("stop-grace-period")
                         .flatMap(value -> value.asParsed(TimeWithUnit.EXPECTED, TimeWithUnit::parse))

@@ -139,7 +139,8 @@ final class KeyExamplesIT {
         // The reader would ask Docker for these images. ImagesIT covers it with an archive.
         boolean needsImage = key.table().equals("service-build")
                 || (key.table().equals("service")
-                        && List.of("image", "build", "entrypoint", "volumes").contains(key.name()));
+                        && List.of("image", "pull", "build", "entrypoint", "volumes")
+                                .contains(key.name()));
         if (!needsImage) {
             assertEquals(List.of(), project.readExperiment(Json.text(experiment)), key.example());
         }

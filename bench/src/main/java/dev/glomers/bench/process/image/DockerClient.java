@@ -1,14 +1,15 @@
 package dev.glomers.bench.process.image;
 
 import dev.glomers.bench.process.os.TemporaryDirectory;
+import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Asks the local Docker engine for images, through the command {@code docker}. It never starts a service. */
 final class DockerClient {
@@ -22,15 +23,33 @@ final class DockerClient {
         }
     }
 
-    static String digestOf(String name) throws IOException {
+    /** Returns the digest of an image, which is empty if the engine answers but lacks the image. */
+    static Optional<String> find(String name) throws IOException {
         Result result = run(List.of("image", "inspect", "--format={{.Id}}", "--", name));
         Optional<String> digest = result.lines().stream()
                 .filter(line -> line.matches(Image.DIGEST))
                 .findFirst();
         if (digest.isEmpty()) {
-            throw failure("no image " + name + " in the local Docker engine", "run docker pull " + name);
+            requireEngine();
         }
-        return digest.get();
+        return digest;
+    }
+
+    private static String digestOf(String name) throws IOException {
+        return find(name)
+                .orElseThrow(() -> new ImageException(
+                        "that the Docker engine lacks the image " + name + ", which it has just got", "try again"));
+    }
+
+    /** Lets the engine pull an image, with the user's logins and mirrors, and returns its digest. */
+    static String pull(String name, Consumer<String> progress) throws IOException {
+        Result result = run(List.of("pull", "--", name), progress);
+        if (!result.isSuccess()) {
+            throw failure(
+                    "that Docker cannot pull " + name + ": " + result.end(),
+                    "correct the name, log in with docker login, or build the image");
+        }
+        return digestOf(name);
     }
 
     /** Returns the digest of the new image. */
@@ -61,15 +80,25 @@ final class DockerClient {
 
     /** Any command fails without an engine, so that cause is ruled out first. */
     private static ImageException failure(String found, String fix) throws IOException {
+        requireEngine();
+        return new ImageException(found, fix);
+    }
+
+    private static void requireEngine() throws IOException {
         Result version = run(List.of("version", "--format={{.Server.Version}}"));
-        return version.isSuccess()
-                ? new ImageException(found, fix)
-                : new ImageException(
-                        "no Docker engine that answers: " + version.end(),
-                        "start Docker, or name an image archive that ends with .tar");
+        if (!version.isSuccess()) {
+            throw new ImageException(
+                    "no Docker engine that answers: " + version.end(),
+                    "start Docker, or name an image archive that ends with .tar");
+        }
     }
 
     private static Result run(List<String> arguments) throws IOException {
+        return run(arguments, line -> {});
+    }
+
+    /** @param listener gets each line of the output as soon as it is written */
+    private static Result run(List<String> arguments, Consumer<String> listener) throws IOException {
         List<String> command = new ArrayList<>(List.of("docker"));
         command.addAll(arguments);
         Process process;
@@ -79,14 +108,16 @@ final class DockerClient {
             throw new ImageException(
                     "no command docker in the PATH", "install Docker, or name an image archive that ends with .tar");
         }
-        try (InputStream output = process.getInputStream()) {
+        try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
             process.getOutputStream().close();
-            List<String> lines = new String(output.readAllBytes(), StandardCharsets.UTF_8)
-                    .replaceAll("\\e\\[[0-9;]*m", "")
-                    .lines()
-                    .map(String::strip)
-                    .filter(line -> !line.isEmpty())
-                    .toList();
+            List<String> lines = new ArrayList<>();
+            for (String line = output.readLine(); line != null; line = output.readLine()) {
+                String plain = line.replaceAll("\\e\\[[0-9;]*m", "").strip();
+                if (!plain.isEmpty()) {
+                    lines.add(plain);
+                    listener.accept(plain);
+                }
+            }
             return new Result(process.onExit().join().exitValue() == 0, lines);
         } finally {
             process.destroy();

@@ -1,6 +1,8 @@
 package dev.glomers.bench.process.image;
 
 import dev.glomers.wire.Json;
+import io.airlift.compress.MalformedInputException;
+import io.airlift.compress.zstd.ZstdInputStream;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -90,6 +92,10 @@ final class ImageArchive implements AutoCloseable {
                 layer.transferTo(OutputStream.nullOutputStream());
             } catch (ImageException e) {
                 throw e;
+            } catch (MalformedInputException e) {
+                throw new ImageException(
+                        "that layer " + (i + 1) + " of " + name + " cannot be decompressed: " + e.getMessage(),
+                        "load the archive into Docker and name the image, or " + SAVE_AGAIN);
             } catch (IOException | IllegalArgumentException e) {
                 throw new ImageException(
                         "that layer " + (i + 1) + " of " + name + " cannot be unpacked: " + e.getMessage(),
@@ -106,12 +112,11 @@ final class ImageArchive implements AutoCloseable {
         bytes.mark(2);
         int magic = (bytes.read() << 8) | bytes.read();
         bytes.reset();
-        if (magic == ZSTD_MAGIC) {
-            throw new ImageException(
-                    "a layer of " + name + " that is compressed with zstd",
-                    "export the image with gzip or without compression");
-        }
-        return magic == GZIP_MAGIC ? new GZIPInputStream(bytes, 1 << 16) : bytes;
+        return switch (magic) {
+            case GZIP_MAGIC -> new GZIPInputStream(bytes, 1 << 16);
+            case ZSTD_MAGIC -> new ZstdInputStream(bytes);
+            default -> bytes;
+        };
     }
 
     private Manifest manifest() throws IOException {

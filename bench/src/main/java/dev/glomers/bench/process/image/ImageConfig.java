@@ -14,6 +14,7 @@ import tools.jackson.databind.JsonNode;
  * @param user empty for root
  * @param healthCheck a program and its arguments; empty if the image has no check
  * @param startPeriod how long the image allows its health check to fail at first
+ * @param stopSignal a name or a number; empty if the image names none
  */
 public record ImageConfig(
         List<String> entrypoint,
@@ -23,7 +24,8 @@ public record ImageConfig(
         String user,
         List<String> volumes,
         List<String> healthCheck,
-        Duration startPeriod) {
+        Duration startPeriod,
+        String stopSignal) {
     /** Stands for the configuration of an image that a dry run cannot read. It allows every key of a service. */
     static final ImageConfig UNKNOWN = new ImageConfig(
             List.of(),
@@ -33,7 +35,8 @@ public record ImageConfig(
             "",
             List.of(),
             List.of(),
-            Duration.ZERO);
+            Duration.ZERO,
+            "");
 
     static ImageConfig of(JsonNode image) {
         JsonNode config = image.path("config");
@@ -54,7 +57,8 @@ public record ImageConfig(
                 config.path("User").isString() ? config.path("User").stringValue() : "",
                 List.copyOf(config.path("Volumes").propertyNames()),
                 healthCheck(config),
-                Duration.ofNanos(config.path("Healthcheck").path("StartPeriod").asLong(0)));
+                Duration.ofNanos(config.path("Healthcheck").path("StartPeriod").asLong(0)),
+                config.path("StopSignal").isString() ? config.path("StopSignal").stringValue() : "");
     }
 
     private static List<String> healthCheck(JsonNode config) {

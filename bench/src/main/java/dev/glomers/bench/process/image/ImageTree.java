@@ -27,10 +27,11 @@ final class ImageTree {
     private static final String WHITEOUT = ".wh.";
     private static final String OPAQUE = ".wh..wh..opq";
     private static final int MAX_LINKS = 40;
-    /** The permissions and the sticky bit. No program in the cache may be set-user-ID. */
-    private static final int KEPT_MODE = 0b1_111_111_111;
+    /** The permissions, with the sticky and the set-ID bits. Only its owner can enter the directory of an image. */
+    private static final int KEPT_MODE = 0b111_111_111_111;
 
     private static final int OWNER_READS = 0b100_000_000;
+    private static final int OWNER_WRITES = 0b010_000_000;
     private static final int OWNER_DOES_ALL = 0b111_000_000;
 
     private final Path root;
@@ -145,7 +146,7 @@ final class ImageTree {
         }
     }
 
-    /** Skips devices and named pipes. */
+    /** Skips devices. */
     private void create(Path file, TarArchiveEntry entry, InputStream content) throws IOException {
         Files.createDirectories(file.resolveSibling(""));
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)
@@ -162,7 +163,11 @@ final class ImageTree {
                     file,
                     entry(entry.getLinkName())
                             .orElseThrow(() -> new IOException(entry.getName() + " is a link to no file")));
-        } else if (!entry.isCharacterDevice() && !entry.isBlockDevice() && !entry.isFIFO()) {
+        } else if (entry.isFIFO()) {
+            Fifos.create(file, root.resolveSibling("fifo"));
+            Files.setAttribute(file, "unix:mode", (entry.getMode() & KEPT_MODE) | OWNER_READS | OWNER_WRITES);
+            Fifos.setTime(file, Images.FIXED_TIME);
+        } else if (!entry.isCharacterDevice() && !entry.isBlockDevice()) {
             Files.copy(content, file);
             // Python validates its compiled modules with the times of their sources.
             Files.setLastModifiedTime(file, entry.getLastModifiedTime());

@@ -28,8 +28,11 @@ public final class Images {
     /** Directories and links get this time, since the time of unpacking would differ between machines. */
     static final FileTime FIXED_TIME = FileTime.fromMillis(1_600_000_000_000L);
 
-    /** In a dry run, this is the digest of each image that a run would build. */
-    private static final String NOT_BUILT = "sha256:" + "0".repeat(64);
+    /** In a dry run, this is the digest of each image that a run would build or pull. */
+    private static final String UNKNOWN_DIGEST = "sha256:" + "0".repeat(64);
+
+    /** This ends the name of an image's directory. It changes whenever unpacking would give other files. */
+    private static final String FORMAT = "-2";
 
     private static final String PARTIAL = ".partial";
     private static final String ROOT = "root";
@@ -56,15 +59,37 @@ public final class Images {
         FAILED.clear();
     }
 
-    public static Image inEngine(String name) throws IOException {
-        return fromDocker("engine " + name, name, () -> DockerClient.digestOf(name));
+    public static Image inEngine(String name, PullPolicy policy) throws IOException {
+        return fromDocker("engine " + policy + " " + name, name, () -> findOrPull(name, policy));
+    }
+
+    private static String findOrPull(String name, PullPolicy ofService) throws IOException {
+        Optional<PullPolicy> ofUser = PullPolicy.ofEnvironment();
+        PullPolicy policy = ofUser.orElse(ofService);
+        Optional<String> local = DockerClient.find(name);
+        if (local.isPresent() && policy != PullPolicy.ALWAYS) {
+            return local.get();
+        }
+        if (policy == PullPolicy.NEVER) {
+            throw new ImageException(
+                    "no image " + name + " in the local Docker engine, and "
+                            + (ofUser.isPresent() ? PullPolicy.VARIABLE : "the service's policy")
+                            + " forbids to pull it",
+                    "run docker pull " + name);
+        }
+        if (DryRun.isActive()) {
+            progress.accept("A run will pull " + name + ".");
+            return local.orElse(UNKNOWN_DIGEST);
+        }
+        progress.accept("Pulling " + name + " through Docker. " + PullPolicy.VARIABLE + "=never forbids that.");
+        return DockerClient.pull(name, line -> progress.accept("  " + line));
     }
 
     public static Image built(ImageBuild build) throws IOException {
         return fromDocker("build " + build, Image.BUILT + build.context().getFileName(), () -> {
             if (DryRun.isActive()) {
                 progress.accept("A run will build the image of " + build.context() + ".");
-                return NOT_BUILT;
+                return UNKNOWN_DIGEST;
             }
             progress.accept("Building the image of " + build.context() + ".");
             return DockerClient.build(build);
@@ -192,7 +217,7 @@ public final class Images {
     }
 
     private static Path directoryOf(Image image) {
-        return cache().resolve(image.digest().replace(':', '-'));
+        return cache().resolve(image.digest().replace(':', '-') + FORMAT);
     }
 
     static Path rootOf(Image image) throws IOException {
@@ -264,7 +289,7 @@ public final class Images {
     }
 
     private static void unpack(Image image, Path directory) throws IOException {
-        // An image may have secrets, and directories that all users may write.
+        // An image may have secrets, set-user-ID programs, and directories that all users may write.
         Files.setAttribute(directory, "unix:mode", Integer.parseInt("700", 8));
         Path saved = directory.resolve("image.tar");
         Optional<Path> existing = image.archive().or(() -> ImageHandover.archiveOf(image));
@@ -292,7 +317,7 @@ public final class Images {
         for (Path child : ImageTree.children(file)) {
             fixTimes(child);
         }
-        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+        if (Files.isDirectory(file) || Files.isSymbolicLink(file)) {
             Files.setAttribute(file, "lastModifiedTime", FIXED_TIME, LinkOption.NOFOLLOW_LINKS);
         }
     }

@@ -2,8 +2,10 @@ package dev.glomers.bench.process.image;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.airlift.compress.zstd.ZstdOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.GZIPOutputStream;
@@ -18,14 +20,19 @@ public final class ArchiveBuilder {
 
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes, "UTF-8");
+    private boolean usesZstd;
 
     public ArchiveBuilder file(String name, String text) throws IOException {
         return file(name, text.getBytes(UTF_8));
     }
 
     public ArchiveBuilder file(String name, byte[] content) throws IOException {
+        return file(name, content, "755");
+    }
+
+    public ArchiveBuilder file(String name, byte[] content, String octalMode) throws IOException {
         TarArchiveEntry entry = new TarArchiveEntry(name, true);
-        entry.setMode(Integer.parseInt("755", 8));
+        entry.setMode(Integer.parseInt(octalMode, 8));
         entry.setModTime(0);
         entry.setSize(content.length);
         tar.putArchiveEntry(entry);
@@ -42,6 +49,17 @@ public final class ArchiveBuilder {
         return this;
     }
 
+    public ArchiveBuilder fifo(String name) throws IOException {
+        tar.putArchiveEntry(new TarArchiveEntry(name, TarConstants.LF_FIFO));
+        tar.closeArchiveEntry();
+        return this;
+    }
+
+    public ArchiveBuilder compressedWithZstd() {
+        usesZstd = true;
+        return this;
+    }
+
     byte[] finish() throws IOException {
         tar.close();
         return bytes.toByteArray();
@@ -51,8 +69,8 @@ public final class ArchiveBuilder {
     public Path writeImage(Path file, String architecture, String config) throws IOException {
         byte[] layer = finish();
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();
-        try (GZIPOutputStream gzip = new GZIPOutputStream(compressed)) {
-            gzip.write(layer);
+        try (OutputStream output = usesZstd ? new ZstdOutputStream(compressed) : new GZIPOutputStream(compressed)) {
+            output.write(layer);
         }
         ArchiveBuilder archive = new ArchiveBuilder();
         String image =
