@@ -20,6 +20,7 @@
 #include "machine/image.h"
 #include "machine/ipc_ids.h"
 #include "machine/mounts.h"
+#include "machine/shared_files.h"
 #include "net/namespace.h"
 #include "record/compare.h"
 #include "record/record.h"
@@ -45,7 +46,7 @@ enum { MAX_OWN_DIRECTORIES = 8 };
 static const char usage[] =
     "usage: virtual-time [-s SEED] [-t NANOS] [-p N] [-b CPU] [-r REPORT] [-n [-a ADDRESS [-w|-l] [-i POLICY] [-u FILE]]]\n"
     "                    [-U UID:GID] [-f HOSTS] [-c SECONDS] [-H NAME [-m DIRECTORY] [-o DIRECTORY]... [-k PATH]...\n"
-    "                    [-g DIRECTORY]... [-I ROOT [-A IDS] [-V VOLUME]...]]\n"
+    "                    [-g DIRECTORY]... [-I ROOT [-A IDS] [-S TABLE] [-V VOLUME]...]]\n"
     "                    [-d DIRECTORY [-D FILE] [-E MODEL] [-F FAULT]...]\n"
     "                    [-R RECORD [-M TEXT]...] [-N] [-v] COMMAND [ARGUMENT]...\n"
     "       virtual-time -d DIRECTORY -D FILE [-E MODEL] [-t NANOS] -F 'power-failure [SEED]'\n"
@@ -75,7 +76,8 @@ static const char usage[] =
     "  -g  with -m: a directory that the node finds in /run/glomers, under the same name\n"
     "  -I  with -m: an unpacked container image, which becomes the root directory\n"
     "  -A  with -I: UID:GID[,GID]...: simulates users and groups, and starts the command with these\n"
-    "  -V  with -I: MODE:TARGET:SOURCE: a volume, whose mode is own, ro or cow\n"
+    "  -V  with -I: MODE:TARGET:SOURCE: a volume, whose mode is own, own-ro, shared, shared-ro, ro, cow or tmpfs\n"
+    "  -S  with -I: a file in which the nodes that share volumes keep the inode numbers and times of their files\n"
     "  -R  a file for a record of all syscalls\n"
     "  -M  with -R: a text that appears as * in the record, such as a directory whose name differs between runs\n"
     "  -C  compares the records of two runs, a pair for each node, and names the first divergence\n"
@@ -113,7 +115,8 @@ struct options {
 // Applies the other options at once. Exits if the command line is wrong.
 static struct options parse_options(int argc, char **argv) {
     struct options options = {.policy = "refuse", .startup_cpu = ANY_CPU};
-    for (int option; (option = getopt(argc, argv, "+s:t:p:b:r:na:wli:u:U:f:d:D:E:F:c:H:m:o:k:g:I:A:V:R:M:CNv")) > 0;) {
+    for (int option;
+         (option = getopt(argc, argv, "+s:t:p:b:r:na:wli:u:U:f:d:D:E:F:c:H:m:o:k:g:I:A:S:V:R:M:CNv")) > 0;) {
         switch (option) {
         case 's': seed = parse_number(optarg); break;
         case 't': options.start = parse_number(optarg); break;
@@ -155,6 +158,7 @@ static struct options parse_options(int argc, char **argv) {
         case 'g': give_directory(optarg); break;
         case 'I': options.image = optarg; break;
         case 'A': options.account = optarg; break;
+        case 'S': use_shared_table(optarg); break;
         case 'V': add_volume(optarg); break;
         case 'c': max_computation_seconds = parse_number(optarg); break;
         case 'R': options.record_path = optarg; break;

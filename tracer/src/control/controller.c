@@ -27,6 +27,7 @@
 #include "shared/nanos.h"
 #include "shared/run_queue.h"
 #include "shared/state.h"
+#include "syscalls/shared_volumes.h"
 #include "syscalls/timers.h"
 
 #include <errno.h>
@@ -99,6 +100,13 @@ static void emit_first_occurrences(void) {
     reported = counters;
 }
 
+// Reports what the other nodes that share volumes have to know about this step.
+static void emit_sharing(void) {
+    static bool awaited;
+    if (end_volume_step()) emit_acted(shared->now);
+    if (awaits_other_nodes() != awaited) emit_awaits(awaited = !awaited);
+}
+
 // Returns when the idle node should run again.
 static nanos find_next_due(bool pipe_was_full) {
     static nanos delay;
@@ -116,6 +124,7 @@ static void run_step(nanos time, nanos steps_end, nanos continues_until) {
     bool pipe_was_full;
     set_clock_forward(time);
     begin_disk_step();
+    begin_volume_step();
     watch_response(true);
     drains = 0;
     shared->goal = time + LOOKAHEAD;
@@ -135,9 +144,11 @@ static void run_step(nanos time, nanos steps_end, nanos continues_until) {
     end_disk_step();
     watch_response(false);
     emit_first_occurrences();
+    emit_sharing();
     report_guest();
     if (exit_status >= 0) {
         emit_remaining_output();
+        if (has_shared_volumes()) kill_node();
         emit_exit(exit_code(exit_status));
         return;
     }

@@ -9,16 +9,18 @@
 #include "net/traffic.h"
 #include "sched/scheduler.h"
 #include "shared/state.h"
+#include "syscalls/shared_volumes.h"
 
 #include <errno.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <sys/wait.h>
 
-static void kill_node(void) {
+void kill_node(void) {
     for (int i = 0; i < process_count; i++)
         if (processes[i].is_alive) kill(processes[i].pid, SIGKILL);
     while (wait4(-1, NULL, __WALL, NULL) > 0 || errno == EINTR) {}
+    leave_shared_volumes();
 }
 
 static bool is_stopping;

@@ -9,3 +9,6 @@ void apply_fault(const struct command *command);
 
 // Call this when the node has exited. After a stop signal, it kills the other processes, which closes their sockets.
 void finish_stop(void);
+
+// Kills all processes of the node, and waits until they are gone, and with them their locks and sockets.
+void kill_node(void);

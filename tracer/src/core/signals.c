@@ -122,8 +122,12 @@ void interrupt_wait(struct thread *t) {
     // These error codes are internal to the kernel, and ask it to restart a syscall.
     enum { ERESTARTSYS = 512, ERESTARTNOHAND = 514 };
     nanos deadline = t->deadline;
+    long call = syscall_number(t);
+    bool waits_for_file =
+        t->reason == WAIT_RETRY && (call == SYS_flock || call == SYS_fcntl || call == SYS_open || call == SYS_openat);
     bool follows_handler =
-        deadline == NEVER && (t->reason == WAIT_FUTEX || t->reason == WAIT_READ || t->reason == WAIT_CHILD);
+        deadline == NEVER
+        && (t->reason == WAIT_FUTEX || t->reason == WAIT_READ || t->reason == WAIT_CHILD || waits_for_file);
     switch (t->reason) {
     case WAIT_DISK:
     case WAIT_VFORK:

@@ -2,11 +2,12 @@
 #include "machine/file_status.h"
 
 #include "base/log.h"
-#include "base/proc.h"
 #include "core/memory.h"
 #include "core/resume.h"
 #include "core/threads.h"
 #include "disk/disk.h"
+#include "machine/host_inodes.h"
+#include "machine/shared_files.h"
 #include "patch/redirect.h"
 #include "shared/clock.h"
 #include "shared/replaced_files.h"
@@ -34,13 +35,6 @@ static struct own_place {
 } own_places[MAX_OWN_PLACES];
 static int own_place_count;
 
-static int mount_id_of(int fd) {
-    char text[256];
-    read_proc(text, sizeof text, "self/fdinfo/%d", fd);
-    const char *line = strstr(text, "mnt_id:");
-    return line ? atoi(line + strlen("mnt_id:")) : -1;
-}
-
 void add_own_directory(const char *path) {
     errno = E2BIG;
     char *resolved = own_place_count < MAX_OWN_PLACES ? realpath(path, NULL) : NULL;
@@ -63,7 +57,7 @@ void add_own_layer(const char *path) {
 bool is_own_file(int fd) {
     char link[32], path[PATH_MAX] = "";
     snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
-    if (readlink(link, path, sizeof path - 1) < 0) return false;
+    if (readlink(link, path, sizeof path - 1) < 0 || is_shared_file(fd)) return false;
     for (const struct own_place *place = own_places; place < own_places + own_place_count; place++) {
         size_t length = strcmp(place->path, "/") ? strlen(place->path) : 0;
         if (!starts_with(path, place->path) || (path[length] && path[length] != '/')) continue;
@@ -88,18 +82,11 @@ void stamp_file(const char *path) {
     close(fd);
 }
 
-static int64_t real_time(int clock) {
-    struct timespec now;
-    // The vDSO would read the cycle counter, which faults in the tracer too.
-    syscall(SYS_clock_gettime, clock, &now);
-    return (int64_t) to_nanos(now);
-}
-
 // The controller or an earlier life of the node has written the files whose real time is less than a day ago.
 static int stamp_if_recent(const char *path, const struct stat *s, int type, struct FTW *position) {
     int fd = open(path, O_PATH | O_NOFOLLOW | O_CLOEXEC);
     if (fd < 0) return FTW_CONTINUE;
-    int64_t age_seconds = real_time(CLOCK_REALTIME) / (int64_t) SECOND - s->st_mtime;
+    int64_t age_seconds = host_time(CLOCK_REALTIME) / (int64_t) SECOND - s->st_mtime;
     bool is_own = is_own_file(fd);
     if (is_own && age_seconds >= 0 && age_seconds < 24 * 3600) set_mtime(fd, wall_clock());
     close(fd);
@@ -117,32 +104,32 @@ void seal_file_status(void) {
     // The host's /dev/shm may hold the node's storage, which has to look the same wherever it is.
     for (int i = 0; i < own_place_count; i++)
         if (!strcmp(own_places[i].path, "/dev/shm")) shared->sealed.shm_device = device_of("/dev/shm");
-    // The kernel takes file times from the coarse clock.
-    shared->sealed.real_start = real_time(CLOCK_REALTIME_COARSE);
+    // Other nodes may have changed shared files before this one started.
+    shared->sealed.real_start = shares_volumes() ? start_of_sharing() : host_file_time();
     shared->sealed.is_enabled = true;
 }
 
 // Whether the host reuses the inode of a deleted file depends on other programs, so a new file always gets a new
-// number. A file handle contains the generation of the inode.
+// number.
 static struct known_file *identify(struct known_file *file, int directory, const char *name) {
-    union {
-        struct file_handle header;
-        char bytes[sizeof(struct file_handle) + MAX_HANDLE_SZ];
-    } handle = {.header.handle_bytes = MAX_HANDLE_SZ};
-    // An overlay only has handles that identify a file, and cannot open it. Older headers lack AT_HANDLE_FID.
-    enum { ONLY_IDENTIFIES = 0x200 };
-    if (name_to_handle_at(directory, name, &handle.header, &(int){0}, AT_EMPTY_PATH)
-        && (errno != EOPNOTSUPP
-            || name_to_handle_at(directory, name, &handle.header, &(int){0}, AT_EMPTY_PATH | ONLY_IDENTIFIES)))
-        return file;
-    uint64_t generation = 1;
-    for (unsigned i = 0; i < handle.header.handle_bytes; i++) generation = generation * 257 + handle.header.f_handle[i];
+    uint64_t generation = generation_of(directory, name);
+    if (!generation) return file;
     if (file->generation && file->generation != generation) file = add_file(file->device, file->inode);
     file->generation = generation;
     return file;
 }
 
+// Returns the entry of a file in the table that knows it. `fd` is the open file, or -1 if it cannot be a shared one.
+static struct known_file *look_up(int fd, const struct file_status *status) {
+    struct shared_file *file = find_shared_file(fd);
+    return file ? &file->known : find_file(status->device, status->inode);
+}
+
 uint64_t inode_of_entry(int directory, const char *name, uint64_t device, uint64_t inode, bool may_be_new) {
+    int fd = device == shared->sealed.volume_device ? openat(directory, name, O_PATH | O_NOFOLLOW | O_CLOEXEC) : -1;
+    const struct shared_file *of_volume = find_shared_file(fd);
+    if (fd >= 0) close(fd);
+    if (of_volume) return virtual_inode(&of_volume->known);
     struct known_file *file = find_file(device, inode);
     return virtual_inode(may_be_new ? identify(file, directory, name) : file);
 }
@@ -172,22 +159,23 @@ static struct known_file *record_change(int fd, const struct file_status *status
     if (fd >= 0) file = identify(file, fd, "");
     file->real_mtime = status->mtime;
     // A time in the real future was set on purpose.
-    bool is_chosen = status->mtime > real_time(CLOCK_REALTIME);
+    bool is_chosen = status->mtime > host_time(CLOCK_REALTIME);
     file->mtime = is_chosen ? status->mtime : (int64_t) wall_clock();
     return file;
 }
 
-// Stores the virtual time in the file system, if the file is the node's own. The next write is then noticed even if it
+// Stores the virtual time in the file system, if the file is the test's own. The next write is then noticed even if it
 // gets the same real time as the last one.
 static void store_mtime(int fd, struct known_file *file) {
-    if (fd >= 0 && is_own_file(fd) && set_mtime(fd, (nanos) file->mtime)) file->real_mtime = file->mtime;
+    bool may_change = fd >= 0 && (is_own_file(fd) || is_shared_file(fd));
+    if (may_change && set_mtime(fd, (nanos) file->mtime)) file->real_mtime = file->mtime;
 }
 
 enum file_change record_if_changed(int fd) {
     struct stat s;
     if (fstat(fd, &s) || !s.st_nlink) return FILE_DELETED;
     struct file_status status = parse_status(&s, false);
-    struct known_file *file = find_file(status.device, status.inode);
+    struct known_file *file = look_up(fd, &status);
     if (!has_unseen_change(&status, file)) return FILE_UNCHANGED;
     store_mtime(fd, record_change(fd, &status, file));
     return FILE_CHANGED;
@@ -208,13 +196,14 @@ void return_file_status(struct thread *t, int path_index) {
     if (error || !read_memory(t, address, &result, size)) return return_from_syscall(t, error);
 
     struct file_status status = parse_status(&result, is_statx);
-    struct known_file *file = find_file(status.device, status.inode);
+    int fd = status.device == shared->sealed.volume_device ? open_examined_file(t, path_index, &status) : -1;
+    struct known_file *file = look_up(fd, &status);
     bool has_changed = has_unseen_change(&status, file);
-    int fd = has_changed ? open_examined_file(t, path_index, &status) : -1;
+    if (has_changed && fd < 0) fd = open_examined_file(t, path_index, &status);
     if (has_changed) file = record_change(fd, &status, file);
     virtualize_status(&result, is_statx, file);
     virtualize_owner(&result, is_statx, t);
-    store_mtime(fd, file);
+    if (has_changed) store_mtime(fd, file);
     if (fd >= 0) close(fd);
     write_memory(t, address, &result, size);
     return_from_syscall(t, 0);

@@ -46,8 +46,7 @@ static bool creates_in_tmp(const char *name, uint64_t flags) {
     return flags & O_CREAT && starts_with(name, "/tmp/") && !strchr(name + strlen("/tmp/"), '/');
 }
 
-// Returns the flags of open, openat, openat2 or creat.
-static uint64_t open_flags(struct thread *t, int path_index) {
+uint64_t open_flags(struct thread *t, int path_index) {
     uint64_t flags = syscall_arg(t, path_index + 1);
     if (syscall_number(t) == SYS_creat) return O_WRONLY | O_CREAT | O_TRUNC;
     // The flags are the first member of struct open_how.

@@ -11,3 +11,6 @@ void on_execve(struct thread *t);
 
 // Handles open, openat, openat2 and creat, and resumes the thread.
 void on_open(struct thread *t);
+
+// Returns the flags of open, openat, openat2 or creat, whose path is the argument with this index.
+uint64_t open_flags(struct thread *t, int path_index);

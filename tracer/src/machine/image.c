@@ -9,6 +9,7 @@
 #include "disk/disk.h"
 #include "machine/file_status.h"
 #include "machine/mounts.h"
+#include "machine/shared_files.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -26,11 +27,19 @@
 
 enum { MAX_VOLUMES = 64, LINK_SIZE = 32 };
 
-enum volume_mode { OWN, READ_ONLY, COPY_ON_WRITE, MODE_COUNT };
-static const char *const mode_names[MODE_COUNT] = {"own", "ro", "cow"};
+enum volume_kind { OWN, SHARED, OF_HOST, COPY_ON_WRITE, TMPFS };
+
+static const struct volume_mode {
+    const char *name;
+    enum volume_kind kind;
+    bool is_read_only;
+} modes[] = {{"own", OWN, false},         {"own-ro", OWN, true}, {"shared", SHARED, false},
+             {"shared-ro", SHARED, true}, {"ro", OF_HOST, true}, {"cow", COPY_ON_WRITE, false},
+             {"tmpfs", TMPFS, false},     {NULL, OWN, false}};
 
 static struct volume {
-    enum volume_mode mode;
+    enum volume_kind kind;
+    bool is_read_only;
     char *text;  // This copy of the option's value holds the target and the source.
     const char *target, *source;
     int source_fd;
@@ -46,15 +55,14 @@ static int machine_fd;
 void add_volume(const char *text) {
     char *copy = strdup(text), *rest = copy;
     const char *name = strsep(&rest, ":"), *target = strsep(&rest, ":");
-    enum volume_mode mode = OWN;
-    while (mode < MODE_COUNT && strcmp(name, mode_names[mode])) mode++;
-    if (mode == MODE_COUNT || !rest || *target != '/' || volume_count == MAX_VOLUMES) {
-        fprintf(stderr,
-                "virtual-time: -V: expected at most %d times own, ro or cow, and :TARGET:SOURCE, found \"%s\"\n",
-                MAX_VOLUMES, text);
+    const struct volume_mode *mode = modes;
+    while (mode->name && strcmp(name, mode->name)) mode++;
+    if (!mode->name || !rest || *target != '/' || volume_count == MAX_VOLUMES) {
+        fprintf(stderr, "virtual-time: -V: expected at most %d times MODE:TARGET:SOURCE, found \"%s\"\n", MAX_VOLUMES,
+                text);
         exit(EXIT_BAD_USAGE);
     }
-    volumes[volume_count++] = (struct volume){mode, copy, target, rest, -1};
+    volumes[volume_count++] = (struct volume){mode->kind, mode->is_read_only, copy, target, rest, -1};
 }
 
 static int open_existing(int directory, const char *path) {
@@ -152,7 +160,7 @@ static int open_user_volume(const struct volume *volume) {
     char name[LINK_SIZE], copy[2 * LINK_SIZE];
     struct stat s;
     int source = open_existing(AT_FDCWD, volume->source);
-    if (volume->mode == READ_ONLY) return source;
+    if (volume->kind != COPY_ON_WRITE) return source;
     layer_name(volume, name);
     if (is_directory(source)) return open_overlay(source, name);
     snprintf(copy, sizeof copy, "/proc/self/fd/%d/%s", machine_fd, name);
@@ -166,14 +174,19 @@ static int open_user_volume(const struct volume *volume) {
 }
 
 static void mount_volume(const struct volume *volume, int given_fd) {
-    bind_in_image(volume->mode == OWN ? open_existing(AT_FDCWD, volume->source) : volume->source_fd, volume->target);
+    if (volume->kind == TMPFS) mount_tmpfs_in_image(volume->target, "mode=1777");
+    else
+        bind_in_image(volume->kind == OWN ? open_existing(AT_FDCWD, volume->source) : volume->source_fd,
+                      volume->target);
     char *resolved = realpath(volume->target, NULL);
     if (!resolved) fail(volume->target);
     // A volume at /run would hide the node's storage, so that is mounted again on top.
     if (access(SERVICE_STARTER, F_OK)) bind_in_image(dup(given_fd), "/run/glomers");
-    if (volume->mode == READ_ONLY) make_read_only(resolved);
-    if (volume->mode == OWN) add_own_directory(resolved);
-    add_path_alias(resolved, volume->mode == OWN ? volume->source : resolved);
+    if (volume->is_read_only) make_read_only(resolved);
+    if (volume->kind == OWN) add_own_directory(resolved);
+    if (volume->kind == TMPFS) add_own_mount(resolved);
+    if (volume->kind == SHARED) add_shared_mount(resolved);
+    add_path_alias(resolved, volume->kind == OWN ? volume->source : resolved);
 }
 
 static void mount_devices(const int *fds) {
@@ -183,6 +196,11 @@ static void mount_devices(const int *fds) {
     if (symlink("/proc/self/fd", "/dev/fd") || symlink("/proc/self/fd/0", "/dev/stdin")
         || symlink("/proc/self/fd/1", "/dev/stdout") || symlink("/proc/self/fd/2", "/dev/stderr"))
         fail("/dev");
+    // Like a node without an image, this one does without terminals if the host has no devpts.
+    if (!mkdir("/dev/pts", 0755)
+        && !mount("devpts", "/dev/pts", "devpts", MS_NOSUID | MS_NOEXEC, "newinstance,ptmxmode=0666,mode=0620")
+        && symlink("pts/ptmx", "/dev/ptmx"))
+        fail("/dev/ptmx");
     mount_tmpfs_in_image("/dev/shm", "mode=1777");
     add_own_mount("/dev");
     add_own_mount("/dev/shm");
@@ -250,7 +268,7 @@ void enter_image(const char *root, const char *directory) {
     int starter = open_existing(AT_FDCWD, tracer), sys = open_existing(AT_FDCWD, "/sys");
     for (int i = 0; i < DEVICE_COUNT; i++) device_fds[i] = open(devices[i], O_PATH | O_CLOEXEC);
     for (struct volume *v = volumes; v < volumes + volume_count; v++)
-        if (v->mode != OWN) v->source_fd = open_user_volume(v);
+        if (v->kind != OWN && v->kind != TMPFS) v->source_fd = open_user_volume(v);
     open_given_directories();
     change_root(open_overlay(open_existing(AT_FDCWD, root), "root"));
 
@@ -273,7 +291,7 @@ void enter_image(const char *root, const char *directory) {
     adopt_layer("root", "/");
     for (struct volume *v = volumes; v < volumes + volume_count; v++) {
         layer_name(v, name);
-        if (v->mode == COPY_ON_WRITE) adopt_layer(name, v->target);
+        if (v->kind == COPY_ON_WRITE) adopt_layer(name, v->target);
     }
 }
 

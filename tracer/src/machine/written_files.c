@@ -4,6 +4,7 @@
 #include "core/resume.h"
 #include "machine/file_status.h"
 #include "machine/mounts.h"
+#include "machine/shared_files.h"
 
 #include <fcntl.h>
 #include <limits.h>
@@ -20,6 +21,7 @@ static struct watched_file {
     int fd;
     dev_t device;
     ino_t inode;
+    bool is_shared;
 } watched[MAX_WATCHED];
 static int watched_count;
 
@@ -39,7 +41,7 @@ static void watch(int fd) {
         record_if_changed(watched[0].fd);
         close(take_out(0).fd);
     }
-    watched[watched_count++] = (struct watched_file){fd, s.st_dev, s.st_ino};
+    watched[watched_count++] = (struct watched_file){fd, s.st_dev, s.st_ino, is_shared_file(fd)};
     shared->sealed.watches_files = true;
 }
 
@@ -74,10 +76,18 @@ bool open_watched_file(struct thread *t, int path_index, const char *name) {
     return true;
 }
 
-void before_clock_jump(nanos to) {
-    if (!must_record_changes(to)) return;
+// Other nodes may look at a shared file after each step, so this check is frequent. Most files still have the virtual
+// time of their last change, and need not be looked up.
+static enum file_change record_if_shared(const struct watched_file *file) {
+    struct stat s;
+    if (!file->is_shared) return FILE_UNCHANGED;
+    bool is_recorded = !fstat(file->fd, &s) && s.st_nlink && (int64_t) to_nanos(s.st_mtim) < shared->sealed.real_start;
+    return is_recorded ? FILE_UNCHANGED : record_if_changed(file->fd);
+}
+
+static void record_changes(bool only_shared) {
     for (int i = 0, left = watched_count; left > 0; left--) {
-        enum file_change change = record_if_changed(watched[i].fd);
+        enum file_change change = only_shared ? record_if_shared(&watched[i]) : record_if_changed(watched[i].fd);
         if (change == FILE_UNCHANGED) {
             i++;
             continue;
@@ -88,3 +98,9 @@ void before_clock_jump(nanos to) {
     }
     shared->sealed.watches_files = watched_count;
 }
+
+void before_clock_jump(nanos to) {
+    if (must_record_changes(to)) record_changes(false);
+}
+
+void record_shared_writes(void) { record_changes(true); }

@@ -214,6 +214,10 @@ void emit_writes_files(void) { puts("writes"); }
 
 void emit_shared_directory(const char *path) { printf("shares %s\n", path); }
 
+void emit_acted(nanos until) { printf("acted %lu\n", until); }
+
+void emit_awaits(bool awaits) { printf("awaits %d\n", awaits); }
+
 void emit_cpu(nanos total, nanos busiest_second) { printf("cpu %lu %lu\n", total, busiest_second); }
 
 void emit_exit(int code) { printf("ended %d\n", code); }

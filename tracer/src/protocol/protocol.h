@@ -121,6 +121,12 @@ void emit_writes_files(void);
 // Reports that the node writes to this directory in the host's /tmp, which all nodes and later runs share.
 void emit_shared_directory(const char *path);
 
+// Reports that a node with shared volumes has run until this time, and may have done what other nodes wait for.
+void emit_acted(nanos until);
+
+// Reports whether the node waits for something that another node can do through a shared volume.
+void emit_awaits(bool awaits);
+
 // Reports the node's CPU time, in total and in its busiest second of virtual time.
 void emit_cpu(nanos total, nanos busiest_second);
 

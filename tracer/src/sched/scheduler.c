@@ -19,6 +19,7 @@
 #include "shared/state.h"
 #include "syscalls/fd_polling.h"
 #include "syscalls/readiness.h"
+#include "syscalls/shared_volumes.h"
 #include "syscalls/table.h"
 #include "syscalls/timers.h"
 #include "syscalls/transfers.h"
@@ -60,8 +61,10 @@ static void run_thread(struct thread *t) {
     if (has_transfer(t)) {
         continue_transfer(t);
     } else if (t->resumption == RESUME_DISPATCH) {
+        bool is_retry = t->restart_deadline;
         t->resumption = RESUME_EXECUTE;
         dispatch_syscall(t);
+        if (is_retry && t->state == BLOCKED && t->reason == WAIT_RETRY) note_futile_turn();
     } else {
         resume_thread(t);
     }

@@ -45,6 +45,7 @@ struct sealed_machine {
     int64_t real_start;                 // A file with this real time or a later one has changed during the run.
     uint64_t proc_device, sys_device;   // The files on these devices have no meaningful times.
     uint64_t shm_device;                // This is the device of the node's own /dev/shm, or 0.
+    uint64_t volume_device;             // The device of the shared volumes, or 0. Only the tracer knows their files.
     char last_import[MAX_PATH_LENGTH];  // The tracer has looked for this path on the host last.
     uint64_t file_count;
     uint32_t last_evicted;

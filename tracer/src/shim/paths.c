@@ -36,6 +36,7 @@ static bool finish_status(const struct syscall *call) {
     bool is_statx = call->number == SYS_statx;
     if (is_statx && !(((struct statx *) result)->stx_mask & STATX_MTIME)) return false;
     struct file_status status = parse_status(result, is_statx);
+    if (shared->sealed.volume_device && status.device == shared->sealed.volume_device) return false;
     const struct known_file *file = find_file(status.device, status.inode);
     if (has_unseen_change(&status, file)) return false;
     virtualize_status(result, is_statx, file);

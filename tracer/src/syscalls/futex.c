@@ -15,6 +15,9 @@
 #include <stdio.h>
 #include <time.h>
 
+// This bit marks the key of a futex in a shared mapping.
+#define SHARED_KEY (1UL << 63)
+
 // Processes may map shared memory at different addresses, so the key of a shared futex consists of the inode and the
 // position in the file.
 static uint64_t futex_key(struct thread *t, uint64_t address, uint64_t operation) {
@@ -30,7 +33,7 @@ static uint64_t futex_key(struct thread *t, uint64_t address, uint64_t operation
             continue;
         uint64_t file = inode & ((1UL << FILE_BITS) - 1),
                  position = (address - from + offset) & ((1UL << POSITION_BITS) - 1);
-        if (share == 's') found = 1UL << 63 | file << POSITION_BITS | position;
+        if (share == 's') found = SHARED_KEY | file << POSITION_BITS | position;
         break;
     }
     if (maps) fclose(maps);
@@ -84,10 +87,16 @@ void on_futex(struct thread *t) {
     }
 }
 
-void wake_changed_futexes(void) {
+static bool waits_for_futex(const struct thread *t) { return t->state == BLOCKED && t->reason == WAIT_FUTEX; }
+
+bool waits_for_shared_futex(const struct thread *t) { return waits_for_futex(t) && t->futex_key & SHARED_KEY; }
+
+void wake_if_futex_changed(struct thread *t) {
     int value;
-    FOR_EACH_THREAD (t)
-        if (t->state == BLOCKED && t->reason == WAIT_FUTEX && read_memory(t, t->futex_address, &value, sizeof value)
-            && value != t->futex_value)
-            make_ready(t, RESUME_RETURN, 0);
+    if (waits_for_futex(t) && read_memory(t, t->futex_address, &value, sizeof value) && value != t->futex_value)
+        make_ready(t, RESUME_RETURN, 0);
+}
+
+void wake_changed_futexes(void) {
+    FOR_EACH_THREAD (t) wake_if_futex_changed(t);
 }

@@ -8,6 +8,7 @@
 #include "shared/clock.h"
 #include "shared/nanos.h"
 #include "shared/run_queue.h"
+#include "syscalls/shared_volumes.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -77,11 +78,13 @@ void on_lock_or_queue(struct thread *t) {
         set_syscall_arg(t, 0, args[0]);
         return resume_thread(t);
     }
+    if (yield_to_lock_waiter(t)) return;
     nanos deadline = t->restart_deadline ? t->restart_deadline : deadline_of(t);
     int would_block = make_nonblocking(t, args);
     // The kernel's own timeout would count real time.
     if (syscall_number(t) == SYS_semtimedop) args[3] = 0;
     long result = inject_syscall(t, syscall_number(t), args);
+    note_lock_attempt(t, result == -would_block);
     if (result == -would_block && deadline > shared->now) {
         t->yields++;
         return block_thread(t, WAIT_RETRY, deadline);

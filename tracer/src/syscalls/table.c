@@ -27,6 +27,7 @@
 #include "syscalls/defaults.h"
 #include "syscalls/futex.h"
 #include "syscalls/handlers.h"
+#include "syscalls/shared_volumes.h"
 #include "syscalls/timers.h"
 
 #include <errno.h>
@@ -376,7 +377,7 @@ void dispatch_syscall(struct thread *t) {
         return resume_thread(t);
     }
     t->resumption = RESUME_EXECUTE;
-    if (!hold_before_change(t)) call_handler(t);
+    if (!hold_before_change(t) && !intercept_volume_call(t)) call_handler(t);
 }
 
 // Holds a BPF program while it is being built.
@@ -435,7 +436,7 @@ static bool has_rule(const struct rule *table, size_t count, int number) {
 
 // Returns what the filter does with a syscall that matches no conditional rule.
 static unsigned action_for(int number) {
-    if (has_rule(rules, COUNT(rules), number)
+    if (has_rule(rules, COUNT(rules), number) || is_volume_call(number)
         || ((is_disk_simulated() || is_watched_call(number)) && has_rule(disk_rules, COUNT(disk_rules), number))
         || (shared->sealed.is_enabled && has_rule(sealed_rules, COUNT(sealed_rules), number))
         || (shared->sealed.simulates_accounts && has_rule(account_rules, COUNT(account_rules), number)))

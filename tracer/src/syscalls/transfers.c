@@ -6,6 +6,7 @@
 #include "core/descriptors.h"
 #include "core/memory.h"
 #include "core/resume.h"
+#include "machine/shared_files.h"
 #include "net/namespace.h"
 #include "net/sockets.h"
 #include "shared/replaced_files.h"
@@ -19,6 +20,7 @@
 #include <stddef.h>
 #include <stdio.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/uio.h>
 #include <unistd.h>
@@ -139,11 +141,16 @@ static int copy_stream_socket(struct thread *t, int fd) {
     return -1;
 }
 
-// The reader of a FIFO, unlike that of a pipe without a name, may be a program that runs in real time.
-static bool is_unnamed_pipe(struct thread *t, int fd) {
+// The reader of a FIFO may be a program that runs in real time, unless the FIFO is in a shared volume.
+static bool is_pipe_of_test(struct thread *t, int fd) {
     char path[48], target[8] = "";
+    struct stat s;
     snprintf(path, sizeof path, "/proc/%d/fd/%d", t->tid, fd);
-    return readlink(path, target, sizeof target - 1) > 0 && starts_with(target, "pipe:");
+    if (readlink(path, target, sizeof target - 1) > 0 && starts_with(target, "pipe:")) return true;
+    int file = open(path, O_PATH | O_CLOEXEC);
+    bool is_shared_fifo = is_shared_file(file) && !fstat(file, &s) && S_ISFIFO(s.st_mode);
+    if (file >= 0) close(file);
+    return is_shared_fifo;
 }
 
 // Returns whether this syscall of the current thread is a send on a blocking stream socket, and if so, remembers it.
@@ -161,7 +168,7 @@ static bool note_send(struct thread *t, long number, uint64_t fd, uint64_t pc) {
 
 // Does the same for a write to a pipe.
 static bool note_pipe_write(struct thread *t, long number, uint64_t fd, uint64_t pc) {
-    if ((number != SYS_write && number != SYS_writev) || !is_unnamed_pipe(t, (int) fd)) return false;
+    if ((number != SYS_write && number != SYS_writev) || !is_pipe_of_test(t, (int) fd)) return false;
     sleeping = (typeof(sleeping)){shared->turns, fd, pc, number, NEVER, WRITING_PIPE};
     return true;
 }

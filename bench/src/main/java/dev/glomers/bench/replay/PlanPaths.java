@@ -32,7 +32,15 @@ final class PlanPaths {
         for (JsonNode role : plan.path("roles")) {
             JsonNode launch = role.path("launch");
             if (launch.has("image")) {
-                launch.path("volumes").forEach(volume -> paths.expect(strings(List.of(volume.path("source")))));
+                for (JsonNode volume : launch.path("volumes")) {
+                    List<String> source = strings(List.of(volume.path("source")));
+                    if (volume.path("shared").asBoolean(false)) {
+                        // Such a source may be missing.
+                        source.forEach(path -> paths.expectIn(path, List.of()));
+                    } else {
+                        paths.expect(source);
+                    }
+                }
                 continue;
             }
             List<String> arguments =

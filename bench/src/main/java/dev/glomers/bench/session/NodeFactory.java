@@ -23,6 +23,9 @@ import dev.glomers.bench.process.tracer.TracedDisk;
 import dev.glomers.bench.process.tracer.TracedProgram;
 import dev.glomers.bench.process.tracer.TracerFailure;
 import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.process.tracer.VolumePeers;
+import dev.glomers.bench.process.volume.ImageNode;
+import dev.glomers.bench.process.volume.TestVolumes;
 import dev.glomers.bench.races.NodeThreads;
 import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.EmbeddedProgram;
@@ -37,6 +40,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +68,7 @@ final class NodeFactory implements AutoCloseable {
     private final Assertions assertions;
     private final DataRaces races = new DataRaces();
     private final TemporaryDirectory temporary = new TemporaryDirectory();
+    private Optional<TracedProgram.InImage> images = Optional.empty();
 
     NodeFactory(TestPlan plan, EventLoop loop, Schedule schedule, NetworkAccess access) {
         this.plan = plan;
@@ -141,6 +146,7 @@ final class NodeFactory implements AutoCloseable {
     /** Returns the nodes by their ids, in the plan's order. They do not run yet. */
     Map<String, TestNode> create(Network network, SessionRecorder recorder, NodeWarnings warnings) throws IOException {
         Map<String, TestNode> nodes = new LinkedHashMap<>();
+        images = Optional.of(new TracedProgram.InImage(new TestVolumes(imageNodes(), temporary), new VolumePeers()));
         for (Role role : plan.nodeRoles()) {
             for (String id : plan.nodesOf(role)) {
                 NodeTime time = new NodeTime(plan.machine(), purpose -> seed.fork(purpose + " of " + id).stream());
@@ -156,6 +162,19 @@ final class NodeFactory implements AutoCloseable {
             }
         }
         return nodes;
+    }
+
+    private List<ImageNode> imageNodes() {
+        List<ImageNode> all = new ArrayList<>();
+        for (Role role : plan.nodeRoles()) {
+            if (role.launch() instanceof Launch.AsProcess process
+                    && process.container().isPresent()) {
+                plan.nodesOf(role)
+                        .forEach(id -> all.add(new ImageNode(
+                                id, role.name(), process.container().get())));
+            }
+        }
+        return all;
     }
 
     private TestNode.Program program(
@@ -223,7 +242,7 @@ final class NodeFactory implements AutoCloseable {
             ContainerFiles files = new ContainerFiles(launch.container().get());
             UserAccount user = files.account(launch.user().orElse("0"));
             return new TracedProgram.Settings(
-                    areDeliveriesCertain(), access, Optional.of(user), schedule.mayPreempt(), Optional.of(files));
+                    areDeliveriesCertain(), access, Optional.of(user), schedule.mayPreempt(), images);
         } catch (ImageException e) {
             throw new TracerFailure("Cannot run the role " + role.name() + ". " + e.getMessage());
         }

@@ -30,7 +30,6 @@ record ImageKeys(Image image, ImageConfig config, Path directory) {
     /** These keys need an image. */
     static final List<String> ONLY_WITH_IMAGE = List.of("entrypoint", "volumes", "pull");
 
-    private static final String VOLUME = "SOURCE:TARGET, SOURCE:TARGET:ro or TARGET, with an absolute TARGET";
     private static final String USABLE = "an image that can run here";
 
     static boolean areIn(Yaml.Mapping service) {
@@ -61,7 +60,7 @@ record ImageKeys(Image image, ImageConfig config, Path directory) {
 
     private List<String> declaredVolumes() {
         return config.volumes().stream()
-                .flatMap(declared -> target("/" + declared).stream())
+                .flatMap(declared -> VolumeEntry.target("/" + declared).stream())
                 .toList();
     }
 
@@ -192,8 +191,8 @@ record ImageKeys(Image image, ImageConfig config, Path directory) {
         for (Yaml item : service.get("volumes")
                 .map(list -> list.asList("a list of volumes"))
                 .orElse(List.of())) {
-            item.asText(VOLUME)
-                    .flatMap(text -> volume(item, text.replace("$$", "$")))
+            item.asText(VolumeEntry.FORM)
+                    .flatMap(text -> VolumeEntry.read(item, text.replace("$$", "$"), directory))
                     .ifPresent(volume -> {
                         byTarget.put(volume.target(), volume);
                         if (!taken.add(volume.target())) {
@@ -215,7 +214,7 @@ record ImageKeys(Image image, ImageConfig config, Path directory) {
                 .forEach((name, target) -> Optional.ofNullable(variables.get(name))
                         .flatMap(variable -> file(variable.value()))
                         .ifPresent(file -> mounts.add(new Volume.OfUser(
-                                file, target.value().asText("a path").orElseThrow(), true))));
+                                file, target.value().asText("a path").orElseThrow(), true, false))));
         return mounts;
     }
 
@@ -226,42 +225,5 @@ record ImageKeys(Image image, ImageConfig config, Path directory) {
                         ? Optional.of(file)
                         : written.refuse(
                                 "no file at " + file, "a file", "a path is relative to the experiment's file"));
-    }
-
-    /** Empty unless the text is an absolute path below the root. */
-    private static Optional<String> target(String text) {
-        String target = text.replaceAll("/+", "/").replaceFirst("/$", "");
-        return Optional.of(target).filter(path -> path.matches("/[^:\\x00]+"));
-    }
-
-    private Optional<Volume> volume(Yaml written, String text) {
-        List<String> parts = List.of(text.split(":", -1));
-        Optional<String> target = target(parts.get(Math.min(1, parts.size() - 1)));
-        String mode = parts.size() > 2 ? parts.get(2) : "rw";
-        if (target.isEmpty() || parts.size() > 3 || !List.of("ro", "rw").contains(mode)) {
-            return written.refuse(VOLUME, "");
-        }
-        String source = parts.get(0);
-        if (parts.size() == 1) {
-            return Optional.of(Volume.Own.anonymous(target.get()));
-        }
-        if (source.matches(Volume.NAME)) {
-            return mode.equals("ro")
-                    ? written.refuse(
-                            "a named volume that is read-only",
-                            "a writable one, since no other node can fill it",
-                            "remove :ro")
-                    : Optional.of(new Volume.Own(source, target.get()));
-        }
-        if (!source.matches("[./][^\\x00]*")) {
-            return written.refuse("a source that is the name of a volume, or a path that starts with . or /", "");
-        }
-        Path file = directory.resolve(source).normalize();
-        return Files.isRegularFile(file) || Files.isDirectory(file)
-                ? Optional.of(new Volume.OfUser(file, target.get(), mode.equals("ro")))
-                : written.refuse(
-                        "no file or directory at " + file,
-                        "a file or directory",
-                        "create it, or use a named volume, such as data:" + target.get());
     }
 }

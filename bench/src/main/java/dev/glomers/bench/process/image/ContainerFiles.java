@@ -2,17 +2,13 @@ package dev.glomers.bench.process.image;
 
 import dev.glomers.bench.process.os.UserAccount;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
+import java.nio.file.attribute.FileTime;
 
-/** Prepares what the tracer needs to run a node in an image. tracer/IMAGES.md describes its options. */
+/** The files of the image in which a node runs. Creating this unpacks the image if necessary. */
 public final class ContainerFiles {
-    private static final String VOLUMES = "volumes";
+    /** The time of files whose real time would differ between machines or tests. */
+    public static final FileTime FIXED_TIME = Images.FIXED_TIME;
 
     private final Container container;
     private final Path root;
@@ -39,49 +35,18 @@ public final class ContainerFiles {
         }
     }
 
-    /**
-     * Creates the volumes that the node's storage lacks, and returns the tracer's options.
-     *
-     * @param ownStorage the node's path of its storage
-     */
-    public List<String> prepare(UserAccount user, Path storage, Path ownStorage) throws IOException {
-        List<String> flags =
-                new ArrayList<>(List.of("-I", root.toString(), "-A", user.userId() + ":" + user.groupId()));
-        for (Volume volume : container.volumes()) {
-            if (volume instanceof Volume.Own own) {
-                createVolume(storage, own);
-                Collections.addAll(
-                        flags,
-                        "-V",
-                        "own:" + own.target() + ":"
-                                + ownStorage.resolve(VOLUMES).resolve(own.name()));
-            } else if (volume instanceof Volume.OfUser given) {
-                Collections.addAll(
-                        flags, "-V", (given.isReadOnly() ? "ro:" : "cow:") + given.target() + ":" + given.source());
-            }
-        }
-        return flags;
+    /** The directory with the unpacked image. */
+    public Path root() {
+        return root;
     }
 
-    private void createVolume(Path storage, Volume.Own volume) throws IOException {
-        Path directory = Files.createDirectories(storage.resolve(VOLUMES)).resolve(volume.name());
-        if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
-            return;
-        }
-        Path content = tree.resolve(volume.target());
-        if (Files.isDirectory(content)) {
-            copy(content, directory);
-        } else {
-            Files.createDirectory(directory);
-        }
+    /** Returns the file that a path of the image means. It need not exist. */
+    public Path resolve(String path) throws IOException {
+        return tree.resolve(path);
     }
 
-    private static void copy(Path from, Path to) throws IOException {
-        Files.copy(from, to, LinkOption.NOFOLLOW_LINKS, StandardCopyOption.COPY_ATTRIBUTES);
-        for (Path child : ImageTree.children(from)) {
-            copy(child, to.resolve(child.getFileName()));
-        }
-        // The tracer would give a file of a recent image another time than it does a day later.
-        Files.setAttribute(to, "lastModifiedTime", Images.FIXED_TIME, LinkOption.NOFOLLOW_LINKS);
+    /** The directory in which Glomers keeps the unpacked images, and its other caches. */
+    public static Path cacheOfUser() {
+        return Images.cache().resolveSibling("");
     }
 }

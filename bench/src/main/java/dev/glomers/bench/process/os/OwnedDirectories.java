@@ -90,9 +90,15 @@ public final class OwnedDirectories {
         return orphans.stream().sorted().toList();
     }
 
-    private static boolean isOrphan(Path entry) {
+    /** Whether this is a temporary directory of Glomers. */
+    public static boolean isOwned(Path entry) {
         String name = String.valueOf(entry.getFileName());
-        if (Stream.of(Purpose.values()).noneMatch(purpose -> name.startsWith(purpose.prefix))) {
+        return Stream.of(Purpose.values()).anyMatch(purpose -> name.startsWith(purpose.prefix))
+                && Files.exists(entry.resolve(OWNER), LinkOption.NOFOLLOW_LINKS);
+    }
+
+    private static boolean isOrphan(Path entry) {
+        if (!isOwned(entry)) {
             return false;
         }
         Path owner = entry.resolve(OWNER);

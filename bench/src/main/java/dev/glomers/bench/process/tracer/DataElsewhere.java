@@ -4,6 +4,7 @@ import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.sim.NodeLife;
 import dev.glomers.checkers.advice.Advice;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ final class DataElsewhere {
     private final TemporaryDirectory temporary;
     private boolean mayWarn;
     private boolean isInImage;
+    private List<String> sharedTargets = List.of();
     private @Nullable Runnable warnOfWrite;
 
     DataElsewhere(Path storage, TemporaryDirectory temporary, boolean mayWarn) {
@@ -24,8 +26,9 @@ final class DataElsewhere {
     }
 
     /** Lets the advice mention volumes. */
-    void noteImage() {
+    void noteImage(List<String> targetsOfSharedVolumes) {
         isInImage = true;
+        sharedTargets = targetsOfSharedVolumes;
     }
 
     void add(DiskReport.Elsewhere file, NodeLife life) {
@@ -33,10 +36,22 @@ final class DataElsewhere {
             // Servers keep only locks and sockets there. PostgreSQL syncs its lock.
             return;
         }
-        if (file.isSynced()) {
+        if (sharedTargets.stream().anyMatch(target -> (file.path() + "/").startsWith(target + "/"))) {
+            warnOfSharedFile(file, life);
+        } else if (file.isSynced()) {
             warn(life, "synced", file);
         } else {
             warnOfWrite = () -> warn(life, "wrote", file);
+        }
+    }
+
+    private void warnOfSharedFile(DiskReport.Elsewhere file, NodeLife life) {
+        if (mayWarn) {
+            mayWarn = false;
+            life.warnEvenAfterEnd(new Advice(
+                    "keeps a file in a shared volume, where faults of its disk have no effect",
+                    "to test whether the file survives them, mount its volume in only one node",
+                    "The file: " + file.path()));
         }
     }
 

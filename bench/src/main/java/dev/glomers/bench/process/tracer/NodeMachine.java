@@ -72,6 +72,11 @@ final class NodeMachine {
         return hasOwnDirectories() ? GIVEN_DIRECTORIES.resolve(temporary.path().relativize(linked)) : linked;
     }
 
+    /** Where the tracer keeps the node's {@code /tmp}, or its changes to an image. */
+    Path directory() throws IOException {
+        return temporary.path().resolve("machine-" + address);
+    }
+
     /** The node's {@code TMPDIR}. */
     Path temporaryDirectory() throws IOException {
         return hasOwnDirectories() ? Path.of("/tmp") : temporary.path();
@@ -86,8 +91,7 @@ final class NodeMachine {
             Collections.addAll(flags, "-H", hostName(), "-o", storage.toString());
         }
         if (hasOwnDirectories()) {
-            Collections.addAll(
-                    flags, "-m", temporary.path().resolve("machine-" + address).toString());
+            Collections.addAll(flags, "-m", directory().toString());
             given.forEach(directory -> Collections.addAll(flags, "-g", directory.toString()));
         }
         return flags;

@@ -116,8 +116,8 @@ public final class TracedDisk implements NodeDisk {
         return use.isSimulated();
     }
 
-    void noteImage() {
-        elsewhere.noteImage();
+    void noteImage(List<String> sharedTargets) {
+        elsewhere.noteImage(sharedTargets);
     }
 
     void attach(TracedNode started) {

@@ -61,6 +61,12 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
     private final ProcessReport report;
     private final TracedNodeEvents events;
 
+    /** Present if the node shares volumes. It then never runs at the same time as one of these. */
+    private final Optional<VolumePeers> peers;
+
+    private boolean awaitsPeers;
+    private boolean willWakeUp;
+
     private long sentCommands = START_COMMAND;
     private long completedCommands;
     private long receivedMessages;
@@ -87,7 +93,8 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
     /** Present once the node belongs to a replay that can be stopped. */
     private @Nullable Consumer<DebugReport> debugger;
 
-    TracedNode(TracedProgram program, NodeLife life, TracerProcess tracer) {
+    TracedNode(TracedProgram program, NodeLife life, TracerProcess tracer, Optional<VolumePeers> peers) {
+        this.peers = peers;
         this.program = program;
         this.life = life;
         this.tracer = tracer;
@@ -119,6 +126,7 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
 
     private boolean mayRunAhead() {
         return program.settings().mayRunAhead()
+                && peers.isEmpty()
                 && debugger == null
                 && !events.usesSockets()
                 && !events.isMuted()
@@ -161,6 +169,22 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
             // The node has run ahead, so the step for this deadline needs no command.
             readStep();
         }
+    }
+
+    /** Gives the node a step after this delay, if it waits for something that a node with shared volumes can do. */
+    void wakeIfWaiting(long delayNanos) {
+        // The events of the first step may still be unread.
+        if (willWakeUp || (!awaitsPeers && completedCommands >= START_COMMAND)) {
+            return;
+        }
+        willWakeUp = true;
+        life.schedule(delayNanos, () -> {
+            willWakeUp = false;
+            awaitStart();
+            if (awaitsPeers && exitStatus == RUNNING) {
+                execute(new TracerCommand.Advance(life.nowNanos()));
+            }
+        });
     }
 
     /** Completes all earlier commands, and then this one. */
@@ -208,6 +232,10 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
                     onNodeExit(exited.status());
                 } else if (event instanceof TracerEvent.OfDebugger ofDebugger) {
                     onDebugReport(ofDebugger.report());
+                } else if (event instanceof TracerEvent.Acted acted) {
+                    peers.orElseThrow().wakeOthers(this, Math.max(0, acted.untilNanos() - life.nowNanos()));
+                } else if (event instanceof TracerEvent.Awaits awaits) {
+                    awaitsPeers = awaits.isWaiting();
                 } else {
                     events.accept(event);
                 }
@@ -287,6 +315,7 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
         isBetweenSteps = true;
         exitStatus = status;
         tracer.unregister();
+        peers.ifPresent(others -> others.leave(this));
         hasExited = !Thread.currentThread().isInterrupted();
         if (hasExited) {
             life.exited(report.ofEnd(status));
@@ -418,7 +447,9 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
         if (deadlineTimer != null) {
             deadlineTimer.cancel();
         }
-        if (isBetweenSteps && exitStatus == RUNNING) {
+        if (peers.isPresent()) {
+            releaseSharedFiles(peers.get());
+        } else if (isBetweenSteps && exitStatus == RUNNING) {
             recordCpuTime();
         }
         // An idle node changes no more files, but a simulated disk goes on to work with them.
@@ -430,6 +461,14 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
         if (exitStatus == RUNNING) {
             exitStatus = NodeEnd.KILLED;
         }
+    }
+
+    /** Lets the tracer kill the node, because only it knows when the node's locks and sockets are gone. */
+    private void releaseSharedFiles(VolumePeers others) {
+        // The first step has ended, even if its events are unread.
+        isBetweenSteps |= completedCommands < START_COMMAND;
+        closeSockets();
+        others.leave(this);
     }
 
     @Override

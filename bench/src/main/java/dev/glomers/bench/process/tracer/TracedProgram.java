@@ -1,11 +1,11 @@
 package dev.glomers.bench.process.tracer;
 
-import dev.glomers.bench.process.image.ContainerFiles;
 import dev.glomers.bench.process.os.OneCore;
 import dev.glomers.bench.process.os.ProcessFamily;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.process.os.UserAccount;
 import dev.glomers.bench.process.program.NodeCommand;
+import dev.glomers.bench.process.volume.TestVolumes;
 import dev.glomers.bench.races.NodeThreads;
 import dev.glomers.bench.sim.NodeLife;
 import dev.glomers.bench.sim.RunningNode;
@@ -49,19 +49,22 @@ public record TracedProgram(
      * @param network what the node can reach
      * @param user runs the node, in place of the current user
      * @param preempts whether threads may be preempted
-     * @param container the image in which the node runs; it needs a user
+     * @param container present if the node runs in an image; it needs a user
      */
     public record Settings(
             boolean mayRunAhead,
             NetworkAccess network,
             Optional<UserAccount> user,
             boolean preempts,
-            Optional<ContainerFiles> container) {
+            Optional<InImage> container) {
         /** The settings of a program of this machine. */
         public Settings(boolean mayRunAhead, NetworkAccess network, Optional<UserAccount> user, boolean preempts) {
             this(mayRunAhead, network, user, preempts, Optional.empty());
         }
     }
+
+    /** What all nodes of a test that run in images have in common. */
+    public record InImage(TestVolumes volumes, VolumePeers peers) {}
 
     /**
      * Receives what the tracer finds out about the node.
@@ -86,7 +89,16 @@ public record TracedProgram(
         }
         // The last life of the node may still hold locks on its files.
         temporary.awaitDyingUsers();
-        TracedNode started = new TracedNode(this, life, new TracerProcess(process(life)));
+        TracerProcess tracer = new TracerProcess(process(life));
+        Optional<VolumePeers> peers = settings.container()
+                .filter(image -> !image.volumes().sharedTargets(life.id()).isEmpty())
+                .map(InImage::peers);
+        if (peers.isPresent()) {
+            // No other node may run meanwhile, or real time would decide what each finds in a shared volume.
+            tracer.awaitFirstStep();
+        }
+        TracedNode started = new TracedNode(this, life, tracer, peers);
+        peers.ifPresent(others -> others.join(started));
         disk.ifPresent(simulated -> simulated.attach(started));
         observers.threads().attach(started);
         // The wait is scheduled, so that all nodes of the test start in parallel.
@@ -110,9 +122,14 @@ public record TracedProgram(
         }
         if (settings.container().isPresent()) {
             requireOwnDirectories(machine);
-            disk.ifPresent(TracedDisk::noteImage);
+            TestVolumes volumes = settings.container().get().volumes();
+            disk.ifPresent(simulated -> simulated.noteImage(volumes.sharedTargets(life.id())));
             UserAccount user = settings.user().orElseThrow();
-            command.addAll(settings.container().get().prepare(user, storage, ownStorage));
+            Collections.addAll(command, "-A", user.userId() + ":" + user.groupId());
+            command.addAll(volumes.prepare(
+                    life.id(),
+                    new TestVolumes.NodeDirectories(storage, ownStorage, machine.directory()),
+                    life::warnEvenAfterEnd));
             command.addAll(node.words(ownStorage));
             environment.put("HOME", user.home());
             environment.put("HOSTNAME", machine.hostName());

@@ -65,6 +65,12 @@ sealed interface TracerEvent {
     /** The node writes to a directory that it has found in this machine's {@code /tmp}. */
     record SharesDirectory(String path) implements TracerEvent {}
 
+    /** A node with shared volumes has run until this time, and may have done what other nodes wait for. */
+    record Acted(long untilNanos) implements TracerEvent {}
+
+    /** Whether the node waits for something that another node can do through a shared volume. */
+    record Awaits(boolean isWaiting) implements TracerEvent {}
+
     /** The node has used this much CPU time, in total and in its busiest second of virtual time. */
     record CpuTime(long totalNanos, long busiestSecondNanos) implements TracerEvent {}
 

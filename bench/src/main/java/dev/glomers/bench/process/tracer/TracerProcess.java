@@ -23,7 +23,7 @@ final class TracerProcess {
     private final OutputStream commands;
     private final LineSplitter events;
 
-    /** These events came before the response to {@link #requestThreads}. */
+    /** These events came while {@link #requestThreads} or {@link #awaitFirstStep} waited. */
     private final Deque<byte[]> postponed = new ArrayDeque<>();
 
     /** How a tracer has ended: its own exit code, and what it wrote to stderr. */
@@ -35,6 +35,16 @@ final class TracerProcess {
         TestThreads.add(process);
         commands = new BufferedOutputStream(process.getOutputStream());
         events = new LineSplitter(process.getInputStream(), TracerProtocol.MAX_LINE_BYTES);
+    }
+
+    /** Waits until the node is idle for the first time or has exited, and keeps its events. */
+    void awaitFirstStep() {
+        for (byte[] line = readLine(); line != null; line = readLine()) {
+            postponed.add(line);
+            if (TracerProtocol.endsStep(line)) {
+                return;
+            }
+        }
     }
 
     /** Sends a command without waiting for its events. */

@@ -104,6 +104,12 @@ final class TracerProtocol {
         return new String(line, 0, Math.min(line.length, 4), ISO_8859_1).equals("cpu ");
     }
 
+    /** Returns whether the line ends a step of a node that does not run ahead. */
+    static boolean endsStep(byte[] line) {
+        String start = new String(line, 0, Math.min(line.length, 6), ISO_8859_1);
+        return start.startsWith("rest ") || start.equals("ended ");
+    }
+
     private static TracerEvent parseText(String word, String text) {
         return switch (word) {
             case "rest" -> parseIdle(text, true);
@@ -123,6 +129,8 @@ final class TracerProtocol {
             case "stopped", "released", "unwatched", "guest-output", "guest-reads", "guest-ended" ->
                 new TracerEvent.OfDebugger(DebugProtocol.parse(word, text));
             case "shares" -> new TracerEvent.SharesDirectory(text);
+            case "acted" -> new TracerEvent.Acted(Long.parseLong(text));
+            case "awaits" -> new TracerEvent.Awaits(text.equals("1"));
             case "writes" -> new TracerEvent.WritesFiles();
             case "cause" -> parseCause(text);
             case "doubt" -> parseNondeterminism(text);

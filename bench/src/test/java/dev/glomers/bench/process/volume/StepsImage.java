@@ -1,0 +1,39 @@
+package dev.glomers.bench.process.volume;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.glomers.bench.process.image.ArchiveBuilder;
+import dev.glomers.bench.process.tracer.NamespaceSupport;
+import dev.glomers.bench.process.tracer.TracerProgram;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** An image whose entrypoint does the steps that its command names, and logs each with its time. See steps.c. */
+public final class StepsImage {
+    private StepsImage() {}
+
+    /** Returns the archive. The image also has the file {@code /seed/file}. */
+    public static Path write(Path directory) throws IOException, InterruptedException {
+        assumeTrue(
+                TracerProgram.ourProblem().isEmpty()
+                        && NamespaceSupport.ofThisMachine().hasMounts(),
+                "no namespaces");
+        assumeTrue(!Files.getFileStore(directory).type().equals("overlay"), "an overlay cannot hold another one");
+        try (InputStream source = StepsImage.class.getResourceAsStream("steps.c")) {
+            Files.copy(source, directory.resolve("steps.c"));
+        }
+        Process compiler = new ProcessBuilder("cc", "-static", "-o", "steps", "steps.c")
+                .directory(directory.toFile())
+                .inheritIO()
+                .start();
+        assertEquals(0, compiler.waitFor());
+        return new ArchiveBuilder()
+                .file("steps", Files.readAllBytes(directory.resolve("steps")))
+                .file("seed/file", "image")
+                .writeImage(
+                        directory.resolve("steps.tar"), ArchiveBuilder.ARCHITECTURE, "{\"Entrypoint\": [\"/steps\"]}");
+    }
+}
