@@ -6,6 +6,7 @@ import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.picture.FaultKind;
 import dev.glomers.checkers.picture.Operation;
+import dev.glomers.checkers.picture.ReplicaRestart;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -101,6 +102,16 @@ public final class FaultText {
         Op struck = start.last();
         List<String> nodes = nodes(struck);
         String target = nodes.isEmpty() ? sides(struck) : " of " + names(nodes);
+        // A rolling restart is over when its op completes.
+        List<ReplicaRestart> restarts = ReplicaRestart.of(struck);
+        if (!restarts.isEmpty()) {
+            return kind.name().replace('-', ' ') + " from " + OpText.time(start.invocation()) + " to "
+                    + OpText.time(struck)
+                    + restarts.stream()
+                            .limit(MAX_NODES)
+                            .map(ReplicaRestart::describe)
+                            .collect(Collectors.joining(", ", " (", restarts.size() > MAX_NODES ? ", …)" : ")"));
+        }
         String begin = OpText.time(struck);
         String time = end.map(OpText::time)
                 .map(until -> until.equals(begin) ? " at " + begin : " from " + begin + " to " + until)

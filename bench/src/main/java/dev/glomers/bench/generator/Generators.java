@@ -77,6 +77,11 @@ public final class Generators {
         return new Stagger(seed, nanos(2 * meanSeconds), -1, generator);
     }
 
+    /** The same, but the first op does not come at the time 0. It comes at a random time before the mean. */
+    public static Generator staggerLate(Seed seed, double meanSeconds, Generator generator) {
+        return new Stagger(seed, nanos(2 * meanSeconds), seed.fork("first").below(nanos(meanSeconds) + 1), generator);
+    }
+
     /** Ends a time after the first op. */
     public static Generator timeLimit(double seconds, Generator generator) {
         return new TimeLimit(nanos(seconds), -1, generator);

@@ -1,5 +1,6 @@
 package dev.glomers.bench.nemesis;
 
+import dev.glomers.bench.generator.Generators;
 import dev.glomers.bench.nemesis.FaultDefinition.NoEffect;
 import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.Network;
@@ -32,7 +33,7 @@ final class ConnectionReset implements FaultDefinition {
         Targets targets = new Targets(victims.of(fault), seed.fork("targets").stream());
         return Faults.momentary(
                 fault,
-                test.intervalSeconds(),
+                ops -> Generators.stagger(seed.fork("interval"), test.intervalSeconds(), ops),
                 seed,
                 draw -> targets.draw(victims.isLimited(fault), draw),
                 (op, done) -> done.accept(reset(test.network(), victims.links(fault), targets.of(op.value()))));

@@ -30,7 +30,8 @@ public enum Fault {
     DISK_SLOW(new SlowDisk()),
     BIT_FLIP(Corruption.BIT_FLIP),
     TRUNCATION(Corruption.TRUNCATION),
-    MEMBERSHIP(new Membership());
+    MEMBERSHIP(new Membership()),
+    ROLLING_RESTART(new RollingRestart());
 
     private final FaultDefinition definition;
     private final FaultProfile profile;

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,16 +47,25 @@ public record Faults(Generator generator, Generator finalGenerator, Map<String, 
         return compose(parts, test.seed().fork("any"));
     }
 
-    /** Begins a fault at random intervals, and ends it as soon as that op is complete. The end does nothing. */
+    /**
+     * Begins a fault, and ends it as soon as that op is complete. The end does nothing.
+     *
+     * @param pace delays the ops that begin the fault
+     */
     static Faults momentary(
-            Fault fault, double intervalSeconds, Seed seed, Function<Seed, @Nullable Object> value, Nemesis nemesis) {
+            Fault fault,
+            UnaryOperator<Generator> pace,
+            Seed seed,
+            Function<Seed, @Nullable Object> value,
+            Nemesis nemesis) {
         Plan end = Plan.nemesis(fault.ends(), null);
         Generator begin = Generators.drawn(seed.fork("kind"), draw -> Plan.nemesis(fault.begins(), value.apply(draw)));
         Map<String, Nemesis> nemeses = new LinkedHashMap<>();
         nemeses.put(fault.begins(), nemesis);
         nemeses.put(fault.ends(), (op, done) -> done.accept(Keyword.of("over")));
-        Generator staggered = Generators.stagger(seed.fork("interval"), intervalSeconds, begin);
-        return new Faults(Generators.flipFlop(staggered, Generators.repeat(end)), Generators.once(end), nemeses);
+
+        return new Faults(
+                Generators.flipFlop(pace.apply(begin), Generators.repeat(end)), Generators.once(end), nemeses);
     }
 
     /** Begins and ends a fault in turns, at random intervals. Draws the value of each op that begins it. */

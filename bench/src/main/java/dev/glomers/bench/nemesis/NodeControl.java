@@ -26,6 +26,12 @@ public interface NodeControl {
      */
     void start(String id, Consumer<Keyword> done);
 
+    /** Tells whether a node that has just been started becomes ready, once that is known. */
+    void whenReady(String id, Consumer<Boolean> done);
+
+    /** How long a node may take to exit after its stop signal. */
+    Duration gracePeriod(String id);
+
     /**
      * Sends a node a request, and passes on the reply's body; empty if there is none in time. A later reply is no
      * mistake of the node.

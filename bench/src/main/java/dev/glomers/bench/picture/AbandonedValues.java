@@ -59,7 +59,7 @@ record AbandonedValues(Scene scene, MessageJournal journal) {
     /** A sender may have stopped only because it was killed, or paused until the end of the test. */
     private boolean wasDownAfter(String node, long timeNanos) {
         return Outage.of(scene).stream()
-                .filter(outage -> outage.what().equals("killed") || outage.toNanos() == Outage.NEVER)
+                .filter(outage -> outage.hasEndedNode() || outage.toNanos() == Outage.NEVER)
                 .anyMatch(outage -> outage.node().equals(node) && outage.toNanos() > timeNanos);
     }
 

@@ -2,6 +2,7 @@ package dev.glomers.bench.picture;
 
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.picture.Operation;
+import dev.glomers.checkers.picture.ReplicaRestart;
 import dev.glomers.checkers.picture.Scene;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A time in which a node was {@code killed} or {@code paused}. It ends at {@link #NEVER} if it lasted to the end of the
+ * A time in which a node was {@code killed}, {@code stopped} by a signal, or {@code paused}. It ends at {@link #NEVER} if it lasted to the end of the
  * test.
  *
  * @param isPowerFailure whether the node was killed by a power failure, which also loses unsynced data
@@ -18,12 +19,33 @@ public record Outage(String node, String what, boolean isPowerFailure, long from
 
     static final long NEVER = Long.MAX_VALUE;
 
+    /** Whether the node has lost its memory. */
+    boolean hasEndedNode() {
+        return !what.equals("paused");
+    }
+
     /** All outages. Those that ended come first. */
     public static List<Outage> of(Scene scene) {
         List<Outage> all = new ArrayList<>();
         Map<String, Outage> open = new LinkedHashMap<>();
         for (Operation operation : Operation.ofNemesis(scene.history())) {
-            Map<?, ?> results = operation.last().value() instanceof Map<?, ?> nodes ? nodes : Map.of();
+            List<ReplicaRestart> restarts = ReplicaRestart.of(operation.last());
+            for (ReplicaRestart restart : restarts) {
+                Outage pause = open.remove(restart.node());
+                if (pause != null) {
+                    all.add(new Outage(pause.node, pause.what, false, pause.fromNanos, restart.signalNanos()));
+                }
+                if (scene.nodes().contains(restart.node())) {
+                    all.add(new Outage(
+                            restart.node(),
+                            restart.exitStatus().isPresent() ? "stopped" : "killed",
+                            false,
+                            restart.endNanos(),
+                            restart.backNanos()));
+                }
+            }
+            Map<?, ?> results =
+                    restarts.isEmpty() && operation.last().value() instanceof Map<?, ?> nodes ? nodes : Map.of();
             for (Map.Entry<?, ?> result : results.entrySet()) {
                 String node = String.valueOf(result.getKey());
                 String outcome = result.getValue() instanceof Keyword word ? word.name() : "";

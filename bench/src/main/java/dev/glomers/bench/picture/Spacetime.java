@@ -286,18 +286,23 @@ public final class Spacetime {
 
     /** A sentence for each value that findings name, with what happened to it. */
     public static List<String> stories(Scene scene, MessageJournal journal, List<Finding> findings) {
-        return orKills(words(followed(scene, journal, List.of(), findings)), scene, findings);
+        return withFaults(words(followed(scene, journal, List.of(), findings)), scene, findings);
     }
 
     public List<String> stories() {
-        return orKills(words(stories), scene, findings);
+        return withFaults(words(stories), scene, findings);
     }
 
-    /** A failure that is about no single value still says where its kills have struck. */
-    private static List<String> orKills(List<String> stories, Scene scene, List<Finding> findings) {
-        return stories.isEmpty() && !findings.isEmpty()
-                ? DiskEvidence.aimedKills(scene.history()).stream().toList()
-                : stories;
+    /** Adds how rolling restarts ended. A failure that is about no single value also says where its kills have struck. */
+    private static List<String> withFaults(List<String> stories, Scene scene, List<Finding> findings) {
+        List<String> all = new ArrayList<>(stories);
+        if (!findings.isEmpty()) {
+            if (stories.isEmpty()) {
+                DiskEvidence.aimedKills(scene.history()).ifPresent(all::add);
+            }
+            RestartStory.of(scene.history(), findings.get(0)).ifPresent(all::add);
+        }
+        return all;
     }
 
     /** The finding about a register already names the write and the read, so a story of only these two is left out. */

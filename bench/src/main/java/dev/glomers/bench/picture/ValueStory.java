@@ -351,7 +351,7 @@ final class ValueStory {
      */
     private void tellKills() {
         List<Outage> all = outages.stream()
-                .filter(outage -> outage.what().equals("killed") && outage.fromNanos() > heldUntil(outage.node()))
+                .filter(outage -> outage.hasEndedNode() && outage.fromNanos() > heldUntil(outage.node()))
                 .filter(outage -> Stream.ofNullable(gaps.get(outage.node()))
                         .anyMatch(gap -> outage.fromNanos() < gap.timeNanos()))
                 .toList();
@@ -359,7 +359,7 @@ final class ValueStory {
                 .filter(outage -> outage.node().equals(all.get(0).node()))
                 .toList();
         for (Outage kill : kills.subList(0, Math.min(kills.size(), MAX_KILLS))) {
-            String how = kill.isPowerFailure() ? " lost power at " : " was killed at ";
+            String how = kill.isPowerFailure() ? " lost power at " : " was " + kill.what() + " at ";
             add(kill.node() + how + seconds(kill.fromNanos()) + position(kill), null);
         }
         if (kills.size() > MAX_KILLS) {

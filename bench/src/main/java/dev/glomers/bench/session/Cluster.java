@@ -60,6 +60,7 @@ record Cluster(
      *
      * @param done is told true once the node is ready, or false once it has ended or used up its time
      */
+    @Override
     public void whenReady(String id, Consumer<Boolean> done) {
         Role role = plan.roleOf(id);
         long endNanos = loop.nowNanos() + plan.startupTimeout(role).toNanos();
@@ -76,6 +77,11 @@ record Cluster(
         }
         server.abandon();
         done.accept(server.isReady() && isAlive.getAsBoolean());
+    }
+
+    @Override
+    public Duration gracePeriod(String id) {
+        return plan.roleOf(id).stop().gracePeriod();
     }
 
     /** Stops every node. Returns the first crash, if a node crashed. */

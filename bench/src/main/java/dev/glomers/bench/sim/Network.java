@@ -366,7 +366,7 @@ public final class Network {
         return isDropped;
     }
 
-    boolean isPartitioned(String src, String receiver) {
+    public boolean isPartitioned(String src, String receiver) {
         for (Blockade blockade : blockades) {
             if (blockade.drops(src, receiver)
                     || blockade.drops(connections.idInFaults(src), connections.idInFaults(receiver))) {

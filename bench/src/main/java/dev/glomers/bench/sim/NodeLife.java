@@ -42,6 +42,9 @@ public final class NodeLife implements Receiver {
     private boolean hasSeenDiskError;
     private @Nullable Advice whyMuted;
 
+    /** Called after the exit, if the node has got its stop signal. */
+    private @Nullable Runnable afterStop;
+
     /** Starts the node's program. */
     NodeLife(NodeContext context, NodeObservations observed, boolean isServer, @Nullable ClientListener client)
             throws IOException {
@@ -79,6 +82,15 @@ public final class NodeLife implements Receiver {
     /** Whether the program has ended by itself, and all its output was read. */
     boolean hasExited() {
         return hasExited;
+    }
+
+    /** Notes that the node gets its stop signal. From now on, an exit is no crash, and the task follows it. */
+    void expectExit(Runnable task) {
+        afterStop = task;
+    }
+
+    boolean isStopping() {
+        return afterStop != null;
     }
 
     /** Notes that a write or a sync has failed with an injected I/O error. A correct program may then exit. */
@@ -316,7 +328,9 @@ public final class NodeLife implements Receiver {
         if (isCurrent) {
             network.connections().end(id);
         }
-        if (client != null) {
+        if (afterStop != null) {
+            afterStop.run();
+        } else if (client != null) {
             if (isCurrent) {
                 client.exited(node.exitStatus());
             }

@@ -4,11 +4,15 @@ import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Warning;
 import dev.glomers.wire.Message;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -153,6 +157,52 @@ public final class TestNode implements AskedNode {
         endLife();
     }
 
+    /**
+     * Stops a running node as {@code docker stop} does: sends its stop signal, resumes it if it is paused, and kills it
+     * after the grace period. A Java protocol can't handle a signal, so it is killed at once.
+     *
+     * @param done takes the exit status once the node has ended, or nothing if it was killed
+     * @return false, without any effect, if nodes of this kind can't be stopped so
+     */
+    public boolean stopGracefully(Duration gracePeriod, Consumer<OptionalInt> done) {
+        NodeLife stopping = Objects.requireNonNull(life, "Only a running node can be stopped");
+        if (stopping.node().losesUnsyncedChanges()) {
+            kill();
+            done.accept(OptionalInt.empty());
+            return true;
+        }
+        // Only processes in virtual time have a machine, and a tracer that delivers the signal.
+        if (!stopping.node().hasMachine()) {
+            return false;
+        }
+        Runnable end = () -> {
+            if (stopping.equals(life)) {
+                OptionalInt status =
+                        stopping.hasExited() ? OptionalInt.of(stopping.node().exitStatus()) : OptionalInt.empty();
+                if (status.isEmpty()) {
+                    warn(
+                            new Advice(
+                                    "did not exit within " + Seconds.shown(gracePeriod.toNanos())
+                                            + " of the stop signal, and had to be killed",
+                                    "exit on that signal, or set the service's stop-signal, stop-grace-period or init-process"));
+                }
+                kill();
+                done.accept(status);
+            }
+        };
+        context.loop().schedule(gracePeriod.toNanos(), end);
+        // The node reports its exit in the middle of its own step.
+        stopping.expectExit(() -> context.loop().schedule(0, end));
+        stopping.doNowOrLater(stopping.node()::requestStop);
+        stopping.setPaused(false);
+        return true;
+    }
+
+    /** Warns the user about this node: {@code slept too long}. */
+    public void warn(Advice whatItDid) {
+        context.problems().report(new NodeProblem(NodeProblem.Type.OTHER, id, whatItDid));
+    }
+
     /** The current life's program. Empty before the first start, and after a kill. */
     public Optional<RunningNode> running() {
         return Optional.ofNullable(life).map(NodeLife::node);
@@ -246,7 +296,7 @@ public final class TestNode implements AskedNode {
         }
         life = null;
         ended.end();
-        boolean hadExited = ended.node().hasExited();
+        boolean hadExited = ended.node().hasExited() && !ended.isStopping();
         ended.node().kill();
         context.program().handled(true);
         hasLastLifeExitedAfterDiskError = hadExited && ended.hasSeenDiskError();
@@ -309,9 +359,9 @@ public final class TestNode implements AskedNode {
         return life != null && life.canSend();
     }
 
-    /** Whether it ended by itself in this life, and all its output was read. */
+    /** Whether it ended by itself in this life, without a stop signal, and all its output was read. */
     public boolean hasCrashed() {
-        return life != null && life.hasExited();
+        return life != null && life.hasExited() && !life.isStopping();
     }
 
     @Override

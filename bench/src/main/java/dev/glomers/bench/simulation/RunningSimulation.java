@@ -317,6 +317,15 @@ public final class RunningSimulation {
         restart(nodes);
     }
 
+    /**
+     * Restarts nodes one after the other, as a deployment does, and runs until the last one is ready. Each gets its stop
+     * signal, and is killed after its grace period.
+     */
+    public void rollingRestart(String... nodes) {
+        faults.begin(Fault.ROLLING_RESTART, targets(nodes));
+        faults.endEverywhere(Fault.ROLLING_RESTART);
+    }
+
     /** Stops nodes, like SIGSTOP. Their messages and timers wait until {@link #resume}, while their clocks advance. */
     public void pause(String... nodes) {
         faults.begin(Fault.PAUSE, targets(nodes));

@@ -323,3 +323,37 @@ membership:
   scenario: |
     1000 leave n0
     4000 join n0
+
+rolling-restart:
+  summary: Nodes are stopped gracefully and started again, one after the other.
+  text:
+    - >-
+      A rolling restart stands for a deployment. It exposes code that runs only at shutdown, such as a handler of
+      `SIGTERM` that acknowledges or drops the jobs in flight, and servers that close their connections in the middle of a
+      request. [`experiments/systems/jobs`](../../experiments/systems/jobs/jobs.yaml) has a worker with such a bug, which
+      no kill, pause or partition shows.
+    - >-
+      Each target in turn is stopped as by `docker stop`: its main process gets the
+      [stop signal](services.md#start-and-stop), which is `SIGTERM` by default, and the node is killed if it has not exited
+      after the grace period of 10 s. A paused node is resumed for that, and a node that is down is left out. **An exit
+      during the stop is no crash**, whatever its status. After 200 ms, the node starts again with its files, and the
+      nemesis waits until it is ready. Clients keep sending requests to the node all the while.
+    - >-
+      The result of a node is `:exited` if it ended by itself, and `:killed` if it outlasted its grace period, of which the
+      test warns. The entry `:restarts` of the op has the times and the exit status of each node. If a node does not
+      become ready, the rolling restart ends, and the other targets are `:skipped`.
+    - >-
+      No other fault begins or ends during a rolling restart. The nemesis therefore waits only 3 s for a node to become
+      ready while a partition cuts one of its links, or another node is down or paused. The first rolling restart comes
+      at a random time within the first `nemesis-interval`. The op `stop-rolling-restart` does nothing.
+  messages: >-
+    The process gets `SIGTERM`, which ends it unless it has a handler. Messages are then treated as after a `kill`. The
+    node is ready once it has answered `init`. On the real clock, the fault is not supported, and the test says so.
+  sockets: >-
+    The service's `stop-signal` and `stop-grace-period` apply, and its `ready` says when it is back. Its connections are
+    closed when it ends.
+  java: >-
+    A protocol cannot handle a signal, so each node in turn is killed at once, as by `kill`, and started again.
+  scenario: |
+    1000 start-rolling-restart n0,n1
+    4000 stop-rolling-restart

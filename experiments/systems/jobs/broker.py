@@ -1,0 +1,53 @@
+"""A job queue that hands a job out again if no worker has acknowledged it within two seconds."""
+import json
+import time
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from threading import Lock
+
+LEASE_SECONDS = 2
+
+lock = Lock()
+available_at: dict[int, float] = {}
+results: set[int] = set()
+
+
+def take() -> int | None:
+    now = time.monotonic()
+    job = next((job for job, due in available_at.items() if due <= now), None)
+    if job is not None:
+        available_at[job] = now + LEASE_SECONDS
+    return job
+
+
+class Handler(BaseHTTPRequestHandler):
+    def do_GET(self) -> None:
+        with lock:
+            finished = sorted(results)
+        self.respond(finished)
+
+    def do_POST(self) -> None:
+        job = json.loads(self.rfile.read(int(self.headers["Content-Length"])))["id"]
+        with lock:
+            if self.path == "/jobs":
+                available_at[job] = 0
+            elif self.path == "/take":
+                job = take()
+            elif self.path == "/results":
+                results.add(job)
+            elif self.path == "/ack":
+                available_at.pop(job, None)
+        self.respond({"id": job})
+
+    def respond(self, value: object) -> None:
+        body = json.dumps(value).encode()
+        self.send_response(200)
+        self.send_header("Content-Type", "application/json")
+        self.send_header("Content-Length", str(len(body)))
+        self.end_headers()
+        self.wfile.write(body)
+
+    def log_message(self, format: str, *args: object) -> None:
+        pass
+
+
+ThreadingHTTPServer(("", 8080), Handler).serve_forever()
