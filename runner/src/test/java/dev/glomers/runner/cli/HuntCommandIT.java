@@ -49,13 +49,12 @@ final class HuntCommandIT {
     }
 
     @Test
-    void aFindIsExitCodeOneAndItsCommandRunsTheSameTest() throws IOException {
+    void aMissedLimitIsExitCodeOneAndItsCommandHuntsWithTheSameSeed() throws IOException {
         Printed printed = hunt(echo("ops: \"< 1\""), "--seeds", "2", "--from", "17", "--jobs", "1");
         assertEquals(1, printed.exitCode(), printed.err());
         assertTrue(printed.out().contains("✗ echo, seed 17: ops is "), printed.out());
-        Matcher replay = Pattern.compile("glomers (test .*--seed 17.*)").matcher(printed.out());
-        assertTrue(replay.find(), printed.out());
-        assertEquals(0, exitCodeOf(replay.group(1)), "valid, as it was");
+        // Only the experiment knows the limit. ExperimentOfPlanIT runs such a command.
+        assertTrue(printed.out().contains(" --cell echo --from 17 --seeds 1"), printed.out());
     }
 
     private int exitCodeOf(String command) {
