@@ -1,6 +1,5 @@
 package dev.glomers.runner.engine;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.glomers.bench.run.TestStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,11 +29,11 @@ public record Attempt(
         Path directory,
         Path console,
         Duration limit,
-        @JsonIgnore Runnable ended,
+        Runnable ended,
         boolean isForFailures,
         boolean isReplay,
         boolean recordsSyscalls,
-        @JsonIgnore Consumer<TestStatus> onStatus) {
+        Consumer<TestStatus> onStatus) {
     /** A first run that records no syscalls, and whose progress nobody watches. */
     public Attempt(
             String label,

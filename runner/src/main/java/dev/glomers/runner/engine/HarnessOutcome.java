@@ -1,6 +1,5 @@
 package dev.glomers.runner.engine;
 
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.glomers.bench.run.FinishedTest;
 import dev.glomers.bench.run.UnfinishedTest;
 import dev.glomers.bench.screen.Abort;
@@ -15,7 +14,6 @@ import java.util.OptionalInt;
  * What an {@link Engine} returns for a test. The bench in this JVM hands over typed values. A harness in another
  * process leaves an exit code and a store, which the caller has to read.
  */
-@JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
 public sealed interface HarnessOutcome {
     /** The directory with results.edn, history.edn and so on. Files may be missing. */
     default Optional<Path> store() {

@@ -2,12 +2,14 @@ package dev.glomers.runner.run;
 
 import dev.glomers.bench.definition.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
+import dev.glomers.bench.replay.InvalidTestException;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.bench.yaml.Location;
 import dev.glomers.bench.yaml.Problem;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.text.UserError;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -66,6 +68,25 @@ public final class Preflight {
             }
         }
         return List.copyOf(problems);
+    }
+
+    /**
+     * Services and scenarios have settings of their own, which may not fit those of a cell.
+     *
+     * @throws UserError for the first cell that has no plan
+     */
+    public static void requirePlans(Experiment experiment) {
+        for (Cell cell : experiment.cells()) {
+            boolean playsScenario =
+                    cell.parameters().containsKey(SCENARIO) && !(cell.node() instanceof NodeSpec.Missing);
+            try {
+                if (playsScenario || cell.node() instanceof NodeSpec.Services) {
+                    cell.test(0);
+                }
+            } catch (InvalidTestException e) {
+                throw new UserError(experiment.file() + ", cell " + cell.id() + ": " + e.getMessage());
+            }
+        }
     }
 
     private interface Unsupported {

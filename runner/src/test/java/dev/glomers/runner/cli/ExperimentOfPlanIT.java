@@ -135,6 +135,15 @@ final class ExperimentOfPlanIT {
         assertEquals(4, Files.readAllLines(directory.resolve("starts")).size());
     }
 
+    @Test
+    void aCellWithoutAPlanStopsTheRunBeforeItBegins() throws IOException {
+        experiment("set", "services: {store: {command: [python3, correct.py, $NODES(db)]}}");
+
+        assertTrue(glomers(2, "run @/set.yaml").err().contains("$NODES(db)"));
+
+        assertFalse(Files.exists(directory.resolve("results/set")));
+    }
+
     /** Two experiments whose services differ only in their scripts. Leaves a store of the one that fails. */
     private void testTheLossyOfTwoSystems() throws IOException {
         for (String name : List.of("correct", "lossy")) {

@@ -153,6 +153,7 @@ public final class EngineChoice {
         engine.maelstrom().ifPresent(harness -> harness.use(patch()));
         ExperimentArgument.refuse(
                 Preflight.problems(experiment, abilities(engine.harness(), engine == bench, engine::faults)));
+        Preflight.requirePlans(experiment);
         return new Chosen(
                 engine,
                 name == Name.auto && engine == bench ? "the default" : "asked for",

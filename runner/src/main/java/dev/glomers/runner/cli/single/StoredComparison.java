@@ -64,8 +64,11 @@ record StoredComparison(LoadedTest loaded, Path target, Reference reference) {
         for (Role role : loaded.test().plan().nodeRoles()) {
             if (role.launch() instanceof Launch.AsProcess process
                     && process.container().isEmpty()) {
-                files.add(process.program().toFile());
-                process.arguments().forEach(argument -> files.add(new File(argument)));
+                files.add(process.executable().toFile());
+                for (String argument : process.arguments()) {
+                    boolean isRelative = process.directory().isPresent() && !argument.startsWith("/");
+                    files.add(isRelative ? new File(process.directory().get().toFile(), argument) : new File(argument));
+                }
             }
         }
         long storedMillis = record.toFile().lastModified();
