@@ -1,5 +1,6 @@
 package dev.glomers.bench.compat;
 
+import java.util.OptionalInt;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -15,8 +16,6 @@ public final class PlanMigration {
 
     public static void fromSchema1(ObjectNode plan) {
         plan.put("schema", 2);
-        // Releases wrote the workload's own protocol here.
-        plan.remove("protocol");
         for (JsonNode role : plan.path("roles")) {
             if (role.path("launch") instanceof ObjectNode launch && launch.has("image")) {
                 launch.path("volumes").forEach(PlanMigration::addType);
@@ -26,6 +25,18 @@ public final class PlanMigration {
                 }
             }
         }
+    }
+
+    /**
+     * Removes the key {@code protocol}, in which releases repeated what the workload says. Returns its port, if it has one,
+     * since a user may have changed that.
+     */
+    public static OptionalInt removeProtocol(ObjectNode plan) {
+        JsonNode port = plan.path("protocol").path("port");
+        plan.remove("protocol");
+        return port.isIntegralNumber() && port.canConvertToInt()
+                ? OptionalInt.of(port.intValue())
+                : OptionalInt.empty();
     }
 
     private static void addType(JsonNode volume) {

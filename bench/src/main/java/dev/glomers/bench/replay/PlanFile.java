@@ -4,6 +4,7 @@ import dev.glomers.bench.compat.PlanMigration;
 import dev.glomers.bench.json.JsonMistake;
 import dev.glomers.bench.json.RecordReader;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.workload.Servers;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.history.TextFile;
 import dev.glomers.wire.Json;
@@ -12,7 +13,9 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -42,9 +45,16 @@ final class PlanFile {
         try {
             PathReader paths = new PathReader(name, file, workingDirectory, writtenIn(json));
             PlanPaths.makeAbsolute(json, paths);
-            return RecordReader.read(json, SavedPlan.class)
-                    .restore(name, workingDirectory)
-                    .withNotes(paths.notes());
+            OptionalInt port = PlanMigration.removeProtocol(json);
+            PreparedTest test = RecordReader.read(json, SavedPlan.class).restore(name, workingDirectory);
+            Optional<Servers> servers = test.plan().workload().servers();
+            if (port.isPresent() && servers.isPresent() && servers.get().port() != port.getAsInt()) {
+                test = test.withNotes(List.of(name + " has the port " + port.getAsInt()
+                        + " below protocol, but clients use the workload's port "
+                        + servers.get().port() + ". To change that, write port: " + port.getAsInt()
+                        + " in the workload."));
+            }
+            return test.withNotes(paths.notes());
         } catch (InvalidPathException e) {
             throw error(name, new JsonMistake("", "a path is not valid: " + e.getReason()));
         } catch (JsonMistake e) {

@@ -254,6 +254,15 @@ final class SavedTestsTest {
     }
 
     @Test
+    void aPortThatSchema1HadBesideTheWorkloadsIsNotIgnoredSilently() throws IOException {
+        save();
+        Path file = store.resolve("plan.json");
+        String protocol = "\"schema\": 1, \"protocol\": {\"type\": \"http\", \"port\": 81, \"keepAlive\": true}";
+        Files.writeString(file, Files.readString(file).replace("\"schema\": 2", protocol));
+        assertTrue(SavedTests.load(store, root).notes().toString().contains("write port: 81"));
+    }
+
+    @Test
     void aScenarioOfAnEarlierReleaseHasPathsThatStartInTheWorkingDirectory() throws IOException {
         Path file = Files.createDirectory(project.resolve("tests")).resolve("old.txt");
         Files.writeString(file, "test -w ./orders.yaml --bin app.py --clock real --node-count=2\n10 client 0 buy 1\n");
