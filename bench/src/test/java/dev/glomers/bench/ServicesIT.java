@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.Bench;
+import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.Op;
@@ -169,12 +170,18 @@ class ServicesIT {
         assertTrue(run.console().matches("(?s).*Node db of the role db was not ready.*recovering.*"), run::toString);
     }
 
+    private static void assumePython() {
+        assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not in the PATH");
+    }
+
     /** Each of the two is ready only once the other one listens. */
     private static String peer(String name, String other, String keys) {
+        assumePython();
         return "  %s: {command: [python3, -m, http.server, 80], ready: {command: \"bash -c '</dev/tcp/%s/80'\"}%s}\n"
                 .formatted(name, other, keys);
     }
 
+    @Tag("long")
     @Test
     void servicesWithoutADependencyStartTogether() throws IOException {
         BenchRun run = test(peer("a", "b", "") + peer("b", "a", ", after: []") + APP);
@@ -193,6 +200,7 @@ class ServicesIT {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void anApplicationMayWaitForADatabaseBelowIt(boolean isCompose) throws IOException {
+        assumePython();
         Files.writeString(directory.resolve("compose.yaml"), "services:\n  app: {image: app}\n  db: {image: db}\n");
         Files.writeString(directory.resolve("read.yaml"), """
                 workload:
