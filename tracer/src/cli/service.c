@@ -51,12 +51,12 @@ static void parse_service(int argc, char **argv, struct service *service) {
     char **file = service->files = calloc((size_t) argc, sizeof(char *));
     char **word = service->check = calloc((size_t) argc, sizeof(char *));
     if (!file || !word) stop("read", "the options");
-    for (int option; (option = getopt(argc, argv, "+I:f:i:c:t:r:x")) > 0;) {
+    for (int option; (option = getopt(argc, argv, "+I:f:i:w:t:r:x")) > 0;) {
         switch (option) {
         case 'I': service->image_directory = take(optarg); break;
         case 'f': *file++ = take(optarg); break;
         case 'i': service->init = take(optarg); break;
-        case 'c': *word++ = take(optarg); break;
+        case 'w': *word++ = take(optarg); break;
         case 't': service->ready_text = take(optarg); break;
         case 'x': service->may_exit = true; break;
         case 'r':
@@ -68,7 +68,7 @@ static void parse_service(int argc, char **argv, struct service *service) {
     }
     service->command = argv + optind;
     errno = EINVAL;
-    if (*service->check && !service->ready_text) stop("use", "-c without -t");
+    if (*service->check && !service->ready_text) stop("use", "-w without -t");
     if (!*service->command) stop("run", "an empty command");
 }
 

@@ -84,7 +84,7 @@ final class Supervisor {
             options.add("-x");
         }
         if (readiness instanceof Readiness.Command check) {
-            check.command().forEach(word -> Collections.addAll(options, "-c", word));
+            check.command().forEach(word -> Collections.addAll(options, "-w", word));
         }
         if (readiness instanceof Readiness.Command || readiness instanceof Readiness.Exit) {
             Collections.addAll(options, "-t", readyText(readiness).orElseThrow());
