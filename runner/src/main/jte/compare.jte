@@ -1,8 +1,8 @@
 @import dev.glomers.checkers.drawing.Chart
-@import dev.glomers.runner.compare.ComparisonPage
-@import dev.glomers.runner.compare.ComparisonReport
-@import dev.glomers.runner.compare.Conclusion
-@import dev.glomers.runner.compare.RunComparison
+@import dev.glomers.runner.report.compare.ComparisonPage
+@import dev.glomers.runner.report.compare.ComparisonReport
+@import dev.glomers.runner.report.compare.Conclusion
+@import dev.glomers.runner.report.compare.RunComparison
 @import dev.glomers.runner.report.Assets
 @param ComparisonPage page
 !{ComparisonReport report = page.report();}

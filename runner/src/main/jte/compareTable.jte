@@ -1,7 +1,7 @@
-@import dev.glomers.runner.compare.ChangeColumn
-@import dev.glomers.runner.compare.ChangedMetric
-@import dev.glomers.runner.compare.ComparisonPage
-@import dev.glomers.runner.compare.RunComparison
+@import dev.glomers.runner.report.compare.ChangeColumn
+@import dev.glomers.runner.report.compare.ChangedMetric
+@import dev.glomers.runner.report.compare.ComparisonPage
+@import dev.glomers.runner.report.compare.RunComparison
 @import java.util.List
 @param ComparisonPage page
 @param RunComparison run

@@ -1,4 +1,4 @@
-@import dev.glomers.runner.serve.DirectoryPage
+@import dev.glomers.runner.report.serve.DirectoryPage
 @param DirectoryPage page
 @template.frame(frame = page.frame(), content = @`
 <section class="answer">

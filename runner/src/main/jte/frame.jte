@@ -1,4 +1,4 @@
-@import dev.glomers.runner.serve.PageFrame
+@import dev.glomers.runner.report.serve.PageFrame
 @import gg.jte.Content
 @param PageFrame frame
 @param Content content

@@ -1,4 +1,4 @@
-@import dev.glomers.runner.serve.HistoryPage
+@import dev.glomers.runner.report.serve.HistoryPage
 @param HistoryPage page
 @template.frame(frame = page.frame(), content = @`
 <section class="answer">

@@ -1,4 +1,4 @@
-@import dev.glomers.runner.serve.LinesPage
+@import dev.glomers.runner.report.serve.LinesPage
 @param LinesPage page
 @template.frame(frame = page.frame(), content = @`
 <section class="answer">

@@ -5,7 +5,7 @@
 @import dev.glomers.runner.report.command.FailureHints
 @import dev.glomers.runner.report.NodePage.NodeRank
 @import dev.glomers.runner.archive.RunManifest
-@import dev.glomers.runner.statistics.PassRate
+@import dev.glomers.runner.support.statistics.PassRate
 @param NodePage page
 !{RunManifest manifest = page.run().manifest();}
 <!DOCTYPE html>

@@ -1,4 +1,4 @@
-@import dev.glomers.runner.serve.Pager
+@import dev.glomers.runner.report.serve.Pager
 @param Pager<?> pager
 @param String words
 <nav class="pager" aria-label="other pieces">

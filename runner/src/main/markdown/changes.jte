@@ -1,5 +1,5 @@
-@import dev.glomers.runner.compare.ChangeColumn
-@import dev.glomers.runner.compare.ChangedMetric
+@import dev.glomers.runner.report.compare.ChangeColumn
+@import dev.glomers.runner.report.compare.ChangedMetric
 @import java.util.List
 @param String title
 @param List<ChangedMetric> rows

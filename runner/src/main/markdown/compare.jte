@@ -1,6 +1,6 @@
-@import dev.glomers.runner.compare.ComparisonReport
-@import dev.glomers.runner.compare.Conclusion
-@import dev.glomers.runner.compare.RunComparison
+@import dev.glomers.runner.report.compare.ComparisonReport
+@import dev.glomers.runner.report.compare.Conclusion
+@import dev.glomers.runner.report.compare.RunComparison
 @import dev.glomers.runner.report.format.Markdown
 @param ComparisonReport page
 # ${page.title()}

@@ -1,4 +1,4 @@
-@import dev.glomers.runner.compare.FidelityReport
+@import dev.glomers.runner.report.compare.FidelityReport
 @import java.util.List
 @param FidelityReport page
 - Maelstrom: ${page.runs().get(0)}

@@ -2,7 +2,7 @@
 @import dev.glomers.runner.report.ChallengeResult
 @import dev.glomers.runner.report.format.Markdown
 @import dev.glomers.runner.report.NodeTable
-@import dev.glomers.runner.text.DisplayWidth
+@import dev.glomers.runner.support.DisplayWidth
 @param NodeTable nodes
 @param int mostRows
 @param boolean isLinked

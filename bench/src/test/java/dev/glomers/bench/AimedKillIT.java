@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.hunt.shrink.FailureCriterion;
+import dev.glomers.bench.hunt.shrink.Shrinking;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultParameters;
 import dev.glomers.bench.nemesis.FaultTiming;
 import dev.glomers.bench.scenario.Scenario;
-import dev.glomers.bench.shrink.FailureCriterion;
-import dev.glomers.bench.shrink.Shrinking;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.checkers.edn.Edn;

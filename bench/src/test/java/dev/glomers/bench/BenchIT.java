@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.replay.SavedTests;
-import dev.glomers.bench.run.StoreDetail;
-import dev.glomers.bench.screen.ExitCodes;
-import dev.glomers.bench.screen.TestScreen;
+import dev.glomers.bench.cli.screen.ExitCodes;
+import dev.glomers.bench.cli.screen.TestScreen;
+import dev.glomers.bench.input.SavedTests;
+import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.checkers.ReferenceCase;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnPath;

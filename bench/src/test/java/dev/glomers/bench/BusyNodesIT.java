@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.process.tracer.TracerProgram;
-import dev.glomers.bench.store.WarningsFile;
+import dev.glomers.bench.support.store.WarningsFile;
 import dev.glomers.checkers.advice.Warning;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.Bench;
-import dev.glomers.bench.definition.WorkloadLoader;
+import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.checkers.history.OpType;
 import java.io.IOException;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.Bench;
+import dev.glomers.bench.input.system.ReadyMade;
 import dev.glomers.bench.process.tracer.TracerProgram;
-import dev.glomers.bench.system.ReadyMade;
 import dev.glomers.checkers.edn.Edn;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.cli.Bench;
 import dev.glomers.bench.hunt.Hunt;
+import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.replay.SavedTests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

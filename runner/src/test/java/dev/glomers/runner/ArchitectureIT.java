@@ -49,39 +49,18 @@ final class ArchitectureIT {
     }
 
     @Test
-    void theToolsAndTheArchiveAreAtTheBottom() {
-        assertUsesOnly("text");
-        assertUsesOnly("unpack");
-        assertUsesOnly("statistics");
-        assertUsesOnly("archive", "statistics");
-    }
-
-    @Test
-    void enginesKnowNothingAboutExperimentsOrTheArchive() {
-        assertUsesOnly("engine", "text", "unpack");
-        assertUsesOnly("image", "engine", "text");
+    void aPackageUsesOnlyThoseBeforeIt() {
+        assertUsesOnly("support");
+        assertUsesOnly("archive", "support");
+        assertUsesOnly("experiment", "support", "archive");
+        assertUsesOnly("engine", "support", "archive");
+        assertUsesOnly("run", "support", "archive", "experiment", "engine");
+        assertUsesOnly("search", "support", "archive", "experiment", "engine", "run");
     }
 
     @Test
     void reportsAndComparisonsNeedOnlyTheArchive() {
-        assertUsesOnly("effects", "archive", "statistics");
-        assertUsesOnly("query", "archive");
-        assertUsesOnly("report", "archive", "effects", "statistics", "text");
-        assertUsesOnly("compare", "archive", "effects", "report", "statistics", "text");
-        assertUsesOnly("serve", "archive", "compare", "report", "text");
-    }
-
-    @Test
-    void readingExperimentsAndResultsRunsNoTest() {
-        assertUsesOnly("experiment", "archive", "text", "unpack");
-        assertUsesOnly("results", "archive", "text");
-        assertUsesOnly("storereader", "archive", "results", "text");
-        assertUsesOnly("stores", "archive", "experiment", "results", "storereader", "text", "unpack");
-    }
-
-    @Test
-    void runningAnExperimentKnowsNothingAboutSearchesOrReports() {
-        assertUsesOnly("run", "archive", "engine", "experiment", "results", "storereader", "text");
+        assertUsesOnly("report", "support", "archive");
     }
 
     @Test
@@ -95,9 +74,9 @@ final class ArchitectureIT {
         noClasses()
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("dev.glomers.bench.cli..")
+                .resideInAPackage("dev.glomers.bench.cli")
                 .check(CLASSES);
-        assertOnlyUsedBy("cli", "dev.glomers.bench.commandline..");
+        assertOnlyUsedBy("cli", "dev.glomers.bench.cli.common..");
     }
 
     @Test

@@ -5,7 +5,7 @@ import static dev.glomers.checkers.workload.Requirements.finalOpIfSent;
 import static dev.glomers.checkers.workload.Requirements.succeeded;
 
 import dev.glomers.bench.check.CheckerOption.Values;
-import dev.glomers.bench.standin.DataType;
+import dev.glomers.bench.check.standin.DataType;
 import dev.glomers.checkers.BankChecker;
 import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.edn.Edn;

@@ -1,8 +1,8 @@
 package dev.glomers.bench.check;
 
-import dev.glomers.bench.standin.DataType;
+import dev.glomers.bench.check.standin.DataType;
+import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.workload.Workloads;
-import dev.glomers.bench.yaml.Yaml;
 import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.CheckerWrapper;
 import dev.glomers.checkers.Checks;

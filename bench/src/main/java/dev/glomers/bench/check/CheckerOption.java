@@ -1,6 +1,6 @@
 package dev.glomers.bench.check;
 
-import dev.glomers.bench.text.TimeWithUnit;
+import dev.glomers.bench.support.TimeWithUnit;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;

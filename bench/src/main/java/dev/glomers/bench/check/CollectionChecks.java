@@ -8,7 +8,7 @@ import static dev.glomers.checkers.workload.Requirements.readAfter;
 import static dev.glomers.checkers.workload.Requirements.succeeded;
 import static dev.glomers.checkers.workload.Requirements.writeObserved;
 
-import dev.glomers.bench.standin.DataType;
+import dev.glomers.bench.check.standin.DataType;
 import dev.glomers.checkers.AppendOnlyChecker;
 import dev.glomers.checkers.CausalReverseChecker;
 import dev.glomers.checkers.CheckerWrapper;

@@ -6,7 +6,7 @@ import static dev.glomers.checkers.workload.Requirements.finalOpIfSent;
 import static dev.glomers.checkers.workload.Requirements.readAfter;
 
 import dev.glomers.bench.check.CheckerOption.Values;
-import dev.glomers.bench.standin.DataType;
+import dev.glomers.bench.check.standin.DataType;
 import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.CounterReadsChecker;
 import dev.glomers.checkers.Verdict;

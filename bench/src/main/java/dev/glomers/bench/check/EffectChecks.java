@@ -5,7 +5,7 @@ import static dev.glomers.checkers.workload.Requirements.finalOpIfSent;
 import static dev.glomers.checkers.workload.Requirements.readAfter;
 import static dev.glomers.checkers.workload.Requirements.succeeded;
 
-import dev.glomers.bench.standin.DataType;
+import dev.glomers.bench.check.standin.DataType;
 import dev.glomers.checkers.EmptyResultChecker;
 import dev.glomers.checkers.IdempotentChecker;
 import dev.glomers.checkers.OnceChecker;

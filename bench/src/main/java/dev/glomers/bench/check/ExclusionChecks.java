@@ -2,7 +2,7 @@ package dev.glomers.bench.check;
 
 import static dev.glomers.checkers.workload.Requirements.succeeded;
 
-import dev.glomers.bench.standin.DataType;
+import dev.glomers.bench.check.standin.DataType;
 import dev.glomers.checkers.LeaderChecker;
 import dev.glomers.checkers.LockChecker;
 import dev.glomers.checkers.OwnerChecker;

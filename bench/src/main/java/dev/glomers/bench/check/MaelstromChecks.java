@@ -4,7 +4,7 @@ import static dev.glomers.checkers.workload.Requirements.changedFrom;
 import static dev.glomers.checkers.workload.Requirements.finalRead;
 import static dev.glomers.checkers.workload.Requirements.succeeded;
 
-import dev.glomers.bench.standin.DataType;
+import dev.glomers.bench.check.standin.DataType;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.workload.AdaptedCheckers;

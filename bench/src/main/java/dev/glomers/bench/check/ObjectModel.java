@@ -7,7 +7,7 @@ import static dev.glomers.checkers.workload.Requirements.readAfter;
 import static dev.glomers.checkers.workload.Requirements.succeeded;
 import static dev.glomers.checkers.workload.Requirements.writeObserved;
 
-import dev.glomers.bench.standin.DataType;
+import dev.glomers.bench.check.standin.DataType;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;

@@ -4,7 +4,7 @@ import static dev.glomers.checkers.workload.Requirements.acknowledged;
 import static dev.glomers.checkers.workload.Requirements.elementTaken;
 import static dev.glomers.checkers.workload.Requirements.finalOpIfSent;
 
-import dev.glomers.bench.standin.DataType;
+import dev.glomers.bench.check.standin.DataType;
 import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.OnceQueueChecker;
 import dev.glomers.checkers.QueueChecker;

@@ -6,8 +6,8 @@ import static dev.glomers.checkers.workload.Requirements.finalRead;
 import static dev.glomers.checkers.workload.Requirements.writeObserved;
 
 import dev.glomers.bench.check.CheckerOption.Values;
-import dev.glomers.bench.standin.DataType;
-import dev.glomers.bench.text.TimeWithUnit;
+import dev.glomers.bench.check.standin.DataType;
+import dev.glomers.bench.support.TimeWithUnit;
 import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.ConvergenceChecker;
 import dev.glomers.checkers.FreshReadsChecker;

@@ -1,6 +1,6 @@
 package dev.glomers.bench.check;
 
-import dev.glomers.bench.store.TestMap;
+import dev.glomers.bench.support.store.TestMap;
 import dev.glomers.bench.workload.WorkloadOptions;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.IndependentChecker;

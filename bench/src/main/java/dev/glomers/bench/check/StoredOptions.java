@@ -1,6 +1,6 @@
 package dev.glomers.bench.check;
 
-import dev.glomers.bench.store.TestMap;
+import dev.glomers.bench.support.store.TestMap;
 import dev.glomers.checkers.Availability;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;

@@ -1,7 +1,7 @@
 package dev.glomers.bench.check;
 
 import dev.glomers.bench.check.CheckerOption.Values;
-import dev.glomers.bench.standin.DataType;
+import dev.glomers.bench.check.standin.DataType;
 import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.elle.AnomalyReport;

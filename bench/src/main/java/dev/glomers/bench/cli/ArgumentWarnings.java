@@ -1,8 +1,8 @@
 package dev.glomers.bench.cli;
 
-import dev.glomers.bench.commandline.UsageErrors;
-import dev.glomers.bench.text.OptionWords;
-import dev.glomers.bench.text.OptionWords.Meant;
+import dev.glomers.bench.cli.common.UsageErrors;
+import dev.glomers.bench.support.OptionWords;
+import dev.glomers.bench.support.OptionWords.Meant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.glomers.bench.cli;
 
-import dev.glomers.bench.text.Nearest;
+import dev.glomers.bench.support.Nearest;
 import java.util.Collection;
 
 /** What the user asked for can't run. The message is for the user. */

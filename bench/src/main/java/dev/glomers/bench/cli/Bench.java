@@ -1,17 +1,17 @@
 package dev.glomers.bench.cli;
 
-import dev.glomers.bench.commandline.HelpText;
-import dev.glomers.bench.commandline.UsageErrors;
-import dev.glomers.bench.commandline.Version;
-import dev.glomers.bench.definition.WorkloadLoader;
+import dev.glomers.bench.cli.common.HelpText;
+import dev.glomers.bench.cli.common.UsageErrors;
+import dev.glomers.bench.cli.common.Version;
+import dev.glomers.bench.cli.screen.Abort;
+import dev.glomers.bench.cli.screen.ConsoleOutput;
+import dev.glomers.bench.cli.screen.ExitCodes;
+import dev.glomers.bench.input.InvalidTestException;
+import dev.glomers.bench.input.OptionFlags;
+import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.process.tracer.Handover;
-import dev.glomers.bench.replay.InvalidTestException;
-import dev.glomers.bench.replay.OptionFlags;
-import dev.glomers.bench.screen.Abort;
-import dev.glomers.bench.screen.ConsoleOutput;
-import dev.glomers.bench.screen.ExitCodes;
-import dev.glomers.bench.text.ShellWords;
+import dev.glomers.bench.support.ShellWords;
 import dev.glomers.checkers.Validity;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,10 +1,10 @@
 package dev.glomers.bench.cli;
 
+import dev.glomers.bench.input.OptionFlags;
+import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.tracer.Handover;
 import dev.glomers.bench.process.tracer.LinuxContainer;
-import dev.glomers.bench.replay.OptionFlags;
-import dev.glomers.bench.replay.PreparedTest;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;

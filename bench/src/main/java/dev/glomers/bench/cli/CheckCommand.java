@@ -1,13 +1,13 @@
 package dev.glomers.bench.cli;
 
-import dev.glomers.bench.commandline.CheckFlags;
-import dev.glomers.bench.judgement.CheckReport;
-import dev.glomers.bench.judgement.CheckRequest;
-import dev.glomers.bench.judgement.HistoryCheck;
-import dev.glomers.bench.judgement.InvalidCheckException;
-import dev.glomers.bench.judgement.InvalidCheckException.WrongValue;
+import dev.glomers.bench.cli.common.CheckFlags;
+import dev.glomers.bench.input.OptionFlags;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.replay.OptionFlags;
+import dev.glomers.bench.session.offline.CheckReport;
+import dev.glomers.bench.session.offline.CheckRequest;
+import dev.glomers.bench.session.offline.HistoryCheck;
+import dev.glomers.bench.session.offline.InvalidCheckException;
+import dev.glomers.bench.session.offline.InvalidCheckException.WrongValue;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;

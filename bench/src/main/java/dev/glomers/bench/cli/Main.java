@@ -1,9 +1,9 @@
 package dev.glomers.bench.cli;
 
-import dev.glomers.bench.commandline.FileNames;
+import dev.glomers.bench.cli.common.FileNames;
+import dev.glomers.bench.cli.screen.ConsoleOutput;
 import dev.glomers.bench.process.TestThreads;
 import dev.glomers.bench.process.tracer.TracerFailure;
-import dev.glomers.bench.screen.ConsoleOutput;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

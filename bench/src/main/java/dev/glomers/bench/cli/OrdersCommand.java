@@ -1,15 +1,15 @@
 package dev.glomers.bench.cli;
 
-import dev.glomers.bench.commandline.OrdersSummary;
-import dev.glomers.bench.commandline.Screen;
-import dev.glomers.bench.commandline.SearchFlags;
-import dev.glomers.bench.orders.Orders;
+import dev.glomers.bench.cli.common.OrdersSummary;
+import dev.glomers.bench.cli.common.Screen;
+import dev.glomers.bench.cli.common.SearchFlags;
+import dev.glomers.bench.hunt.orders.Orders;
+import dev.glomers.bench.input.BenchHints;
+import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.input.TestFlags;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.bench.process.tracer.TracerProgram;
-import dev.glomers.bench.replay.BenchHints;
-import dev.glomers.bench.replay.PreparedTest;
-import dev.glomers.bench.replay.TestFlags;
 import dev.glomers.checkers.Validity;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,17 +1,17 @@
 package dev.glomers.bench.cli;
 
-import dev.glomers.bench.commandline.Screen;
-import dev.glomers.bench.commandline.ShrinkFlags;
-import dev.glomers.bench.commandline.ShrinkSummary;
+import dev.glomers.bench.cli.common.Screen;
+import dev.glomers.bench.cli.common.ShrinkFlags;
+import dev.glomers.bench.cli.common.ShrinkSummary;
+import dev.glomers.bench.hunt.shrink.ShrinkOptions;
+import dev.glomers.bench.hunt.shrink.ShrinkResult;
+import dev.glomers.bench.hunt.shrink.Shrinker;
+import dev.glomers.bench.input.BenchHints;
+import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.input.TestFlags;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.program.Launchers;
-import dev.glomers.bench.replay.BenchHints;
-import dev.glomers.bench.replay.PreparedTest;
-import dev.glomers.bench.replay.TestFlags;
-import dev.glomers.bench.shrink.ShrinkOptions;
-import dev.glomers.bench.shrink.ShrinkResult;
-import dev.glomers.bench.shrink.Shrinker;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.glomers.bench.cli;
 
+import dev.glomers.bench.input.PlanFlags;
+import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.program.Launchers;
-import dev.glomers.bench.replay.PlanFlags;
-import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.scenario.Scenario;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.glomers.bench.cli;
 
+import dev.glomers.bench.cli.screen.ExitCodes;
+import dev.glomers.bench.cli.screen.TestScreen;
+import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.input.TestFlags;
 import dev.glomers.bench.plan.TestPlan.Clock;
-import dev.glomers.bench.replay.PreparedTest;
-import dev.glomers.bench.replay.TestFlags;
-import dev.glomers.bench.run.StoreDetail;
-import dev.glomers.bench.screen.ExitCodes;
-import dev.glomers.bench.screen.TestScreen;
+import dev.glomers.bench.session.output.StoreDetail;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;

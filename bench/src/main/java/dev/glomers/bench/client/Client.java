@@ -1,9 +1,9 @@
 package dev.glomers.bench.client;
 
-import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.ClientSockets;
 import dev.glomers.bench.sim.Connector;
 import dev.glomers.bench.sim.EventLoop;
+import dev.glomers.bench.support.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.glomers.bench.client;
 
-import dev.glomers.bench.yaml.KeyTable;
+import dev.glomers.bench.support.yaml.KeyTable;
 import java.util.Optional;
 import java.util.function.Function;
 

@@ -1,8 +1,8 @@
 package dev.glomers.bench.client;
 
-import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.Network;
+import dev.glomers.bench.support.Seed;
 
 /** Creates the clients of a test. They get the ids {@code c0}, {@code c1} and so on, whatever they speak. */
 public final class Clients {

@@ -1,7 +1,7 @@
 package dev.glomers.bench.client;
 
 import dev.glomers.bench.client.template.TemplateReader;
-import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.bench.support.yaml.Yaml;
 import java.time.Duration;
 
 /**

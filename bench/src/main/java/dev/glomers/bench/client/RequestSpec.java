@@ -2,7 +2,7 @@ package dev.glomers.bench.client;
 
 import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.client.template.ValuePath;
-import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.bench.support.yaml.Yaml;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.glomers.bench.client;
 
 import dev.glomers.bench.client.template.TemplateReader;
-import dev.glomers.bench.text.EdnJson;
-import dev.glomers.bench.text.Nearest;
-import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.bench.support.EdnJson;
+import dev.glomers.bench.support.Nearest;
+import dev.glomers.bench.support.yaml.Yaml;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

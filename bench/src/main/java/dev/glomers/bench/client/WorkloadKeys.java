@@ -1,6 +1,6 @@
 package dev.glomers.bench.client;
 
-import dev.glomers.bench.yaml.KeyTable;
+import dev.glomers.bench.support.yaml.KeyTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

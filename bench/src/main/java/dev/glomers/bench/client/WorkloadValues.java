@@ -1,7 +1,7 @@
 package dev.glomers.bench.client;
 
-import dev.glomers.bench.text.TimeWithUnit;
-import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.bench.support.TimeWithUnit;
+import dev.glomers.bench.support.yaml.Yaml;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

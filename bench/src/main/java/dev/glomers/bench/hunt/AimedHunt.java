@@ -3,7 +3,7 @@ package dev.glomers.bench.hunt;
 import dev.glomers.bench.nemesis.FaultTiming;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.support.Seed;
 
 /**
  * A swarm in which six of eight tests inject their faults in episodes. One keeps the options of the test, and one has

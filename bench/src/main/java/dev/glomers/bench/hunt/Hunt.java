@@ -2,7 +2,7 @@ package dev.glomers.bench.hunt;
 
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.support.Seed;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package dev.glomers.bench.junit;
 
-import dev.glomers.bench.regression.Regression;
-import dev.glomers.bench.regression.RegressionFile;
-import dev.glomers.bench.replay.SavedTests;
-import dev.glomers.bench.text.ShellWords;
+import dev.glomers.bench.input.SavedTests;
+import dev.glomers.bench.session.regression.Regression;
+import dev.glomers.bench.session.regression.RegressionFile;
+import dev.glomers.bench.support.ShellWords;
 import dev.glomers.checkers.advice.ControlCharacters;
 import dev.glomers.checkers.picture.Finding;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.glomers.bench.nemesis;
 
-import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.support.Seed;
 import dev.glomers.checkers.edn.Keyword;
 import java.util.ArrayList;
 import java.util.List;

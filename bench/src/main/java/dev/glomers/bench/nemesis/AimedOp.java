@@ -1,6 +1,6 @@
 package dev.glomers.bench.nemesis;
 
-import dev.glomers.bench.generator.Plan;
+import dev.glomers.bench.workload.generator.Plan;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -2,10 +2,10 @@ package dev.glomers.bench.nemesis;
 
 import dev.glomers.bench.nemesis.FaultDefinition.NoEffect;
 import dev.glomers.bench.nemesis.FaultParameters.Parameter;
-import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.DiskEvent;
 import dev.glomers.bench.sim.NodeDisk;
 import dev.glomers.bench.sim.TestNode;
+import dev.glomers.bench.support.Seed;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;

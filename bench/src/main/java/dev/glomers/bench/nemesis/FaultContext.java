@@ -1,11 +1,11 @@
 package dev.glomers.bench.nemesis;
 
-import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.DiskEvent;
 import dev.glomers.bench.sim.DiskOptions;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.TestNode;
+import dev.glomers.bench.support.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.glomers.bench.nemesis;
 
-import dev.glomers.bench.generator.Generator;
-import dev.glomers.bench.generator.Generators;
-import dev.glomers.bench.generator.Plan;
-import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.support.Seed;
+import dev.glomers.bench.workload.generator.Generator;
+import dev.glomers.bench.workload.generator.Generators;
+import dev.glomers.bench.workload.generator.Plan;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;
 import java.util.ArrayList;

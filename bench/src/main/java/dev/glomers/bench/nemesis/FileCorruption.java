@@ -1,7 +1,7 @@
 package dev.glomers.bench.nemesis;
 
-import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.DiskEvent;
+import dev.glomers.bench.support.Seed;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

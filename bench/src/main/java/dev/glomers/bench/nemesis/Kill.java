@@ -1,9 +1,9 @@
 package dev.glomers.bench.nemesis;
 
 import dev.glomers.bench.nemesis.FaultParameters.Parameter;
-import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.DiskMoment;
 import dev.glomers.bench.sim.NodeDisk;
+import dev.glomers.bench.support.Seed;
 import dev.glomers.checkers.edn.Keyword;
 import java.util.List;
 import java.util.Optional;

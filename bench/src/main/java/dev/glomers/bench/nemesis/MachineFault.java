@@ -1,7 +1,7 @@
 package dev.glomers.bench.nemesis;
 
-import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.RunningNode;
+import dev.glomers.bench.support.Seed;
 import dev.glomers.checkers.edn.Keyword;
 import java.time.Duration;
 import java.util.function.BiConsumer;

@@ -1,10 +1,10 @@
 package dev.glomers.bench.nemesis;
 
-import dev.glomers.bench.generator.Generators;
-import dev.glomers.bench.generator.Plan;
 import dev.glomers.bench.nemesis.FaultDefinition.NoEffect;
 import dev.glomers.bench.nemesis.Faults.Nemesis;
-import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.support.Seed;
+import dev.glomers.bench.workload.generator.Generators;
+import dev.glomers.bench.workload.generator.Plan;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;

@@ -2,14 +2,14 @@ package dev.glomers.bench.nemesis;
 
 import static dev.glomers.bench.nemesis.Targets.ONE;
 
-import dev.glomers.bench.generator.Generator;
-import dev.glomers.bench.generator.Generators;
-import dev.glomers.bench.generator.Plan;
 import dev.glomers.bench.nemesis.Faults.Nemesis;
-import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.NetworkLog;
 import dev.glomers.bench.sim.Packet;
+import dev.glomers.bench.support.Seed;
+import dev.glomers.bench.workload.generator.Generator;
+import dev.glomers.bench.workload.generator.Generators;
+import dev.glomers.bench.workload.generator.Plan;
 import dev.glomers.checkers.history.Op;
 import java.util.Arrays;
 import java.util.Collections;

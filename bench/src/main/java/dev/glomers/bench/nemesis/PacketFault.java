@@ -5,10 +5,10 @@ import static dev.glomers.bench.nemesis.MessageFault.loss;
 import static dev.glomers.bench.nemesis.MessageFault.slow;
 
 import dev.glomers.bench.nemesis.Faults.Nemesis;
-import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.NetworkStats;
 import dev.glomers.bench.sim.Packet;
+import dev.glomers.bench.support.Seed;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;

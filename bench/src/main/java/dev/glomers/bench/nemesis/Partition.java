@@ -1,9 +1,9 @@
 package dev.glomers.bench.nemesis;
 
 import dev.glomers.bench.nemesis.Faults.Nemesis;
-import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.Network.Blockade;
 import dev.glomers.bench.sim.NetworkStats;
+import dev.glomers.bench.support.Seed;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;

@@ -1,8 +1,8 @@
 package dev.glomers.bench.nemesis;
 
 import dev.glomers.bench.nemesis.FaultParameters.Parameter;
-import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.TestNode;
+import dev.glomers.bench.support.Seed;
 import dev.glomers.checkers.edn.Keyword;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.glomers.bench.plan;
 
 import dev.glomers.bench.nemesis.FaultScopes;
 import dev.glomers.bench.process.os.UserAccount;
-import dev.glomers.bench.text.Nearest;
+import dev.glomers.bench.support.Nearest;
 import dev.glomers.checkers.Availability;
 import java.math.BigDecimal;
 import java.util.Arrays;

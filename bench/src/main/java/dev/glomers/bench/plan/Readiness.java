@@ -1,6 +1,6 @@
 package dev.glomers.bench.plan;
 
-import dev.glomers.bench.json.Key;
+import dev.glomers.bench.support.json.Key;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.Servers;
 import java.time.Duration;

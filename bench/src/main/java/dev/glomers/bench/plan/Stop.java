@@ -1,6 +1,6 @@
 package dev.glomers.bench.plan;
 
-import dev.glomers.bench.json.Key;
+import dev.glomers.bench.support.json.Key;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

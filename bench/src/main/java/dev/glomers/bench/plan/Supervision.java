@@ -1,7 +1,7 @@
 package dev.glomers.bench.plan;
 
-import dev.glomers.bench.json.Key;
-import dev.glomers.bench.json.Property;
+import dev.glomers.bench.support.json.Key;
+import dev.glomers.bench.support.json.Property;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;

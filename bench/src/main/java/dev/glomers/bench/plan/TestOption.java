@@ -17,7 +17,7 @@ import dev.glomers.bench.nemesis.FaultTiming;
 import dev.glomers.bench.plan.OptionType.Unit;
 import dev.glomers.bench.sim.DiskOptions;
 import dev.glomers.bench.sim.Latency.Distribution;
-import dev.glomers.bench.text.TimeWithUnit;
+import dev.glomers.bench.support.TimeWithUnit;
 import dev.glomers.bench.workload.Topology;
 import dev.glomers.bench.workload.WorkloadOptions.Keys;
 import dev.glomers.checkers.advice.WordTable;

@@ -2,10 +2,10 @@ package dev.glomers.bench.plan;
 
 import dev.glomers.bench.nemesis.FaultScopes;
 import dev.glomers.bench.nemesis.Victims;
-import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.Latency;
 import dev.glomers.bench.sim.Machine;
 import dev.glomers.bench.sim.Network;
+import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.WorkloadOptions;
 import dev.glomers.checkers.Availability;

@@ -1,6 +1,6 @@
 package dev.glomers.bench.process;
 
-import dev.glomers.bench.nodelog.Panic;
+import dev.glomers.bench.process.nodelog.Panic;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.advice.WordTable;

@@ -2,9 +2,9 @@ package dev.glomers.bench.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.glomers.bench.nodelog.Panic;
 import dev.glomers.bench.process.LineSplitter.Unended;
 import dev.glomers.bench.process.StderrTail.RecentLines;
+import dev.glomers.bench.process.nodelog.Panic;
 import dev.glomers.bench.process.program.NodeCommand;
 import dev.glomers.bench.sim.QuotedOutput;
 import dev.glomers.bench.sim.RunningNode.Crash;

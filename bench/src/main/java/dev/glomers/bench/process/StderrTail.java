@@ -1,7 +1,7 @@
 package dev.glomers.bench.process;
 
-import dev.glomers.bench.nodelog.Panic;
-import dev.glomers.bench.nodelog.Panics;
+import dev.glomers.bench.process.nodelog.Panic;
+import dev.glomers.bench.process.nodelog.Panics;
 import dev.glomers.bench.sim.QuotedOutput;
 import dev.glomers.checkers.advice.Cut;
 import java.util.ArrayDeque;

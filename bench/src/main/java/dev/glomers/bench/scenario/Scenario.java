@@ -1,7 +1,7 @@
 package dev.glomers.bench.scenario;
 
 import dev.glomers.bench.nemesis.Fault;
-import dev.glomers.bench.races.HeldThread;
+import dev.glomers.bench.process.races.HeldThread;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;

@@ -1,10 +1,10 @@
 package dev.glomers.bench.scenario;
 
-import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.scenario.MessageRule.MessageKey;
 import dev.glomers.bench.scenario.MessageRule.MessageKey.MessageNumbers;
 import dev.glomers.bench.sim.Network.DeliveryPolicy;
 import dev.glomers.bench.sim.Packet;
+import dev.glomers.bench.support.Seed;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,6 +1,6 @@
 package dev.glomers.bench.session;
 
-import dev.glomers.bench.nodelog.RaceReport;
+import dev.glomers.bench.process.nodelog.RaceReport;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.TestNode.NodeLog;
 import dev.glomers.checkers.Anomaly;

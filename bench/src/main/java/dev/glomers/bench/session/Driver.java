@@ -1,9 +1,9 @@
 package dev.glomers.bench.session;
 
-import dev.glomers.bench.interpreter.Interpreter.OpLog;
-import dev.glomers.bench.interpreter.Interpreter.Worker;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.workload.Workload;
+import dev.glomers.bench.workload.generator.Interpreter.OpLog;
+import dev.glomers.bench.workload.generator.Interpreter.Worker;
 import dev.glomers.checkers.history.History;
 import java.util.List;
 

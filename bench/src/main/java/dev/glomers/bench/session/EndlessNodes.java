@@ -1,7 +1,7 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.explain.stacks.Stacks;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
-import dev.glomers.bench.stacks.Stacks;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Warning;
 import java.io.IOException;

@@ -2,6 +2,8 @@ package dev.glomers.bench.session;
 
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.Timeouts;
+import dev.glomers.bench.explain.stacks.Stacks;
+import dev.glomers.bench.explain.stacks.Suspects;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.inspection.StoppedProcess;
 import dev.glomers.bench.process.tracer.TracedNode;
@@ -9,8 +11,6 @@ import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.NodeNames;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
-import dev.glomers.bench.stacks.Stacks;
-import dev.glomers.bench.stacks.Suspects;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.picture.FaultInterval;

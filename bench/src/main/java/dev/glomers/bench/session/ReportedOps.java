@@ -2,8 +2,8 @@ package dev.glomers.bench.session;
 
 import dev.glomers.bench.client.JsonEdn;
 import dev.glomers.bench.client.ReportedLine;
-import dev.glomers.bench.interpreter.Interpreter;
 import dev.glomers.bench.workload.ClientProgram;
+import dev.glomers.bench.workload.generator.Interpreter;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.ClientAssignment;

@@ -1,14 +1,14 @@
 package dev.glomers.bench.session;
 
-import dev.glomers.bench.interpreter.Interpreter.OpLog;
-import dev.glomers.bench.nodelog.Panic;
+import dev.glomers.bench.explain.stacks.Stacks;
 import dev.glomers.bench.process.StderrTail;
+import dev.glomers.bench.process.nodelog.Panic;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.sim.NetworkLog;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.sim.TestNode.NodeLog;
-import dev.glomers.bench.stacks.Stacks;
-import dev.glomers.bench.store.SyscallRecords;
+import dev.glomers.bench.support.store.SyscallRecords;
+import dev.glomers.bench.workload.generator.Interpreter.OpLog;
 import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;

@@ -3,7 +3,7 @@ package dev.glomers.bench.session;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.scenario.DeliveryRecorder;
 import dev.glomers.bench.sim.EventLoop;
-import dev.glomers.bench.store.Store;
+import dev.glomers.bench.support.store.Store;
 import java.util.Optional;
 
 /** What the {@linkplain SessionObserver observers} need of one attempt at a test. By default, it runs as fast as it can. */

@@ -2,15 +2,15 @@ package dev.glomers.bench.session;
 
 import dev.glomers.bench.client.Clients;
 import dev.glomers.bench.client.ServiceNodes;
-import dev.glomers.bench.definition.ClientProtocols;
+import dev.glomers.bench.input.workload.ClientProtocols;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
-import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.Network.HopDelay;
 import dev.glomers.bench.sim.NetworkLog;
 import dev.glomers.bench.sim.SegmentSplitter;
+import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.Workload;
 import java.util.LinkedHashMap;
 import java.util.List;

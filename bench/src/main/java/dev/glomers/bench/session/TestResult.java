@@ -1,6 +1,6 @@
 package dev.glomers.bench.session;
 
-import dev.glomers.bench.basis.VerdictBasis;
+import dev.glomers.bench.check.evidence.VerdictBasis;
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.Explanation.Kind;
 import dev.glomers.bench.explain.VerdictText;

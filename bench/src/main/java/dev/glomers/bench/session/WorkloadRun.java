@@ -1,16 +1,16 @@
 package dev.glomers.bench.session;
 
 import dev.glomers.bench.client.WorkloadClient;
-import dev.glomers.bench.interpreter.Interpreter;
-import dev.glomers.bench.interpreter.Interpreter.Worker;
 import dev.glomers.bench.nemesis.Faults;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.random.Seed;
-import dev.glomers.bench.service.Services;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
+import dev.glomers.bench.sim.service.Services;
+import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.Workload;
+import dev.glomers.bench.workload.generator.Interpreter;
+import dev.glomers.bench.workload.generator.Interpreter.Worker;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.history.ClientAssignment;

@@ -1,6 +1,6 @@
 /**
- * Runs one test from its plan to its verdict: starts the nodes, drives the clients and the nemesis, and checks the
- * history. Stores and screens are the job of the packages above it.
+ * Runs one plan to one result. {@link dev.glomers.bench.session.Session#run} starts the nodes, drives the clients and
+ * the nemesis, and checks the history. The store, the recording and the debugger, in the subpackages, observe it.
  */
 @NullMarked
 package dev.glomers.bench.session;

@@ -1,6 +1,6 @@
 package dev.glomers.bench.sim;
 
-import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.support.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;

@@ -1,13 +1,13 @@
 package dev.glomers.bench.simulation;
 
-import dev.glomers.bench.divergence.ReplayComparison;
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.recording.RaceExplanation;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.Session;
 import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.session.divergence.ReplayComparison;
+import dev.glomers.bench.session.recording.RaceExplanation;
 import dev.glomers.checkers.Validity;
 import java.time.Duration;
 import java.util.List;

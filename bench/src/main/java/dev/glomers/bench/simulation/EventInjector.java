@@ -1,17 +1,17 @@
 package dev.glomers.bench.simulation;
 
-import dev.glomers.bench.generator.Context;
-import dev.glomers.bench.generator.Generator;
-import dev.glomers.bench.generator.OpRule;
-import dev.glomers.bench.generator.Plan;
-import dev.glomers.bench.generator.Step;
-import dev.glomers.bench.generator.Threads;
-import dev.glomers.bench.interpreter.Interpreter;
-import dev.glomers.bench.interpreter.Interpreter.Worker;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultTarget;
 import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.session.Driver.Controls;
+import dev.glomers.bench.workload.generator.Context;
+import dev.glomers.bench.workload.generator.Generator;
+import dev.glomers.bench.workload.generator.Interpreter;
+import dev.glomers.bench.workload.generator.Interpreter.Worker;
+import dev.glomers.bench.workload.generator.OpRule;
+import dev.glomers.bench.workload.generator.Plan;
+import dev.glomers.bench.workload.generator.Step;
+import dev.glomers.bench.workload.generator.Threads;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.glomers.bench.simulation;
 
-import dev.glomers.bench.generator.Context;
-import dev.glomers.bench.generator.Generator;
-import dev.glomers.bench.generator.Generators;
-import dev.glomers.bench.generator.Step;
 import dev.glomers.bench.workload.Workload;
+import dev.glomers.bench.workload.generator.Context;
+import dev.glomers.bench.workload.generator.Generator;
+import dev.glomers.bench.workload.generator.Generators;
+import dev.glomers.bench.workload.generator.Step;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.glomers.bench.simulation;
 
-import dev.glomers.bench.definition.WorkloadLoader;
+import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.support.yaml.Problem;
+import dev.glomers.bench.support.yaml.Problems;
+import dev.glomers.bench.support.yaml.YamlReader;
 import dev.glomers.bench.workload.NamedWorkload;
-import dev.glomers.bench.yaml.Problem;
-import dev.glomers.bench.yaml.Problems;
-import dev.glomers.bench.yaml.YamlReader;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 

@@ -1,8 +1,8 @@
 package dev.glomers.bench.simulation;
 
+import dev.glomers.bench.input.BenchHints;
+import dev.glomers.bench.input.ScenarioFile;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.replay.BenchHints;
-import dev.glomers.bench.replay.ScenarioFile;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.TestResult;

@@ -1,12 +1,12 @@
 package dev.glomers.bench.simulation;
 
-import dev.glomers.bench.divergence.ComparisonText;
-import dev.glomers.bench.divergence.ReplayComparison;
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.session.divergence.ComparisonText;
+import dev.glomers.bench.session.divergence.ReplayComparison;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.Validity;

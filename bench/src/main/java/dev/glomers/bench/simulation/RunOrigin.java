@@ -1,18 +1,18 @@
 package dev.glomers.bench.simulation;
 
+import dev.glomers.bench.hunt.shrink.ScenarioRun;
+import dev.glomers.bench.hunt.shrink.ShrinkListener;
+import dev.glomers.bench.hunt.shrink.ShrinkOptions;
+import dev.glomers.bench.hunt.shrink.ShrinkResult;
+import dev.glomers.bench.hunt.shrink.Shrinker;
+import dev.glomers.bench.input.BenchHints;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.SearchBudget;
-import dev.glomers.bench.recording.Recording;
-import dev.glomers.bench.replay.BenchHints;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.session.FailureKind;
 import dev.glomers.bench.session.Session;
 import dev.glomers.bench.session.TestResult;
-import dev.glomers.bench.shrink.FailureKind;
-import dev.glomers.bench.shrink.ScenarioRun;
-import dev.glomers.bench.shrink.ShrinkListener;
-import dev.glomers.bench.shrink.ShrinkOptions;
-import dev.glomers.bench.shrink.ShrinkResult;
-import dev.glomers.bench.shrink.Shrinker;
+import dev.glomers.bench.session.recording.Recording;
 import java.time.Duration;
 import java.util.Optional;
 

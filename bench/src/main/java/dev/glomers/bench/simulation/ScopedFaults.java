@@ -5,7 +5,7 @@ import dev.glomers.bench.nemesis.FaultScopes;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.text.Nearest;
+import dev.glomers.bench.support.Nearest;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.glomers.bench.simulation;
 
+import dev.glomers.bench.hunt.FaultSeeds;
 import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.replay.FaultSeeds;
 import dev.glomers.bench.session.TestResult;
 import java.util.stream.LongStream;
 

@@ -1,14 +1,14 @@
 package dev.glomers.bench.simulation;
 
-import dev.glomers.bench.compose.ComposeSystem;
+import dev.glomers.bench.input.compose.ComposeSystem;
+import dev.glomers.bench.input.system.SystemDescription;
+import dev.glomers.bench.input.system.SystemReader;
 import dev.glomers.bench.plan.Role;
-import dev.glomers.bench.system.SystemDescription;
-import dev.glomers.bench.system.SystemReader;
+import dev.glomers.bench.support.yaml.Location;
+import dev.glomers.bench.support.yaml.Problem;
+import dev.glomers.bench.support.yaml.Problems;
+import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.workload.NamedWorkload;
-import dev.glomers.bench.yaml.Location;
-import dev.glomers.bench.yaml.Problem;
-import dev.glomers.bench.yaml.Problems;
-import dev.glomers.bench.yaml.Yaml;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package dev.glomers.bench.simulation;
 
-import dev.glomers.bench.generator.Plan;
+import dev.glomers.bench.workload.generator.Plan;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.Op;
 import java.util.Arrays;

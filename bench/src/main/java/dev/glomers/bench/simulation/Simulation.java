@@ -1,8 +1,9 @@
 package dev.glomers.bench.simulation;
 
-import dev.glomers.bench.definition.WorkloadLoader;
-import dev.glomers.bench.definition.WorkloadLoader.UnusableWorkloadException;
 import dev.glomers.bench.hunt.Hunt;
+import dev.glomers.bench.input.PlanFlags;
+import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.input.workload.WorkloadLoader.UnusableWorkloadException;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultScopes;
 import dev.glomers.bench.nemesis.FaultTiming;
@@ -16,10 +17,9 @@ import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestSettings;
 import dev.glomers.bench.process.tracer.TracerProgram;
-import dev.glomers.bench.recording.Recording;
-import dev.glomers.bench.replay.PlanFlags;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.scenario.ScenarioException;
+import dev.glomers.bench.session.recording.Recording;
 import dev.glomers.bench.sim.DiskOptions;
 import dev.glomers.bench.sim.Latency;
 import dev.glomers.bench.sim.Machine;

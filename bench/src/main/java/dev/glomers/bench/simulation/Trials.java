@@ -1,6 +1,6 @@
 package dev.glomers.bench.simulation;
 
-import dev.glomers.bench.shrink.FailureKind;
+import dev.glomers.bench.session.FailureKind;
 import java.util.function.Function;
 
 /**

@@ -1,10 +1,10 @@
 package dev.glomers.bench.workload;
 
-import dev.glomers.bench.generator.Context;
-import dev.glomers.bench.generator.Generator;
-import dev.glomers.bench.generator.Generators;
-import dev.glomers.bench.generator.Step;
-import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.support.Seed;
+import dev.glomers.bench.workload.generator.Context;
+import dev.glomers.bench.workload.generator.Generator;
+import dev.glomers.bench.workload.generator.Generators;
+import dev.glomers.bench.workload.generator.Step;
 import dev.glomers.checkers.history.Op;
 import java.util.List;
 import java.util.Set;

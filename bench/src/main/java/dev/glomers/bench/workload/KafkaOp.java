@@ -1,6 +1,6 @@
 package dev.glomers.bench.workload;
 
-import dev.glomers.bench.generator.Plan;
+import dev.glomers.bench.workload.generator.Plan;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;

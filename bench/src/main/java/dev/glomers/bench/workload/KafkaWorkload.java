@@ -1,14 +1,14 @@
 package dev.glomers.bench.workload;
 
-import dev.glomers.bench.generator.Context;
-import dev.glomers.bench.generator.Generator;
-import dev.glomers.bench.generator.Generators;
-import dev.glomers.bench.generator.Plan;
-import dev.glomers.bench.generator.Step;
-import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.TransactionGenerator.Drawn;
 import dev.glomers.bench.workload.TransactionGenerator.Limits;
 import dev.glomers.bench.workload.TransactionGenerator.TransactionStep;
+import dev.glomers.bench.workload.generator.Context;
+import dev.glomers.bench.workload.generator.Generator;
+import dev.glomers.bench.workload.generator.Generators;
+import dev.glomers.bench.workload.generator.Plan;
+import dev.glomers.bench.workload.generator.Step;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;

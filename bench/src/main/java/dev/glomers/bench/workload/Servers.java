@@ -1,6 +1,6 @@
 package dev.glomers.bench.workload;
 
-import dev.glomers.bench.yaml.Location;
+import dev.glomers.bench.support.yaml.Location;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.glomers.bench.workload;
 
-import dev.glomers.bench.generator.Generator;
-import dev.glomers.bench.generator.Plan;
-import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.TransactionGenerator.Limits;
 import dev.glomers.bench.workload.TransactionGenerator.TransactionStep;
+import dev.glomers.bench.workload.generator.Generator;
+import dev.glomers.bench.workload.generator.Plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -1,6 +1,6 @@
 package dev.glomers.bench.workload;
 
-import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.support.Seed;
 import dev.glomers.checkers.history.ClientAssignment;
 import java.util.List;
 import java.util.OptionalInt;

@@ -1,6 +1,6 @@
 package dev.glomers.bench.benchmark;
 
-import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.support.Seed;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Completion;
 import dev.glomers.checkers.history.History;

@@ -2,7 +2,7 @@ package dev.glomers.bench.benchmark;
 
 import dev.glomers.bench.check.CheckOptions;
 import dev.glomers.bench.check.Checkers;
-import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.support.Seed;
 import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.history.History;

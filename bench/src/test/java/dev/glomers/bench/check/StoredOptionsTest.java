@@ -2,7 +2,7 @@ package dev.glomers.bench.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.glomers.bench.store.TestMap;
+import dev.glomers.bench.support.store.TestMap;
 import dev.glomers.checkers.edn.Keyword;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.glomers.bench.client;
 
-import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.Network;
+import dev.glomers.bench.support.Seed;
 import java.util.List;
 import java.util.Map;
 

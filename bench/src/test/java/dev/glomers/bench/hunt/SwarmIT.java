@@ -3,10 +3,10 @@ package dev.glomers.bench.hunt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.input.PlanFlags;
+import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.replay.PlanFlags;
-import dev.glomers.bench.replay.SavedTests;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 package dev.glomers.bench.mutants;
 
+import dev.glomers.bench.hunt.shrink.FailureCriterion;
+import dev.glomers.bench.hunt.shrink.ScenarioRun;
+import dev.glomers.bench.hunt.shrink.Shrinking;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.shrink.FailureCriterion;
-import dev.glomers.bench.shrink.ScenarioRun;
-import dev.glomers.bench.shrink.Shrinking;
 import dev.glomers.bench.simulation.Outcome;
 import java.util.ArrayList;
 import java.util.List;

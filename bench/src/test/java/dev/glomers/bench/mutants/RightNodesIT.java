@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.check.CheckOptions;
 import dev.glomers.bench.check.Checkers;
-import dev.glomers.bench.definition.WorkloadLoader;
+import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.junit.Seeds;
 import dev.glomers.bench.nodes.GossipCounter;
 import dev.glomers.bench.nodes.GossipSet;

@@ -3,13 +3,13 @@ package dev.glomers.bench.mutants;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.recording.Recording;
+import dev.glomers.bench.hunt.shrink.FailureCriterion;
+import dev.glomers.bench.hunt.shrink.ScenarioRun;
+import dev.glomers.bench.hunt.shrink.Shrinking;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.TestResult;
-import dev.glomers.bench.shrink.FailureCriterion;
-import dev.glomers.bench.shrink.ScenarioRun;
-import dev.glomers.bench.shrink.Shrinking;
+import dev.glomers.bench.session.recording.Recording;
 import dev.glomers.checkers.advice.Warning;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.glomers.bench.mutants;
 
 import dev.glomers.bench.hunt.Hunt;
+import dev.glomers.bench.hunt.shrink.ScenarioRun;
 import dev.glomers.bench.picture.Spacetime;
-import dev.glomers.bench.shrink.FailureKind;
-import dev.glomers.bench.shrink.ScenarioRun;
+import dev.glomers.bench.session.FailureKind;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.node.Protocol;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.recording.Recording;
 import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.Session;
+import dev.glomers.bench.session.recording.Recording;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.checkers.edn.Keyword;

@@ -2,7 +2,7 @@ package dev.glomers.bench.picture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.glomers.bench.definition.ClientProtocols;
+import dev.glomers.bench.input.workload.ClientProtocols;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.sim.Segment;

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.process.program.NodeCommand;
+import dev.glomers.bench.process.races.Preemptions;
 import dev.glomers.bench.process.tracer.Monitoring;
 import dev.glomers.bench.process.tracer.NetworkAccess;
 import dev.glomers.bench.process.tracer.NodeCpu;
 import dev.glomers.bench.process.tracer.SocketUse;
 import dev.glomers.bench.process.tracer.TracedProgram;
 import dev.glomers.bench.process.tracer.TracerProgram;
-import dev.glomers.bench.races.Preemptions;
 import dev.glomers.bench.sim.Addresses;
 import dev.glomers.bench.sim.EmbeddedProgram;
 import dev.glomers.bench.sim.EventLoop;

@@ -2,8 +2,8 @@ package dev.glomers.bench.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.glomers.bench.nodelog.Panic;
 import dev.glomers.bench.process.ProcessReport.NoOutput;
+import dev.glomers.bench.process.nodelog.Panic;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.support.Seed;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.node.Node;
 import java.util.ArrayList;
@@ -26,16 +26,16 @@ class DeterminismRulesIT {
             new Exemption("dev.glomers.bench.process", WALL_CLOCK, THREADS, UNSEEDED_RANDOMNESS),
             new Exemption("dev.glomers.bench.cli", THREADS),
             // A replay takes turns with its caller, and a thread listens for the interrupts of a debugger.
-            new Exemption("dev.glomers.bench.debug", THREADS),
+            new Exemption("dev.glomers.bench.session.debug", THREADS),
             // It chooses the seed of a test for which the user gave none.
-            new Exemption("dev.glomers.bench.replay.TestDraft", UNSEEDED_RANDOMNESS),
+            new Exemption("dev.glomers.bench.input.TestDraft", UNSEEDED_RANDOMNESS),
             // A store is named after the time of day, and its pictures are drawn while the history is written.
-            new Exemption("dev.glomers.bench.run", WALL_CLOCK, THREADS),
+            new Exemption("dev.glomers.bench.session.output", WALL_CLOCK, THREADS),
             // These have tables whose order never reaches a history, a verdict or a message.
             new Exemption("dev.glomers.bench.client.SchemaReader", HASH_ORDER),
             new Exemption("dev.glomers.bench.plan.OptionType", HASH_ORDER),
             new Exemption("dev.glomers.bench.process.TestThreads", HASH_ORDER),
-            new Exemption("dev.glomers.bench.yaml.YamlReader", HASH_ORDER),
+            new Exemption("dev.glomers.bench.support.yaml.YamlReader", HASH_ORDER),
             // The thread only reads the history, and its result is used at the same point as without a thread.
             new Exemption("dev.glomers.checkers.BackgroundPart", THREADS),
             // Each thread checks its own objects, and the results are in the order of the objects. The verdict depends

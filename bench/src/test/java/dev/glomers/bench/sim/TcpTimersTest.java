@@ -2,12 +2,12 @@ package dev.glomers.bench.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.glomers.bench.random.Seed;
 import dev.glomers.bench.sim.Network.Blockade;
 import dev.glomers.bench.sim.Network.DeliveryPolicy;
 import dev.glomers.bench.sim.Network.HopDelay;
 import dev.glomers.bench.sim.Network.Receiver;
 import dev.glomers.bench.sim.Segment.Kind;
+import dev.glomers.bench.support.Seed;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.TransactionGenerator.Drawn;
 import dev.glomers.bench.workload.TransactionGenerator.Limits;
 import dev.glomers.bench.workload.TransactionGenerator.TransactionStep;

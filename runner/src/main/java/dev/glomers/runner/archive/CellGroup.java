@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
-import dev.glomers.runner.statistics.PassRate;
-import dev.glomers.runner.statistics.Spread;
+import dev.glomers.runner.support.statistics.PassRate;
+import dev.glomers.runner.support.statistics.Spread;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;

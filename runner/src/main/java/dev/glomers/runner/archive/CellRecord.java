@@ -2,8 +2,8 @@ package dev.glomers.runner.archive;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.glomers.bench.basis.BasisText;
-import dev.glomers.bench.basis.VerdictBasis;
+import dev.glomers.bench.check.evidence.BasisText;
+import dev.glomers.bench.check.evidence.VerdictBasis;
 import dev.glomers.checkers.advice.Advice;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.glomers.runner.archive;
 
 import dev.glomers.runner.archive.Hunt.TestRecord;
-import dev.glomers.runner.statistics.PassRate;
+import dev.glomers.runner.support.statistics.PassRate;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.glomers.runner.archive;
 
 import dev.glomers.bench.process.os.ProcessOwner;
-import dev.glomers.bench.text.ShellWords;
+import dev.glomers.bench.support.ShellWords;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,12 +1,12 @@
 package dev.glomers.runner.cli;
 
-import dev.glomers.bench.compose.ComposeSystem;
-import dev.glomers.bench.compose.PublishedPort;
+import dev.glomers.bench.input.compose.ComposeSystem;
+import dev.glomers.bench.input.compose.PublishedPort;
 import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.yaml.Problems;
-import dev.glomers.bench.yaml.Yaml;
-import dev.glomers.bench.yaml.YamlReader;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.bench.support.yaml.Problems;
+import dev.glomers.bench.support.yaml.Yaml;
+import dev.glomers.bench.support.yaml.YamlReader;
+import dev.glomers.runner.support.UserError;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

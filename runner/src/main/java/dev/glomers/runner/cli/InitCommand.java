@@ -1,14 +1,14 @@
 package dev.glomers.runner.cli;
 
-import dev.glomers.bench.text.ShellWords;
-import dev.glomers.bench.yaml.Problem;
-import dev.glomers.bench.yaml.Problems;
+import dev.glomers.bench.support.ShellWords;
+import dev.glomers.bench.support.yaml.Problem;
+import dev.glomers.bench.support.yaml.Problems;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.experiment.ExperimentReader;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;

@@ -1,11 +1,11 @@
 package dev.glomers.runner.cli;
 
-import dev.glomers.bench.commandline.FileNames;
-import dev.glomers.bench.commandline.HelpText;
-import dev.glomers.bench.commandline.UsageErrors;
-import dev.glomers.bench.commandline.Version;
+import dev.glomers.bench.cli.common.FileNames;
+import dev.glomers.bench.cli.common.HelpText;
+import dev.glomers.bench.cli.common.UsageErrors;
+import dev.glomers.bench.cli.common.Version;
 import dev.glomers.bench.process.image.Images;
-import dev.glomers.bench.text.ShellWords;
+import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.cli.common.CommandErrors;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.GlomersCommand;

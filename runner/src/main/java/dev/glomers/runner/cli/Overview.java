@@ -1,6 +1,6 @@
 package dev.glomers.runner.cli;
 
-import dev.glomers.bench.commandline.HelpText;
+import dev.glomers.bench.cli.common.HelpText;
 import dev.glomers.runner.cli.archive.BaselineCommand;
 import dev.glomers.runner.cli.archive.CleanCommand;
 import dev.glomers.runner.cli.archive.CompareCommand;

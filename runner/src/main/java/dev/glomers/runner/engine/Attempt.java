@@ -1,6 +1,6 @@
 package dev.glomers.runner.engine;
 
-import dev.glomers.bench.run.TestStatus;
+import dev.glomers.bench.session.output.TestStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

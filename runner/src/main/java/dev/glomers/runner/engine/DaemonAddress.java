@@ -1,6 +1,6 @@
 package dev.glomers.runner.engine;
 
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;

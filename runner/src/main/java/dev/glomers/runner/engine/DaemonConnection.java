@@ -2,7 +2,7 @@ package dev.glomers.runner.engine;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

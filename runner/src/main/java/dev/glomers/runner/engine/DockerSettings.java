@@ -1,6 +1,6 @@
 package dev.glomers.runner.engine;
 
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;

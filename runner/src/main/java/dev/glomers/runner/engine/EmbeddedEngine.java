@@ -1,15 +1,15 @@
 package dev.glomers.runner.engine;
 
+import dev.glomers.bench.input.PlanFlags;
+import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.input.TestDraft;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.os.OrphanedProcesses;
 import dev.glomers.bench.process.tracer.TracerProgram;
-import dev.glomers.bench.replay.PlanFlags;
-import dev.glomers.bench.replay.PreparedTest;
-import dev.glomers.bench.replay.TestDraft;
-import dev.glomers.bench.run.StoreDetail;
 import dev.glomers.bench.session.Session;
+import dev.glomers.bench.session.output.StoreDetail;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

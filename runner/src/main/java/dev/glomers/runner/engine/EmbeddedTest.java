@@ -1,13 +1,13 @@
 package dev.glomers.runner.engine;
 
+import dev.glomers.bench.cli.screen.Abort;
+import dev.glomers.bench.cli.screen.ConsoleOutput;
+import dev.glomers.bench.cli.screen.TestScreen;
+import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.process.TestThreads;
 import dev.glomers.bench.process.tracer.TracerFailure;
-import dev.glomers.bench.replay.PreparedTest;
-import dev.glomers.bench.run.StoreDetail;
-import dev.glomers.bench.run.UnfinishedTest;
-import dev.glomers.bench.screen.Abort;
-import dev.glomers.bench.screen.ConsoleOutput;
-import dev.glomers.bench.screen.TestScreen;
+import dev.glomers.bench.session.output.StoreDetail;
+import dev.glomers.bench.session.output.UnfinishedTest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

@@ -1,9 +1,9 @@
 package dev.glomers.runner.engine;
 
+import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.load.LoadMonitor;
-import dev.glomers.bench.replay.PreparedTest;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;

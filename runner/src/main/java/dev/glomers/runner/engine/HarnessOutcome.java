@@ -1,11 +1,11 @@
 package dev.glomers.runner.engine;
 
-import dev.glomers.bench.run.FinishedTest;
-import dev.glomers.bench.run.UnfinishedTest;
-import dev.glomers.bench.screen.Abort;
-import dev.glomers.bench.screen.ExitCodes;
+import dev.glomers.bench.cli.screen.Abort;
+import dev.glomers.bench.cli.screen.ExitCodes;
 import dev.glomers.bench.session.TestResult;
-import dev.glomers.bench.store.Store;
+import dev.glomers.bench.session.output.FinishedTest;
+import dev.glomers.bench.session.output.UnfinishedTest;
+import dev.glomers.bench.support.store.Store;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;

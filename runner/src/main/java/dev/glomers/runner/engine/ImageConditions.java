@@ -1,6 +1,6 @@
 package dev.glomers.runner.engine;
 
-import dev.glomers.bench.replay.PreparedTest;
+import dev.glomers.bench.input.PreparedTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

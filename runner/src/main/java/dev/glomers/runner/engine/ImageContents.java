@@ -1,7 +1,7 @@
 package dev.glomers.runner.engine;
 
 import com.github.dockerjava.api.model.HostConfig;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.glomers.runner.engine;
 
-import dev.glomers.bench.replay.PreparedTest;
+import dev.glomers.bench.input.PreparedTest;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.glomers.runner.engine;
 
+import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.nemesis.Fault;
-import dev.glomers.bench.replay.PreparedTest;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -1,11 +1,11 @@
 package dev.glomers.runner.engine;
 
+import dev.glomers.bench.input.PlanFlags;
+import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Origin;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.program.DirectoryShell;
-import dev.glomers.bench.replay.PlanFlags;
-import dev.glomers.bench.replay.PreparedTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

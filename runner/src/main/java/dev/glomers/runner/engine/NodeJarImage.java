@@ -2,7 +2,7 @@ package dev.glomers.runner.engine;
 
 import com.github.dockerjava.api.command.InspectImageResponse;
 import com.github.dockerjava.api.model.ContainerConfig;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

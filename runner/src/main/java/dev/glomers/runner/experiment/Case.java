@@ -1,6 +1,6 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.RunManifest.PublishedRecord;
 import java.time.Duration;

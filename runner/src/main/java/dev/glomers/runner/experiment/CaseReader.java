@@ -1,10 +1,10 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.bench.definition.CaseWorkload;
-import dev.glomers.bench.definition.WorkloadLoader;
+import dev.glomers.bench.input.workload.CaseWorkload;
+import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.text.Nearest;
-import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.bench.support.Nearest;
+import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.checkers.advice.WordTable;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.RunManifest.PublishedRecord;

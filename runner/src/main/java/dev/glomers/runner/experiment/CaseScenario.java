@@ -1,10 +1,10 @@
 package dev.glomers.runner.experiment;
 
+import dev.glomers.bench.input.system.CommandReader;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.scenario.ScenarioException;
-import dev.glomers.bench.system.CommandReader;
-import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.bench.support.yaml.Yaml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

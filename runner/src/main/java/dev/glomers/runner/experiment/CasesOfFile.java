@@ -1,8 +1,8 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.bench.yaml.Problem;
-import dev.glomers.bench.yaml.Yaml;
-import dev.glomers.bench.yaml.YamlReader;
+import dev.glomers.bench.support.yaml.Problem;
+import dev.glomers.bench.support.yaml.Yaml;
+import dev.glomers.bench.support.yaml.YamlReader;
 import dev.glomers.runner.experiment.ExperimentReader.ReadResult;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,17 +1,17 @@
 package dev.glomers.runner.experiment;
 
+import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.input.SavedTests;
+import dev.glomers.bench.input.TestDraft;
 import dev.glomers.bench.plan.Origin;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.replay.PreparedTest;
-import dev.glomers.bench.replay.SavedTests;
-import dev.glomers.bench.replay.TestDraft;
-import dev.glomers.bench.yaml.Location;
+import dev.glomers.bench.support.yaml.Location;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.DirectoryName;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.RunManifest.PlannedCell;
 import dev.glomers.runner.archive.RunManifest.PublishedRecord;
-import dev.glomers.runner.text.LookalikeNames;
+import dev.glomers.runner.support.LookalikeNames;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.bench.definition.WorkloadLoader;
+import dev.glomers.bench.input.system.CommandReader;
+import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.system.CommandReader;
-import dev.glomers.bench.text.Nearest;
+import dev.glomers.bench.support.Nearest;
+import dev.glomers.bench.support.yaml.Location;
+import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.Workloads;
-import dev.glomers.bench.yaml.Location;
-import dev.glomers.bench.yaml.Yaml;
 import dev.glomers.program.ProgramArgumentException;
 import dev.glomers.protocol.Programs;
 import dev.glomers.runner.archive.CellStatus;

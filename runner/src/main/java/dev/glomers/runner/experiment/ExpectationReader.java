@@ -1,8 +1,8 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.bench.text.Nearest;
-import dev.glomers.bench.yaml.Key;
-import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.bench.support.Nearest;
+import dev.glomers.bench.support.yaml.Key;
+import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Metric;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.bench.yaml.Problem;
+import dev.glomers.bench.support.yaml.Problem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.bench.system.SystemDescription;
-import dev.glomers.bench.yaml.Problems;
-import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.bench.input.system.SystemDescription;
+import dev.glomers.bench.support.yaml.Problems;
+import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.protocol.Programs;
 import java.nio.file.Path;
 import java.time.Duration;

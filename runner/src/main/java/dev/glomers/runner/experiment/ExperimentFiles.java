@@ -1,9 +1,9 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.bench.text.Nearest;
-import dev.glomers.bench.text.ShellWords;
-import dev.glomers.bench.yaml.Location;
-import dev.glomers.bench.yaml.Problem;
+import dev.glomers.bench.support.Nearest;
+import dev.glomers.bench.support.ShellWords;
+import dev.glomers.bench.support.yaml.Location;
+import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.checkers.history.ForeignEncoding;
 import dev.glomers.checkers.history.TextFile.Unsuitable;
 import dev.glomers.runner.archive.CellDirectory;

@@ -1,7 +1,7 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.bench.yaml.KeyTable;
-import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.bench.support.yaml.KeyTable;
+import dev.glomers.bench.support.yaml.Yaml;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.bench.yaml.Location;
-import dev.glomers.bench.yaml.Problem;
-import dev.glomers.bench.yaml.Problems;
-import dev.glomers.bench.yaml.Yaml;
-import dev.glomers.bench.yaml.YamlReader;
+import dev.glomers.bench.support.yaml.Location;
+import dev.glomers.bench.support.yaml.Problem;
+import dev.glomers.bench.support.yaml.Problems;
+import dev.glomers.bench.support.yaml.Yaml;
+import dev.glomers.bench.support.yaml.YamlReader;
 import dev.glomers.checkers.history.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package dev.glomers.runner.experiment;
 
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.text.Nearest;
-import dev.glomers.bench.yaml.Yaml;
-import dev.glomers.runner.text.LookalikeNames;
+import dev.glomers.bench.support.Nearest;
+import dev.glomers.bench.support.yaml.Yaml;
+import dev.glomers.runner.support.LookalikeNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

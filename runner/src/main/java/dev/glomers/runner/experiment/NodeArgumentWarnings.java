@@ -1,9 +1,9 @@
 package dev.glomers.runner.experiment;
 
+import dev.glomers.bench.input.system.CommandReader;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.system.CommandReader;
-import dev.glomers.bench.text.OptionWords;
-import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.bench.support.OptionWords;
+import dev.glomers.bench.support.yaml.Yaml;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.glomers.runner.experiment;
 
+import dev.glomers.bench.input.NodeChoice;
+import dev.glomers.bench.input.SystemFile;
+import dev.glomers.bench.input.system.CommandReader;
 import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.replay.NodeChoice;
-import dev.glomers.bench.replay.SystemFile;
-import dev.glomers.bench.system.CommandReader;
 import dev.glomers.runner.archive.CellStatus;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.bench.system.CommandReader;
-import dev.glomers.bench.text.ShellWords;
-import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.bench.input.system.CommandReader;
+import dev.glomers.bench.support.ShellWords;
+import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.archive.CellDirectory;
-import dev.glomers.runner.text.LookalikeNames;
-import dev.glomers.runner.unpack.Unpacker;
+import dev.glomers.runner.support.LookalikeNames;
+import dev.glomers.runner.support.Unpacker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.glomers.runner.experiment;
 
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.text.Nearest;
-import dev.glomers.bench.text.OptionWords;
+import dev.glomers.bench.support.Nearest;
+import dev.glomers.bench.support.OptionWords;
 import dev.glomers.checkers.advice.WordTable;
 import dev.glomers.protocol.Programs;
 import dev.glomers.runner.archive.Metric;

@@ -1,20 +1,20 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.bench.compat.DisguisedNodes;
+import dev.glomers.bench.input.InvalidTestException;
+import dev.glomers.bench.input.SavedTests;
+import dev.glomers.bench.input.SystemFile;
+import dev.glomers.bench.input.TestDraft;
+import dev.glomers.bench.input.compat.DisguisedNodes;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Origin;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.regression.RegressionFile;
-import dev.glomers.bench.replay.InvalidTestException;
-import dev.glomers.bench.replay.SavedTests;
-import dev.glomers.bench.replay.SystemFile;
-import dev.glomers.bench.replay.TestDraft;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.scenario.ScenarioException;
+import dev.glomers.bench.session.regression.RegressionFile;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.DirectoryName;
 import dev.glomers.runner.archive.IfReadable;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.bench.system.CommandReader;
+import dev.glomers.bench.input.system.CommandReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

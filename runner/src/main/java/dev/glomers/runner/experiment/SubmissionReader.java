@@ -1,9 +1,9 @@
 package dev.glomers.runner.experiment;
 
+import dev.glomers.bench.input.system.CommandReader;
 import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.system.CommandReader;
-import dev.glomers.bench.text.Nearest;
-import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.bench.support.Nearest;
+import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.protocol.Programs;
 import dev.glomers.runner.experiment.NodeSetup.NodeBuild;
 import dev.glomers.runner.experiment.NodesReader.Submission;

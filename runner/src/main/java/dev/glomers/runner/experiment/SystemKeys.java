@@ -1,14 +1,14 @@
 package dev.glomers.runner.experiment;
 
+import dev.glomers.bench.input.SystemFile;
+import dev.glomers.bench.input.system.SystemDescription;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultScopes;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.replay.SystemFile;
-import dev.glomers.bench.system.SystemDescription;
-import dev.glomers.bench.text.Nearest;
+import dev.glomers.bench.support.Nearest;
+import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.workload.NamedWorkload;
-import dev.glomers.bench.yaml.Yaml;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -1,6 +1,6 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.bench.support.yaml.Yaml;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -18,7 +18,7 @@ import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.ProvenanceLines;
 import dev.glomers.runner.report.format.SafeText;
 import dev.glomers.runner.report.format.StatusMark;
-import dev.glomers.runner.statistics.Spread;
+import dev.glomers.runner.support.statistics.Spread;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.file.Files;

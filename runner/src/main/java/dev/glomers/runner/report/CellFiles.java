@@ -1,6 +1,6 @@
 package dev.glomers.runner.report;
 
-import dev.glomers.bench.store.LogTimes;
+import dev.glomers.bench.support.store.LogTimes;
 import dev.glomers.runner.archive.CellDirectory;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.NodeStorage;

@@ -3,8 +3,8 @@ package dev.glomers.runner.report;
 import static java.util.stream.Collectors.joining;
 
 import dev.glomers.bench.process.program.Launchers;
-import dev.glomers.bench.store.LogTail;
-import dev.glomers.bench.store.Store;
+import dev.glomers.bench.support.store.LogTail;
+import dev.glomers.bench.support.store.Store;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.AtomicFile;
 import dev.glomers.runner.archive.CellDetail;

@@ -8,7 +8,7 @@ import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.format.Markdown;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.StatusMark;
-import dev.glomers.runner.statistics.PassRate;
+import dev.glomers.runner.support.statistics.PassRate;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import dev.glomers.runner.report.analysis.Parameter;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.format.Bound;
 import dev.glomers.runner.report.format.Numbers;
-import dev.glomers.runner.statistics.PassRate;
+import dev.glomers.runner.support.statistics.PassRate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.bench.input.system.SystemInputs;
 import dev.glomers.bench.process.tracer.NodeInputs;
-import dev.glomers.bench.system.SystemInputs;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.NodeSpec;
 import java.util.List;

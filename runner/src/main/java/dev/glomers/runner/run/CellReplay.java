@@ -1,12 +1,12 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.bench.divergence.ComparisonText;
-import dev.glomers.bench.divergence.ReplayComparison;
+import dev.glomers.bench.session.divergence.ComparisonText;
+import dev.glomers.bench.session.divergence.ReplayComparison;
 import dev.glomers.runner.archive.CellRecord.ExpectationResult;
 import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Replay;
-import dev.glomers.runner.results.CellResult;
+import dev.glomers.runner.archive.results.CellResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.glomers.runner.run;
 
 import dev.glomers.bench.explain.Enumeration;
+import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.nemesis.FaultEffects.Missed;
 import dev.glomers.bench.process.load.MachineLoad;
-import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.ArchiveException;
@@ -16,12 +16,12 @@ import dev.glomers.runner.archive.NodeStorage;
 import dev.glomers.runner.archive.PackedStore;
 import dev.glomers.runner.archive.Removal;
 import dev.glomers.runner.archive.RunWriter;
+import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.engine.HarnessOutcome;
+import dev.glomers.runner.engine.store.SecondOpinion;
 import dev.glomers.runner.experiment.Cell;
-import dev.glomers.runner.results.CellResult;
-import dev.glomers.runner.storereader.SecondOpinion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

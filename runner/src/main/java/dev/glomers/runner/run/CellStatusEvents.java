@@ -1,6 +1,6 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.bench.run.TestStatus;
+import dev.glomers.bench.session.output.TestStatus;
 import dev.glomers.runner.experiment.Cell;
 import java.util.function.Consumer;
 

@@ -1,9 +1,9 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.bench.hunt.FaultSeeds;
+import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.replay.FaultSeeds;
-import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;

@@ -3,10 +3,10 @@ package dev.glomers.runner.run;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
 import dev.glomers.runner.experiment.Limit;
-import dev.glomers.runner.results.CellResult;
 import java.util.Optional;
 
 /**

@@ -1,15 +1,15 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.bench.definition.WorkloadLoader;
+import dev.glomers.bench.input.InvalidTestException;
+import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.replay.InvalidTestException;
+import dev.glomers.bench.support.yaml.Location;
+import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.bench.workload.Workloads;
-import dev.glomers.bench.yaml.Location;
-import dev.glomers.bench.yaml.Problem;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSpec;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

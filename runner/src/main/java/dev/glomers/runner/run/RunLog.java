@@ -1,6 +1,6 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.bench.text.ShellWords;
+import dev.glomers.bench.support.ShellWords;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.RunManifest;

@@ -1,8 +1,8 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.bench.divergence.ComparisonText;
-import dev.glomers.bench.divergence.ReplayComparison;
 import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.session.divergence.ComparisonText;
+import dev.glomers.bench.session.divergence.ReplayComparison;
 import dev.glomers.runner.archive.Replay;
 import dev.glomers.runner.engine.HarnessOutcome;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.bench.definition.WorkloadLoader;
+import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.Hunt.TestRecord;
 import dev.glomers.runner.archive.RunManifest.Resumption;
-import dev.glomers.runner.statistics.PassRate;
+import dev.glomers.runner.support.statistics.PassRate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

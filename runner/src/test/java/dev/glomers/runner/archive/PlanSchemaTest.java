@@ -6,8 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
-import dev.glomers.bench.definition.WorkloadLoader;
-import dev.glomers.bench.json.JsonLayout;
+import dev.glomers.bench.input.NodeChoice;
+import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.input.SavedPlan;
+import dev.glomers.bench.input.SavedTests;
+import dev.glomers.bench.input.StoredPlan;
+import dev.glomers.bench.input.SystemFile;
+import dev.glomers.bench.input.TestDraft;
+import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Origin;
 import dev.glomers.bench.plan.Readiness;
@@ -16,14 +22,8 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.image.Container;
 import dev.glomers.bench.process.image.Image;
 import dev.glomers.bench.process.image.Volume;
-import dev.glomers.bench.replay.NodeChoice;
-import dev.glomers.bench.replay.PreparedTest;
-import dev.glomers.bench.replay.SavedPlan;
-import dev.glomers.bench.replay.SavedTests;
-import dev.glomers.bench.replay.StoredPlan;
-import dev.glomers.bench.replay.SystemFile;
-import dev.glomers.bench.replay.TestDraft;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.support.json.JsonLayout;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.wire.Json;
 import java.io.IOException;
@@ -39,7 +39,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** The published schema is that of the records, and fits the plans in stores and the example in the manual. */
 final class PlanSchemaTest {
     private static final Path PUBLISHED =
-            Path.of("../bench/src/main/resources/dev/glomers/bench/replay/plan-" + SavedPlan.SCHEMA + ".schema.json");
+            Path.of("../bench/src/main/resources/dev/glomers/bench/input/plan-" + SavedPlan.SCHEMA + ".schema.json");
 
     private static String generated() {
         ObjectNode schema = Json.object()

@@ -1,6 +1,6 @@
 package dev.glomers.runner.archive;
 
-import dev.glomers.bench.json.Property;
+import dev.glomers.bench.support.json.Property;
 import dev.glomers.wire.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -7,7 +7,7 @@ import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.SampleRuns;
 import dev.glomers.runner.report.ArchiveReport;
 import dev.glomers.runner.report.Reports;
-import dev.glomers.runner.serve.ArchiveServer;
+import dev.glomers.runner.report.serve.ArchiveServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

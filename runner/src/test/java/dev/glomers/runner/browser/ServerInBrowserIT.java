@@ -8,7 +8,7 @@ import dev.glomers.runner.archive.RunWriter;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleRuns;
 import dev.glomers.runner.report.Reports;
-import dev.glomers.runner.serve.ArchiveServer;
+import dev.glomers.runner.report.serve.ArchiveServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

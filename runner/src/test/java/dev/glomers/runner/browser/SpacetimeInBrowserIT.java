@@ -7,7 +7,7 @@ import dev.glomers.bench.cli.Bench;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.PackedStore;
 import dev.glomers.runner.archive.PackedStore.PackedPage;
-import dev.glomers.runner.serve.ArchiveServer;
+import dev.glomers.runner.report.serve.ArchiveServer;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

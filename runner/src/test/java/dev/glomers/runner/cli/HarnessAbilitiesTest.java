@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.glomers.bench.nemesis.Fault;
-import dev.glomers.bench.yaml.Problem;
+import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.runner.cli.machine.EngineChoice;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.ExperimentFiles;

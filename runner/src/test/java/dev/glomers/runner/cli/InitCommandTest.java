@@ -3,7 +3,7 @@ package dev.glomers.runner.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.yaml.Problems;
+import dev.glomers.bench.support.yaml.Problems;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.store.LogTail;
-import dev.glomers.bench.store.LogTimes;
-import dev.glomers.bench.store.TestLog;
+import dev.glomers.bench.support.store.LogTail;
+import dev.glomers.bench.support.store.LogTimes;
+import dev.glomers.bench.support.store.TestLog;
 import dev.glomers.runner.archive.PackedStore;
 import java.io.IOException;
 import java.io.PrintWriter;

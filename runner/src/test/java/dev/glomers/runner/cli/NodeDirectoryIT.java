@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.runner.cli.common.ExitCode;
-import dev.glomers.runner.discovery.NodeFiles;
+import dev.glomers.runner.experiment.discovery.NodeFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

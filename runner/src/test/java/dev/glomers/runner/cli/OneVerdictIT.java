@@ -11,12 +11,12 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.process.tracer.TracerProgram;
-import dev.glomers.bench.replay.SavedTests;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
-import dev.glomers.bench.text.ShellWords;
+import dev.glomers.bench.support.ShellWords;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
@@ -51,7 +51,7 @@ import tools.jackson.databind.JsonNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class OneVerdictIT {
     private static final Path PLAN_SCHEMA =
-            Path.of("../bench/src/main/resources/dev/glomers/bench/replay/plan-2.schema.json");
+            Path.of("../bench/src/main/resources/dev/glomers/bench/input/plan-2.schema.json");
     private static final Pattern COMMAND = Pattern.compile("(?m)\\bcd \\S+ && \\S*glomers .*$");
     private static final Pattern HEADLINE = Pattern.compile("(?m)^[✓✗?] (\\w+)");
     private static final String HTTP_WORKLOAD = """

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.text.WordWrap;
+import dev.glomers.bench.support.WordWrap;
 import dev.glomers.runner.VersionTest;
 import java.io.IOException;
 import java.nio.file.Files;

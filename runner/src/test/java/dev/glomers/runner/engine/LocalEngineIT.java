@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.input.NodeChoice;
+import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.input.TestDraft;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.replay.NodeChoice;
-import dev.glomers.bench.replay.PreparedTest;
-import dev.glomers.bench.replay.TestDraft;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.run.Cells;
 import java.io.IOException;

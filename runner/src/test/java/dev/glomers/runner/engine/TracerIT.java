@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.process.tracer.TracerProgram;
-import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.runner.run.Cells;
 import java.io.IOException;
 import java.nio.file.Files;

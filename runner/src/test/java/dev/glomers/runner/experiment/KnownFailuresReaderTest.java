@@ -3,7 +3,7 @@ package dev.glomers.runner.experiment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.yaml.Problem;
+import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.runner.experiment.Experiment.MemoryRequest;
 import dev.glomers.runner.experiment.KnownFailuresReader.KnownEntry;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.yaml.Problem;
+import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.experiment.ExperimentReader.ReadResult;
 import dev.glomers.runner.experiment.NodeSetup.NodeBuild;

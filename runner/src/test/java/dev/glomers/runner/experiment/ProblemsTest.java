@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.yaml.Problem;
+import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.protocol.Programs;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.experiment.ExperimentReader.ReadResult;

@@ -3,7 +3,7 @@ package dev.glomers.runner.experiment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import dev.glomers.bench.yaml.Problem;
+import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.runner.experiment.ExperimentReader.ReadResult;
 import java.nio.file.Path;
 import java.util.List;

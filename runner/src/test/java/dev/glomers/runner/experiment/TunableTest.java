@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.yaml.Problem;
+import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.runner.experiment.ExperimentReader.ReadResult;
 import java.nio.file.Path;
 import java.util.Collections;

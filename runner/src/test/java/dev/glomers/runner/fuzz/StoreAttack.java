@@ -1,8 +1,8 @@
 package dev.glomers.runner.fuzz;
 
 import dev.glomers.runner.archive.CellWarning;
-import dev.glomers.runner.results.CellResult;
-import dev.glomers.runner.storereader.StoreReader;
+import dev.glomers.runner.archive.results.CellResult;
+import dev.glomers.runner.engine.store.StoreReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.session.EvidenceGap;
-import dev.glomers.bench.shrink.FailureKind;
+import dev.glomers.bench.session.FailureKind;
 import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.AvailabilityChecker;
 import dev.glomers.checkers.Checks;

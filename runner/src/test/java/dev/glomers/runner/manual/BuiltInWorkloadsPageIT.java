@@ -6,12 +6,12 @@ import static dev.glomers.runner.manual.GeneratedSection.table;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.definition.WorkloadLoader;
+import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.recording.Recording;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.Session;
+import dev.glomers.bench.session.recording.Recording;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.wire.Message;
@@ -113,7 +113,7 @@ final class BuiltInWorkloadsPageIT {
                     + Prose.series(Prose.codeSpans(options), "and") + ". ";
         }
         if (WorkloadLoader.isOnlyOurs(name)) {
-            facts += "[" + name + ".yaml](../../bench/src/main/resources/dev/glomers/bench/definition/" + name
+            facts += "[" + name + ".yaml](../../bench/src/main/resources/dev/glomers/bench/input/workload/" + name
                     + ".yaml) defines the workload. ";
         }
         return facts + "The example node " + code(described.text("node")) + " passes:";

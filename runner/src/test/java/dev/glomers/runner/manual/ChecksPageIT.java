@@ -9,7 +9,7 @@ import dev.glomers.bench.check.CheckDefinition;
 import dev.glomers.bench.check.CheckerOption;
 import dev.glomers.bench.check.LibraryChecker;
 import dev.glomers.bench.check.ObjectModel;
-import dev.glomers.bench.definition.WorkloadLoader;
+import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.session.Session;
 import dev.glomers.bench.workload.NamedWorkload;

@@ -6,7 +6,7 @@ import static dev.glomers.runner.manual.GeneratedSection.paragraph;
 import static dev.glomers.runner.manual.GeneratedSection.table;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.commandline.HelpText;
+import dev.glomers.bench.cli.common.HelpText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

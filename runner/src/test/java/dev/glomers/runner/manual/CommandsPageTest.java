@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.bench.check.CheckerOption;
 import dev.glomers.bench.check.LibraryChecker;
 import dev.glomers.bench.cli.Bench;
-import dev.glomers.bench.commandline.HelpText;
+import dev.glomers.bench.cli.common.HelpText;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.runner.cli.Main;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.glomers.runner.manual;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.glomers.bench.definition.WorkloadLoader;
+import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.ExperimentFiles;
 import dev.glomers.runner.experiment.ExperimentReader;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import dev.glomers.bench.yaml.Key;
-import dev.glomers.bench.yaml.KeyTable;
+import dev.glomers.bench.support.yaml.Key;
+import dev.glomers.bench.support.yaml.KeyTable;
 import dev.glomers.wire.Json;
 import java.io.IOException;
 import java.nio.file.Files;

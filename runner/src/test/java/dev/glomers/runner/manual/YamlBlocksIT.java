@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import dev.glomers.bench.yaml.KeyTable;
+import dev.glomers.bench.support.yaml.KeyTable;
 import dev.glomers.runner.experiment.ExperimentKeys;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package dev.glomers.runner.manual;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.glomers.bench.yaml.Problems;
-import dev.glomers.bench.yaml.Yaml;
-import dev.glomers.bench.yaml.YamlReader;
+import dev.glomers.bench.support.yaml.Problems;
+import dev.glomers.bench.support.yaml.Yaml;
+import dev.glomers.bench.support.yaml.YamlReader;
 import dev.glomers.wire.Json;
 import java.util.List;
 import java.util.Optional;

@@ -5,13 +5,13 @@ import static dev.glomers.runner.manual.GeneratedSection.described;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.glomers.bench.client.WorkloadKeys;
-import dev.glomers.bench.compose.ComposeSystem;
+import dev.glomers.bench.input.compose.ComposeSystem;
+import dev.glomers.bench.input.system.ServiceKeys;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.OptionDomain;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.system.ServiceKeys;
-import dev.glomers.bench.yaml.Key;
-import dev.glomers.bench.yaml.KeyTable;
+import dev.glomers.bench.support.yaml.Key;
+import dev.glomers.bench.support.yaml.KeyTable;
 import dev.glomers.runner.experiment.ExperimentKeys;
 import java.io.IOException;
 import java.util.ArrayList;

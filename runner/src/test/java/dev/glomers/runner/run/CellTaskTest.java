@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.replay.FaultSeeds;
+import dev.glomers.bench.hunt.FaultSeeds;
 import dev.glomers.runner.experiment.Cell;
 import java.util.Map;
 import java.util.OptionalLong;

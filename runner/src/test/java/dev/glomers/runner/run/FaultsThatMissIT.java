@@ -16,7 +16,7 @@ import dev.glomers.runner.archive.RunWriter;
 import dev.glomers.runner.engine.HarnessOutcome;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
-import dev.glomers.runner.hunt.HuntRun;
+import dev.glomers.runner.search.hunt.HuntRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

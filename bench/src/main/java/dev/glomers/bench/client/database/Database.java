@@ -2,7 +2,7 @@ package dev.glomers.bench.client.database;
 
 import dev.glomers.bench.client.WorkloadKeys;
 import dev.glomers.bench.client.WorkloadValues;
-import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.bench.support.yaml.Yaml;
 import java.util.List;
 import java.util.Map;
 

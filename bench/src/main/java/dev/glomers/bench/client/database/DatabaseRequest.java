@@ -3,7 +3,7 @@ package dev.glomers.bench.client.database;
 import dev.glomers.bench.client.RequestSource;
 import dev.glomers.bench.client.RequestSpec;
 import dev.glomers.bench.client.template.Template;
-import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.bench.support.yaml.Yaml;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dev.glomers.bench.client.database;
 
-import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.support.Seed;
 import tools.jackson.databind.JsonNode;
 
 /**

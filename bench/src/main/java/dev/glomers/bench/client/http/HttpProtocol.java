@@ -10,7 +10,7 @@ import dev.glomers.bench.client.WorkloadKeys;
 import dev.glomers.bench.client.WorkloadValues;
 import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.client.template.TemplateReader;
-import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.checkers.edn.Keyword;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

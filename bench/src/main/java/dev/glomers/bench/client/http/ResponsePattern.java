@@ -1,6 +1,6 @@
 package dev.glomers.bench.client.http;
 
-import dev.glomers.bench.text.EdnJson;
+import dev.glomers.bench.support.EdnJson;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

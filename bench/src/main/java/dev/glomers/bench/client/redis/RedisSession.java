@@ -5,7 +5,7 @@ import dev.glomers.bench.client.database.Database;
 import dev.glomers.bench.client.database.DatabaseConnection;
 import dev.glomers.bench.client.database.DatabaseSession;
 import dev.glomers.bench.client.database.TextValues;
-import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.support.Seed;
 import dev.glomers.wire.ErrorCode;
 import dev.glomers.wire.Json;
 import java.io.ByteArrayOutputStream;

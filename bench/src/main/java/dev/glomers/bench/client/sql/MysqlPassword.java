@@ -1,7 +1,7 @@
 package dev.glomers.bench.client.sql;
 
 import dev.glomers.bench.client.database.DatabaseConnection;
-import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.support.Seed;
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;

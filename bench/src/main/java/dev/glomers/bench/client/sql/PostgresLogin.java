@@ -2,7 +2,7 @@ package dev.glomers.bench.client.sql;
 
 import dev.glomers.bench.client.database.Database;
 import dev.glomers.bench.client.database.DatabaseConnection;
-import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.support.Seed;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;

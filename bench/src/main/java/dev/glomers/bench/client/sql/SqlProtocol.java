@@ -14,7 +14,7 @@ import dev.glomers.bench.client.database.DatabaseConnection;
 import dev.glomers.bench.client.database.DatabaseRequest;
 import dev.glomers.bench.client.database.DatabaseSession;
 import dev.glomers.bench.client.template.Template;
-import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.wire.Json;
 import java.time.Duration;
 import java.util.Arrays;

@@ -2,7 +2,7 @@ package dev.glomers.bench.client.sql;
 
 import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.client.template.TemplateReader;
-import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.bench.support.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

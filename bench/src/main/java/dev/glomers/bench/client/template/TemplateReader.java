@@ -2,9 +2,9 @@ package dev.glomers.bench.client.template;
 
 import dev.glomers.bench.client.template.Template.Reference;
 import dev.glomers.bench.client.template.ValuePath.Placeholder;
-import dev.glomers.bench.text.EdnJson;
-import dev.glomers.bench.text.Nearest;
-import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.bench.support.EdnJson;
+import dev.glomers.bench.support.Nearest;
+import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.wire.Json;
 import java.util.ArrayList;

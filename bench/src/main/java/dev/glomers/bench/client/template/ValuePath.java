@@ -1,7 +1,7 @@
 package dev.glomers.bench.client.template;
 
 import dev.glomers.bench.sim.QuotedOutput;
-import dev.glomers.bench.text.EdnJson;
+import dev.glomers.bench.support.EdnJson;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.wire.Json;
 import java.nio.charset.StandardCharsets;

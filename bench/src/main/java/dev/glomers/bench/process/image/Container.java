@@ -1,6 +1,6 @@
 package dev.glomers.bench.process.image;
 
-import dev.glomers.bench.json.Key;
+import dev.glomers.bench.support.json.Key;
 import java.util.Comparator;
 import java.util.List;
 

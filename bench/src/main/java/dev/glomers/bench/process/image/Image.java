@@ -1,6 +1,6 @@
 package dev.glomers.bench.process.image;
 
-import dev.glomers.bench.json.Key;
+import dev.glomers.bench.support.json.Key;
 import java.nio.file.Path;
 import java.util.Optional;
 

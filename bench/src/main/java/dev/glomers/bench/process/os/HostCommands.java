@@ -1,6 +1,6 @@
 package dev.glomers.bench.process.os;
 
-import dev.glomers.bench.text.ShellWords;
+import dev.glomers.bench.support.ShellWords;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;

@@ -1,6 +1,6 @@
 package dev.glomers.bench.process.os;
 
-import dev.glomers.bench.store.TemporaryLocation;
+import dev.glomers.bench.support.store.TemporaryLocation;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;

@@ -1,7 +1,7 @@
 package dev.glomers.bench.process.program;
 
 import dev.glomers.bench.process.program.SearchPath.NearNames;
-import dev.glomers.bench.text.ShellWords;
+import dev.glomers.bench.support.ShellWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

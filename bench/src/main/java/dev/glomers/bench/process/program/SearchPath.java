@@ -1,6 +1,6 @@
 package dev.glomers.bench.process.program;
 
-import dev.glomers.bench.text.Nearest;
+import dev.glomers.bench.support.Nearest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.glomers.bench.process.tracer;
 
 import dev.glomers.bench.process.os.TemporaryDirectory;
-import dev.glomers.bench.store.SyscallRecords;
+import dev.glomers.bench.support.store.SyscallRecords;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

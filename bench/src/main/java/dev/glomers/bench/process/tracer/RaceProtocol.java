@@ -1,9 +1,9 @@
 package dev.glomers.bench.process.tracer;
 
-import dev.glomers.bench.races.CodeAddress;
-import dev.glomers.bench.races.Preemption;
-import dev.glomers.bench.races.Site;
-import dev.glomers.bench.races.ThreadReport;
+import dev.glomers.bench.process.races.CodeAddress;
+import dev.glomers.bench.process.races.Preemption;
+import dev.glomers.bench.process.races.Site;
+import dev.glomers.bench.process.races.ThreadReport;
 import java.util.Locale;
 
 /** The lines of the {@link TracerProtocol} about preemptions, which {@code tracer/RACES.md} specifies. */

@@ -1,7 +1,7 @@
 package dev.glomers.bench.process.tracer;
 
 import dev.glomers.bench.process.program.NodeCommand;
-import dev.glomers.bench.races.Preemption;
+import dev.glomers.bench.process.races.Preemption;
 import dev.glomers.bench.sim.Segment;
 
 /**

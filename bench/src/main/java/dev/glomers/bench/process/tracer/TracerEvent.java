@@ -1,6 +1,6 @@
 package dev.glomers.bench.process.tracer;
 
-import dev.glomers.bench.races.ThreadReport;
+import dev.glomers.bench.process.races.ThreadReport;
 import dev.glomers.bench.sim.Segment;
 
 /**

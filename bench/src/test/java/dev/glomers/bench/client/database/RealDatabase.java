@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.glomers.bench.client.JsonEdn;
 import dev.glomers.bench.client.Reply;
 import dev.glomers.bench.client.database.Requests.Request;
-import dev.glomers.bench.text.EdnJson;
+import dev.glomers.bench.support.EdnJson;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.wire.Json;
 import java.io.BufferedReader;

@@ -5,7 +5,7 @@ import dev.glomers.runner.archive.Baselines;
 import dev.glomers.runner.cli.common.ArchiveCommand;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.Terminal;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.nio.file.Path;
 import java.util.SortedMap;
 import picocli.CommandLine.Command;

@@ -1,6 +1,6 @@
 package dev.glomers.runner.cli.archive;
 
-import dev.glomers.bench.text.Nearest;
+import dev.glomers.bench.support.Nearest;
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.AtomicFile;
@@ -12,12 +12,12 @@ import dev.glomers.runner.cli.common.ArchiveOption;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
-import dev.glomers.runner.compare.ComparisonReport;
-import dev.glomers.runner.compare.ComparisonReport.Format;
-import dev.glomers.runner.compare.FidelityReport;
-import dev.glomers.runner.compare.Judgement;
-import dev.glomers.runner.compare.MoreSeeds;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.report.compare.ComparisonReport;
+import dev.glomers.runner.report.compare.ComparisonReport.Format;
+import dev.glomers.runner.report.compare.FidelityReport;
+import dev.glomers.runner.report.compare.Judgement;
+import dev.glomers.runner.report.compare.MoreSeeds;
+import dev.glomers.runner.support.UserError;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

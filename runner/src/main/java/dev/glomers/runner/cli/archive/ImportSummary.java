@@ -1,8 +1,8 @@
 package dev.glomers.runner.cli.archive;
 
 import static dev.glomers.runner.cli.summary.SummaryTable.NOTHING;
-import static dev.glomers.runner.text.TextTable.figure;
-import static dev.glomers.runner.text.TextTable.text;
+import static dev.glomers.runner.support.TextTable.figure;
+import static dev.glomers.runner.support.TextTable.text;
 
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.runner.archive.CellGroup;
@@ -14,7 +14,7 @@ import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.summary.Summary;
 import dev.glomers.runner.cli.summary.SummaryTable;
 import dev.glomers.runner.report.ArchiveReport;
-import dev.glomers.runner.text.TextTable.Column;
+import dev.glomers.runner.support.TextTable.Column;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

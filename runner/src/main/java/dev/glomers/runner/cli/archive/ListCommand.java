@@ -1,7 +1,7 @@
 package dev.glomers.runner.cli.archive;
 
-import static dev.glomers.runner.text.TextTable.figure;
-import static dev.glomers.runner.text.TextTable.text;
+import static dev.glomers.runner.support.TextTable.figure;
+import static dev.glomers.runner.support.TextTable.text;
 
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellStatus;
@@ -18,7 +18,7 @@ import dev.glomers.runner.cli.common.FormatOption;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.report.analysis.RunSteps;
 import dev.glomers.runner.report.format.ProvenanceLines;
-import dev.glomers.runner.text.TextTable;
+import dev.glomers.runner.support.TextTable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

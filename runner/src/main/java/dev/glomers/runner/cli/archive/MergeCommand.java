@@ -11,7 +11,7 @@ import dev.glomers.runner.cli.summary.HuntSummary;
 import dev.glomers.runner.cli.summary.Summary;
 import dev.glomers.runner.report.Reports;
 import dev.glomers.runner.report.hunt.HuntReport;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

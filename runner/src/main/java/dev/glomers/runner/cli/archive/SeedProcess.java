@@ -11,7 +11,7 @@ import dev.glomers.runner.cli.common.ExtensionFlags;
 import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.cli.common.ShutdownGuard;
 import dev.glomers.runner.cli.common.Terminal;
-import dev.glomers.runner.compare.MoreSeeds;
+import dev.glomers.runner.report.compare.MoreSeeds;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -2,8 +2,8 @@ package dev.glomers.runner.cli.archive;
 
 import dev.glomers.runner.cli.common.ArchiveCommand;
 import dev.glomers.runner.cli.common.ExitCode;
-import dev.glomers.runner.serve.ArchiveServer;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.report.serve.ArchiveServer;
+import dev.glomers.runner.support.UserError;
 import java.io.IOException;
 import java.net.BindException;
 import java.util.concurrent.CountDownLatch;

@@ -1,6 +1,6 @@
 package dev.glomers.runner.cli.archive;
 
-import dev.glomers.bench.text.ShellWords;
+import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.Hunt;
 import dev.glomers.runner.archive.Run;

@@ -2,7 +2,7 @@ package dev.glomers.runner.cli.common;
 
 import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.run.RunEvent;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.nio.file.Path;
 import picocli.CommandLine.Mixin;
 

@@ -3,7 +3,7 @@ package dev.glomers.runner.cli.common;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.report.ArchiveReport;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;

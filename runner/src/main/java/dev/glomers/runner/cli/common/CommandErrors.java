@@ -1,10 +1,10 @@
 package dev.glomers.runner.cli.common;
 
+import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.process.tracer.Handover;
-import dev.glomers.bench.replay.InvalidTestException;
 import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.runner.archive.ArchiveException;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 

@@ -1,6 +1,6 @@
 package dev.glomers.runner.cli.common;
 
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;

@@ -1,12 +1,12 @@
 package dev.glomers.runner.cli.common;
 
-import dev.glomers.bench.commandline.Version;
+import dev.glomers.bench.cli.common.Version;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.process.program.SearchPath;
+import dev.glomers.runner.engine.image.Checkout;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.ExperimentFiles;
 import dev.glomers.runner.experiment.NodeSpec;
-import dev.glomers.runner.image.Checkout;
 import dev.glomers.runner.run.InputFiles;
 import java.io.File;
 import java.nio.file.Files;

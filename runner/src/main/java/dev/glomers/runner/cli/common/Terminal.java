@@ -1,7 +1,7 @@
 package dev.glomers.runner.cli.common;
 
-import dev.glomers.bench.text.ShellWords;
-import dev.glomers.bench.text.WordWrap;
+import dev.glomers.bench.support.ShellWords;
+import dev.glomers.bench.support.WordWrap;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.ControlCharacters;
 import dev.glomers.checkers.advice.Cut;

@@ -1,10 +1,10 @@
 package dev.glomers.runner.cli.debug;
 
-import dev.glomers.bench.debug.DebugException;
-import dev.glomers.bench.debug.Guest;
-import dev.glomers.bench.debug.Investigation;
-import dev.glomers.bench.debug.Moments;
-import dev.glomers.bench.debug.gdb.Debuggers;
+import dev.glomers.bench.session.debug.DebugException;
+import dev.glomers.bench.session.debug.Guest;
+import dev.glomers.bench.session.debug.Investigation;
+import dev.glomers.bench.session.debug.Moments;
+import dev.glomers.bench.session.debug.gdb.Debuggers;
 import dev.glomers.runner.cli.common.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;

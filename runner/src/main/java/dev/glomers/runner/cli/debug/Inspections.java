@@ -1,12 +1,12 @@
 package dev.glomers.runner.cli.debug;
 
-import dev.glomers.bench.debug.DebugException;
-import dev.glomers.bench.debug.Investigation;
-import dev.glomers.bench.debug.Moments;
+import dev.glomers.bench.explain.stacks.Stacks;
 import dev.glomers.bench.process.inspection.StoppedProcess;
 import dev.glomers.bench.process.tracer.TracedNode;
+import dev.glomers.bench.session.debug.DebugException;
+import dev.glomers.bench.session.debug.Investigation;
+import dev.glomers.bench.session.debug.Moments;
 import dev.glomers.bench.sim.TestNode;
-import dev.glomers.bench.stacks.Stacks;
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.runner.cli.common.Terminal;
 import java.io.IOException;

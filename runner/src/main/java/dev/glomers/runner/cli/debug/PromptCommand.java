@@ -1,7 +1,7 @@
 package dev.glomers.runner.cli.debug;
 
-import dev.glomers.bench.debug.DebugException;
-import dev.glomers.bench.text.ShellWords;
+import dev.glomers.bench.session.debug.DebugException;
+import dev.glomers.bench.support.ShellWords;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

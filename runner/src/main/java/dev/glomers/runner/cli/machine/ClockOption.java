@@ -8,7 +8,7 @@ import dev.glomers.runner.engine.EmbeddedEngine;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.engine.Tracer;
 import dev.glomers.runner.experiment.Cell;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package dev.glomers.runner.cli.machine;
 
-import dev.glomers.bench.commandline.Version;
-import dev.glomers.bench.definition.WorkloadLoader;
+import dev.glomers.bench.cli.common.Version;
+import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.process.program.ProgramFile;
 import dev.glomers.bench.process.tracer.Handover;
 import dev.glomers.bench.process.tracer.LinuxContainer;
 import dev.glomers.bench.process.tracer.NodeInputs;
 import dev.glomers.bench.process.tracer.TracerProgram;
-import dev.glomers.bench.run.StoreDetail;
+import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.cli.common.Amounts;
 import dev.glomers.runner.cli.common.GlomersCommand;
@@ -27,7 +27,7 @@ import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.run.CellInputs;
 import dev.glomers.runner.run.Preflight;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.glomers.runner.cli.machine;
 
-import static dev.glomers.runner.text.TextTable.figure;
-import static dev.glomers.runner.text.TextTable.text;
+import static dev.glomers.runner.support.TextTable.figure;
+import static dev.glomers.runner.support.TextTable.text;
 
 import dev.glomers.runner.cli.common.Amounts;
 import dev.glomers.runner.cli.common.ExitCode;
@@ -11,9 +11,9 @@ import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.engine.Docker;
 import dev.glomers.runner.engine.GlomersImage;
 import dev.glomers.runner.engine.NodeJarImage;
-import dev.glomers.runner.image.Checkout;
-import dev.glomers.runner.text.TextTable;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.engine.image.Checkout;
+import dev.glomers.runner.support.TextTable;
+import dev.glomers.runner.support.UserError;
 import java.util.List;
 import java.util.SortedMap;
 import picocli.CommandLine.Command;

@@ -1,11 +1,11 @@
 package dev.glomers.runner.cli.machine;
 
-import dev.glomers.bench.commandline.Version;
-import dev.glomers.bench.text.ShellWords;
+import dev.glomers.bench.cli.common.Version;
+import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.cli.common.Home;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.glomers.runner.cli.machine;
 
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.cli.common.Home;
-import dev.glomers.runner.image.MaelstromRelease;
+import dev.glomers.runner.engine.image.MaelstromRelease;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

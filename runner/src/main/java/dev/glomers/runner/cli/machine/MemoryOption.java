@@ -3,7 +3,7 @@ package dev.glomers.runner.cli.machine;
 import dev.glomers.runner.engine.MemoryLimits;
 import dev.glomers.runner.experiment.Experiment.MemoryRequest;
 import dev.glomers.runner.experiment.Mebibytes;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -1,9 +1,7 @@
 package dev.glomers.runner.cli.run;
 
-import dev.glomers.bench.text.Nearest;
+import dev.glomers.bench.support.Nearest;
 import dev.glomers.runner.archive.Metric;
-import dev.glomers.runner.bisect.Bisection;
-import dev.glomers.runner.bisect.Revisions;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.ShutdownGuard;
 import dev.glomers.runner.cli.machine.EngineChoice;
@@ -17,7 +15,9 @@ import dev.glomers.runner.experiment.NodeInGit;
 import dev.glomers.runner.run.CellTask;
 import dev.glomers.runner.run.TestPool;
 import dev.glomers.runner.run.Timing;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.search.bisect.Bisection;
+import dev.glomers.runner.search.bisect.Revisions;
+import dev.glomers.runner.support.UserError;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,19 +1,19 @@
 package dev.glomers.runner.cli.run;
 
 import dev.glomers.bench.process.program.Launchers;
-import dev.glomers.bench.text.ShellWords;
+import dev.glomers.bench.support.ShellWords;
 import dev.glomers.checkers.advice.Plural;
-import dev.glomers.runner.bisect.BisectProgress;
-import dev.glomers.runner.bisect.Bisection;
-import dev.glomers.runner.bisect.FailureRate;
-import dev.glomers.runner.bisect.RevisionTests.Result;
-import dev.glomers.runner.bisect.Revisions;
-import dev.glomers.runner.bisect.Suspects.Commit;
 import dev.glomers.runner.cli.common.BarLine;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
 import dev.glomers.runner.run.Timing;
+import dev.glomers.runner.search.bisect.BisectProgress;
+import dev.glomers.runner.search.bisect.Bisection;
+import dev.glomers.runner.search.bisect.FailureRate;
+import dev.glomers.runner.search.bisect.RevisionTests.Result;
+import dev.glomers.runner.search.bisect.Revisions;
+import dev.glomers.runner.search.bisect.Suspects.Commit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

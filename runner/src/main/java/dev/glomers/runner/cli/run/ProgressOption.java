@@ -1,6 +1,6 @@
 package dev.glomers.runner.cli.run;
 
-import dev.glomers.bench.text.ShellWords;
+import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.cli.common.ArchiveAsJson;
 import dev.glomers.runner.cli.common.FormatOption;
 import dev.glomers.runner.cli.common.Terminal;

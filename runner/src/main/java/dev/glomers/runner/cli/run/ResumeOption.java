@@ -2,7 +2,7 @@ package dev.glomers.runner.cli.run;
 
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -22,7 +22,7 @@ import dev.glomers.runner.run.CellTask;
 import dev.glomers.runner.run.ExperimentRun;
 import dev.glomers.runner.run.RunOptions;
 import dev.glomers.runner.run.ScratchDirectory;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -1,7 +1,7 @@
 package dev.glomers.runner.cli.run;
 
 import dev.glomers.runner.run.RunOptions;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

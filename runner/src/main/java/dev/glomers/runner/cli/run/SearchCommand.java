@@ -1,13 +1,13 @@
 package dev.glomers.runner.cli.run;
 
-import dev.glomers.bench.run.StoreDetail;
+import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.runner.cli.common.ArchiveCommand;
 import dev.glomers.runner.cli.machine.EngineChoice;
 import dev.glomers.runner.cli.selection.CellSelection;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
 import dev.glomers.runner.cli.selection.NodeOption;
 import dev.glomers.runner.experiment.Experiment;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;

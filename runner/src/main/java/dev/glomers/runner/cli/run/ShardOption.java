@@ -7,7 +7,7 @@ import dev.glomers.runner.cli.machine.EngineChoice;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.run.Timing;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -1,7 +1,7 @@
 package dev.glomers.runner.cli.run;
 
-import static dev.glomers.runner.text.TextTable.figure;
-import static dev.glomers.runner.text.TextTable.text;
+import static dev.glomers.runner.support.TextTable.figure;
+import static dev.glomers.runner.support.TextTable.text;
 
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.runner.archive.Archive;
@@ -28,9 +28,9 @@ import dev.glomers.runner.run.ExperimentRun;
 import dev.glomers.runner.run.RunEvent.CellEnded;
 import dev.glomers.runner.run.RunOptions;
 import dev.glomers.runner.run.TestPool;
-import dev.glomers.runner.text.TextTable;
-import dev.glomers.runner.text.UserError;
-import dev.glomers.runner.tune.Tuning;
+import dev.glomers.runner.search.tune.Tuning;
+import dev.glomers.runner.support.TextTable;
+import dev.glomers.runner.support.UserError;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;

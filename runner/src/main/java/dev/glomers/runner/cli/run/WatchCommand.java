@@ -1,7 +1,7 @@
 package dev.glomers.runner.cli.run;
 
 import dev.glomers.bench.process.image.Images;
-import dev.glomers.bench.run.StoreDetail;
+import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.cli.common.ArchiveCommand;
 import dev.glomers.runner.cli.common.ExitCode;

@@ -15,7 +15,7 @@ import dev.glomers.runner.run.NodeBuilds.WatchedBuild;
 import dev.glomers.runner.run.RunEvent.CellEnded;
 import dev.glomers.runner.run.RunOptions;
 import dev.glomers.runner.run.SourceFiles;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Comparator;

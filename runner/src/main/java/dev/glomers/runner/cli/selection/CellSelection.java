@@ -1,11 +1,11 @@
 package dev.glomers.runner.cli.selection;
 
-import dev.glomers.bench.text.Nearest;
+import dev.glomers.bench.support.Nearest;
 import dev.glomers.runner.archive.RunManifest.PlannedCell;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.FurtherRepeats;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,10 +1,10 @@
 package dev.glomers.runner.cli.selection;
 
 import dev.glomers.bench.process.program.Launchers;
-import dev.glomers.bench.run.StoreDetail;
-import dev.glomers.bench.text.ShellWords;
-import dev.glomers.bench.text.WordWrap;
-import dev.glomers.bench.yaml.Problem;
+import dev.glomers.bench.session.output.StoreDetail;
+import dev.glomers.bench.support.ShellWords;
+import dev.glomers.bench.support.WordWrap;
+import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.cli.common.Terminal;
@@ -17,7 +17,7 @@ import dev.glomers.runner.experiment.ExperimentReader;
 import dev.glomers.runner.experiment.OwnNodes;
 import dev.glomers.runner.experiment.WeakWorkloads;
 import dev.glomers.runner.run.Timing;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

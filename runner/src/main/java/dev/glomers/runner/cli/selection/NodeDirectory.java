@@ -1,16 +1,16 @@
 package dev.glomers.runner.cli.selection;
 
 import dev.glomers.bench.process.os.DryRun;
-import dev.glomers.bench.text.ShellWords;
+import dev.glomers.bench.support.ShellWords;
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.runner.cli.common.Terminal;
-import dev.glomers.runner.discovery.Assignment;
-import dev.glomers.runner.discovery.Challenge;
-import dev.glomers.runner.discovery.NodeFiles;
-import dev.glomers.runner.discovery.Probes;
 import dev.glomers.runner.experiment.Cell;
-import dev.glomers.runner.text.DisplayWidth;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.experiment.discovery.Assignment;
+import dev.glomers.runner.experiment.discovery.Challenge;
+import dev.glomers.runner.experiment.discovery.NodeFiles;
+import dev.glomers.runner.experiment.discovery.Probes;
+import dev.glomers.runner.support.DisplayWidth;
+import dev.glomers.runner.support.UserError;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

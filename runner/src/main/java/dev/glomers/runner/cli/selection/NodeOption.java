@@ -2,13 +2,13 @@ package dev.glomers.runner.cli.selection;
 
 import dev.glomers.bench.process.program.ProgramFile;
 import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.text.ShellWords;
-import dev.glomers.runner.discovery.Challenge;
-import dev.glomers.runner.discovery.Probes;
+import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.OwnNodes;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.experiment.discovery.Challenge;
+import dev.glomers.runner.experiment.discovery.Probes;
+import dev.glomers.runner.support.UserError;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

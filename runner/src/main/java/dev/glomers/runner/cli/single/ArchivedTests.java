@@ -1,6 +1,6 @@
 package dev.glomers.runner.cli.single;
 
-import dev.glomers.bench.text.ShellWords;
+import dev.glomers.bench.support.ShellWords;
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.runner.archive.Archive;
@@ -12,7 +12,7 @@ import dev.glomers.runner.cli.selection.CellSelection;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
 import dev.glomers.runner.experiment.ExperimentFiles;
 import dev.glomers.runner.experiment.RegressionExperiment;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.glomers.runner.cli.single;
 
+import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.replay.PreparedTest;
-import dev.glomers.bench.run.StoreDetail;
+import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.cli.machine.ClockOption;
@@ -15,7 +15,7 @@ import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.experiment.OwnNodes;
 import dev.glomers.runner.run.CellTask;
 import dev.glomers.runner.run.NodeBuilds;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;

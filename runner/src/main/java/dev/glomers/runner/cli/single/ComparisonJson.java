@@ -1,11 +1,11 @@
 package dev.glomers.runner.cli.single;
 
-import dev.glomers.bench.divergence.CallDifference;
-import dev.glomers.bench.divergence.ComparisonText;
-import dev.glomers.bench.divergence.HistoryDifference;
-import dev.glomers.bench.divergence.RecordedCall;
-import dev.glomers.bench.divergence.ReplayComparison;
-import dev.glomers.bench.divergence.SyscallDivergence;
+import dev.glomers.bench.session.divergence.CallDifference;
+import dev.glomers.bench.session.divergence.ComparisonText;
+import dev.glomers.bench.session.divergence.HistoryDifference;
+import dev.glomers.bench.session.divergence.RecordedCall;
+import dev.glomers.bench.session.divergence.ReplayComparison;
+import dev.glomers.bench.session.divergence.SyscallDivergence;
 import dev.glomers.wire.Json;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.glomers.runner.cli.single;
 
-import dev.glomers.bench.divergence.ComparisonText;
-import dev.glomers.bench.divergence.ReplayComparison;
-import dev.glomers.bench.replay.PreparedTest;
-import dev.glomers.bench.store.SyscallRecords;
+import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.session.divergence.ComparisonText;
+import dev.glomers.bench.session.divergence.ReplayComparison;
+import dev.glomers.bench.support.store.SyscallRecords;
 import dev.glomers.checkers.Validity;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;

@@ -1,16 +1,16 @@
 package dev.glomers.runner.cli.single;
 
-import dev.glomers.bench.debug.DebugException;
-import dev.glomers.bench.debug.Investigation;
-import dev.glomers.bench.debug.Moments;
-import dev.glomers.bench.debug.Reference;
-import dev.glomers.bench.divergence.HistoryDifference;
 import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.session.debug.DebugException;
+import dev.glomers.bench.session.debug.Investigation;
+import dev.glomers.bench.session.debug.Moments;
+import dev.glomers.bench.session.debug.Reference;
+import dev.glomers.bench.session.divergence.HistoryDifference;
 import dev.glomers.checkers.picture.Finding;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.debug.DebugPrompt;
 import dev.glomers.runner.cli.debug.PromptCommand;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.glomers.runner.cli.single;
 
-import dev.glomers.bench.run.TestStatus;
+import dev.glomers.bench.session.output.TestStatus;
 import dev.glomers.runner.cli.common.BarLine;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.run.Timing;

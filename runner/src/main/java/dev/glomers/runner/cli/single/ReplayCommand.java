@@ -1,15 +1,15 @@
 package dev.glomers.runner.cli.single;
 
-import dev.glomers.bench.commandline.OrdersSummary;
-import dev.glomers.bench.commandline.SearchFlags;
-import dev.glomers.bench.orders.Orders;
+import dev.glomers.bench.cli.common.OrdersSummary;
+import dev.glomers.bench.cli.common.SearchFlags;
+import dev.glomers.bench.hunt.orders.Orders;
 import dev.glomers.bench.process.SearchBudget;
-import dev.glomers.bench.text.TimeWithUnit;
+import dev.glomers.bench.support.TimeWithUnit;
 import dev.glomers.checkers.Validity;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.report.command.FailureHints;
 import dev.glomers.runner.run.Timing;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

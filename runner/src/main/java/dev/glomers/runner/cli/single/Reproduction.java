@@ -1,8 +1,8 @@
 package dev.glomers.runner.cli.single;
 
-import dev.glomers.bench.divergence.HistoryDifference;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.run.FinishedTest;
+import dev.glomers.bench.session.divergence.HistoryDifference;
+import dev.glomers.bench.session.output.FinishedTest;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.stored.AnomalyKinds;

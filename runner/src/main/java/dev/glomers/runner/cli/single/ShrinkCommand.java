@@ -1,19 +1,19 @@
 package dev.glomers.runner.cli.single;
 
-import dev.glomers.bench.commandline.ShrinkFlags;
-import dev.glomers.bench.commandline.ShrinkSummary;
+import dev.glomers.bench.cli.common.ShrinkFlags;
+import dev.glomers.bench.cli.common.ShrinkSummary;
+import dev.glomers.bench.hunt.shrink.ShrinkOptions;
+import dev.glomers.bench.hunt.shrink.ShrinkResult;
+import dev.glomers.bench.hunt.shrink.Shrinker;
 import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.session.FailureKind;
 import dev.glomers.bench.session.TestResult;
-import dev.glomers.bench.shrink.FailureKind;
-import dev.glomers.bench.shrink.ShrinkOptions;
-import dev.glomers.bench.shrink.ShrinkResult;
-import dev.glomers.bench.shrink.Shrinker;
+import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.FormatOption;
 import dev.glomers.runner.cli.common.Terminal.Style;
 import dev.glomers.runner.experiment.Expectation;
 import dev.glomers.runner.report.command.FailureHints;
-import dev.glomers.runner.results.CellResult;
 import dev.glomers.runner.run.Grading;
 import dev.glomers.wire.Json;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.glomers.runner.cli.single;
 
-import dev.glomers.bench.commandline.ShrinkSummary;
-import dev.glomers.bench.shrink.FailureKind;
-import dev.glomers.bench.shrink.ScenarioRun;
-import dev.glomers.bench.shrink.ShrinkListener;
+import dev.glomers.bench.cli.common.ShrinkSummary;
+import dev.glomers.bench.hunt.shrink.ScenarioRun;
+import dev.glomers.bench.hunt.shrink.ShrinkListener;
+import dev.glomers.bench.session.FailureKind;
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.runner.cli.common.BarLine;
 import dev.glomers.runner.cli.common.Terminal;

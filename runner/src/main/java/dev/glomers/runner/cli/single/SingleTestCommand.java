@@ -1,6 +1,9 @@
 package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.check.MemoryErrors;
+import dev.glomers.bench.input.InvalidTestException;
+import dev.glomers.bench.input.OptionFlags;
+import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestOption;
@@ -8,9 +11,6 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.TestThreads;
 import dev.glomers.bench.process.tracer.LinuxContainer;
 import dev.glomers.bench.process.tracer.TracerFailure;
-import dev.glomers.bench.replay.InvalidTestException;
-import dev.glomers.bench.replay.OptionFlags;
-import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.runner.cli.common.ArchiveCommand;
 import dev.glomers.runner.cli.common.ExitCode;
@@ -18,7 +18,7 @@ import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.cli.common.ShutdownGuard;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.run.NodeBuilds;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;

@@ -1,16 +1,16 @@
 package dev.glomers.runner.cli.single;
 
+import dev.glomers.bench.input.NodeChoice;
+import dev.glomers.bench.input.TestDraft;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.replay.NodeChoice;
-import dev.glomers.bench.replay.TestDraft;
-import dev.glomers.bench.text.Nearest;
-import dev.glomers.bench.text.ShellWords;
+import dev.glomers.bench.support.Nearest;
+import dev.glomers.bench.support.ShellWords;
 import dev.glomers.protocol.Programs;
 import dev.glomers.runner.cli.machine.ClockOption;
 import dev.glomers.runner.cli.selection.CellSelection;
 import dev.glomers.runner.cli.selection.NodeOption;
 import dev.glomers.runner.experiment.OwnNodes;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

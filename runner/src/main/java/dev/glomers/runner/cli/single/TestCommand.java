@@ -1,9 +1,9 @@
 package dev.glomers.runner.cli.single;
 
+import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.replay.PreparedTest;
 import dev.glomers.runner.cli.common.ExitCode;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

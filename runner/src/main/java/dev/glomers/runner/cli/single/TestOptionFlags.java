@@ -1,8 +1,8 @@
 package dev.glomers.runner.cli.single;
 
+import dev.glomers.bench.input.OptionFlags;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.replay.OptionFlags;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;

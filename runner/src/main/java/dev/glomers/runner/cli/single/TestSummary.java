@@ -1,11 +1,11 @@
 package dev.glomers.runner.cli.single;
 
-import dev.glomers.bench.basis.BasisText;
-import dev.glomers.bench.run.FinishedTest;
-import dev.glomers.bench.run.TestProgress;
+import dev.glomers.bench.check.evidence.BasisText;
+import dev.glomers.bench.session.FailureKind;
 import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.TestResult;
-import dev.glomers.bench.shrink.FailureKind;
+import dev.glomers.bench.session.output.FinishedTest;
+import dev.glomers.bench.session.output.TestProgress;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.advice.Advice;

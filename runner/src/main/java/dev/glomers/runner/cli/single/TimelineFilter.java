@@ -1,9 +1,9 @@
 package dev.glomers.runner.cli.single;
 
-import dev.glomers.bench.text.Nearest;
-import dev.glomers.runner.storereader.TimelineEntry;
-import dev.glomers.runner.storereader.TimelineEntry.Kind;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.bench.support.Nearest;
+import dev.glomers.runner.engine.store.TimelineEntry;
+import dev.glomers.runner.engine.store.TimelineEntry.Kind;
+import dev.glomers.runner.support.UserError;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -1,9 +1,9 @@
 package dev.glomers.runner.cli.single;
 
-import dev.glomers.bench.judgement.CheckReport;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.session.TestResult;
-import dev.glomers.bench.text.EdnJson;
+import dev.glomers.bench.session.offline.CheckReport;
+import dev.glomers.bench.support.EdnJson;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.advice.ControlCharacters;
 import dev.glomers.checkers.advice.Warning;

@@ -1,6 +1,6 @@
 package dev.glomers.runner.cli.single;
 
-import dev.glomers.bench.commandline.Screen;
+import dev.glomers.bench.cli.common.Screen;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.advice.Plural;

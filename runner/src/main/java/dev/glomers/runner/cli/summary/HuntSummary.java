@@ -1,7 +1,7 @@
 package dev.glomers.runner.cli.summary;
 
-import static dev.glomers.runner.text.TextTable.figure;
-import static dev.glomers.runner.text.TextTable.text;
+import static dev.glomers.runner.support.TextTable.figure;
+import static dev.glomers.runner.support.TextTable.text;
 
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.runner.archive.BehaviourCurve;
@@ -16,7 +16,7 @@ import dev.glomers.runner.cli.common.Terminal.Style;
 import dev.glomers.runner.report.command.FailureHints;
 import dev.glomers.runner.report.command.TestHints;
 import dev.glomers.runner.run.Timing;
-import dev.glomers.runner.text.TextTable;
+import dev.glomers.runner.support.TextTable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

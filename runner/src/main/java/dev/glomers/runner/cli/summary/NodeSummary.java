@@ -1,9 +1,9 @@
 package dev.glomers.runner.cli.summary;
 
-import static dev.glomers.runner.text.TextTable.figure;
-import static dev.glomers.runner.text.TextTable.text;
+import static dev.glomers.runner.support.TextTable.figure;
+import static dev.glomers.runner.support.TextTable.text;
 
-import dev.glomers.bench.text.WordWrap;
+import dev.glomers.bench.support.WordWrap;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
@@ -11,9 +11,9 @@ import dev.glomers.runner.report.ChallengeResult;
 import dev.glomers.runner.report.NodeTable;
 import dev.glomers.runner.report.Reports;
 import dev.glomers.runner.report.format.StatusMark;
-import dev.glomers.runner.statistics.PassRate;
-import dev.glomers.runner.text.DisplayWidth;
-import dev.glomers.runner.text.TextTable;
+import dev.glomers.runner.support.DisplayWidth;
+import dev.glomers.runner.support.TextTable;
+import dev.glomers.runner.support.statistics.PassRate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

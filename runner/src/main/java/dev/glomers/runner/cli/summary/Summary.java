@@ -1,13 +1,13 @@
 package dev.glomers.runner.cli.summary;
 
 import static dev.glomers.runner.cli.summary.SummaryTable.NOTHING;
-import static dev.glomers.runner.text.TextTable.figure;
-import static dev.glomers.runner.text.TextTable.text;
+import static dev.glomers.runner.support.TextTable.figure;
+import static dev.glomers.runner.support.TextTable.text;
 
-import dev.glomers.bench.basis.BasisText;
-import dev.glomers.bench.basis.VerdictBasis;
 import dev.glomers.bench.check.StoredSpacetime;
-import dev.glomers.bench.divergence.ComparisonText;
+import dev.glomers.bench.check.evidence.BasisText;
+import dev.glomers.bench.check.evidence.VerdictBasis;
+import dev.glomers.bench.session.divergence.ComparisonText;
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.checkers.advice.Rounding;
 import dev.glomers.runner.archive.Archive;
@@ -34,9 +34,9 @@ import dev.glomers.runner.report.command.FailureHints;
 import dev.glomers.runner.report.command.RerunCommands;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.run.Timing;
-import dev.glomers.runner.statistics.PassRate;
-import dev.glomers.runner.text.TextTable.Column;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.TextTable.Column;
+import dev.glomers.runner.support.UserError;
+import dev.glomers.runner.support.statistics.PassRate;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.glomers.runner.cli.summary;
 
-import static dev.glomers.runner.text.TextTable.text;
+import static dev.glomers.runner.support.TextTable.text;
 
 import dev.glomers.runner.cli.common.Terminal;
-import dev.glomers.runner.text.DisplayWidth;
-import dev.glomers.runner.text.TextTable;
-import dev.glomers.runner.text.TextTable.Column;
+import dev.glomers.runner.support.DisplayWidth;
+import dev.glomers.runner.support.TextTable;
+import dev.glomers.runner.support.TextTable.Column;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

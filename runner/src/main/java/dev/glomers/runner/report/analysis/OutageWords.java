@@ -2,8 +2,8 @@ package dev.glomers.runner.report.analysis;
 
 import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.runner.archive.Metric;
-import dev.glomers.runner.effects.Change;
-import dev.glomers.runner.effects.Outages;
+import dev.glomers.runner.report.effects.Change;
+import dev.glomers.runner.report.effects.Outages;
 import java.util.Optional;
 
 /**

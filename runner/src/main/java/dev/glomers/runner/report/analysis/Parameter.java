@@ -2,7 +2,7 @@ package dev.glomers.runner.report.analysis;
 
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
-import dev.glomers.runner.effects.Condition;
+import dev.glomers.runner.report.effects.Condition;
 import dev.glomers.runner.report.format.Numbers;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.StatusMark;
-import dev.glomers.runner.statistics.PassRate;
+import dev.glomers.runner.support.statistics.PassRate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

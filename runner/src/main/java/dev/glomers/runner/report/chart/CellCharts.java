@@ -17,7 +17,7 @@ import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.chart.Figure.Picture;
 import dev.glomers.runner.report.format.Bound;
 import dev.glomers.runner.report.format.Numbers;
-import dev.glomers.runner.statistics.Spread;
+import dev.glomers.runner.support.statistics.Spread;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -10,13 +10,13 @@ import dev.glomers.checkers.drawing.RowPanel.Mark;
 import dev.glomers.checkers.drawing.RowPanel.Row;
 import dev.glomers.checkers.drawing.RowPanel.Span;
 import dev.glomers.checkers.drawing.Scale;
-import dev.glomers.runner.effects.Change;
-import dev.glomers.runner.effects.Effect;
-import dev.glomers.runner.effects.HarnessEffect;
-import dev.glomers.runner.effects.VariantEffects;
 import dev.glomers.runner.report.analysis.EffectSummary;
 import dev.glomers.runner.report.analysis.EffectWords;
-import dev.glomers.runner.statistics.Interval;
+import dev.glomers.runner.report.effects.Change;
+import dev.glomers.runner.report.effects.Effect;
+import dev.glomers.runner.report.effects.HarnessEffect;
+import dev.glomers.runner.report.effects.VariantEffects;
+import dev.glomers.runner.support.statistics.Interval;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.glomers.runner.report.command;
 
+import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.replay.SavedTests;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;

@@ -1,7 +1,7 @@
 package dev.glomers.runner.report.command;
 
-import dev.glomers.bench.compat.DisguisedNodes;
-import dev.glomers.bench.definition.WorkloadLoader;
+import dev.glomers.bench.input.compat.DisguisedNodes;
+import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.runner.archive.CellRecord;

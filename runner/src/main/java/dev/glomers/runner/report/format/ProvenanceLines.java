@@ -1,6 +1,6 @@
 package dev.glomers.runner.report.format;
 
-import dev.glomers.bench.text.ShellWords;
+import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.archive.RunInputs;
 import dev.glomers.runner.archive.RunManifest;
 import java.time.Duration;

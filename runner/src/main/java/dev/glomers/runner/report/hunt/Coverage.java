@@ -12,7 +12,7 @@ import dev.glomers.checkers.drawing.RowPanel;
 import dev.glomers.checkers.drawing.RowPanel.Row;
 import dev.glomers.checkers.drawing.Scale;
 import dev.glomers.runner.archive.Hunt;
-import dev.glomers.runner.statistics.PassRate;
+import dev.glomers.runner.support.statistics.PassRate;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;

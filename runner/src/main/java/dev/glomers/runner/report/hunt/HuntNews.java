@@ -5,7 +5,7 @@ import dev.glomers.runner.archive.Hunt;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.report.format.ProvenanceLines;
-import dev.glomers.runner.statistics.Interval;
+import dev.glomers.runner.support.statistics.Interval;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -17,7 +17,7 @@ import dev.glomers.runner.report.chart.Figure.Picture;
 import dev.glomers.runner.report.format.Markdown;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.ProvenanceLines;
-import dev.glomers.runner.statistics.PassRate;
+import dev.glomers.runner.support.statistics.PassRate;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

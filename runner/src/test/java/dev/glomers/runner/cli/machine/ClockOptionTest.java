@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.process.tracer.TracerProgram;
-import dev.glomers.bench.run.StoreDetail;
+import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.runner.engine.EmbeddedEngine;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.engine.LocalEngine;
 import dev.glomers.runner.engine.MemoryLimits;
-import dev.glomers.runner.text.UserError;
+import dev.glomers.runner.support.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

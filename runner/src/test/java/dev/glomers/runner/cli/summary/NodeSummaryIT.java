@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.SampleNodes;
 import dev.glomers.runner.cli.common.Terminal;
-import dev.glomers.runner.text.DisplayWidth;
+import dev.glomers.runner.support.DisplayWidth;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.glomers.bench.client.http.mock;
 
 import dev.glomers.bench.client.http.HttpMessage;
 import dev.glomers.bench.client.template.Template;
-import dev.glomers.bench.text.EdnJson;
+import dev.glomers.bench.support.EdnJson;
 import dev.glomers.wire.Json;
 import java.time.Duration;
 import java.util.List;

@@ -10,7 +10,7 @@ import dev.glomers.bench.client.template.UnresolvedVariables.Filled;
 import dev.glomers.bench.client.template.UnresolvedVariables.Need;
 import dev.glomers.bench.client.template.UnresolvedVariables.Use;
 import dev.glomers.bench.client.template.ValuePath;
-import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.support.Seed;
 import dev.glomers.wire.Json;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.glomers.bench.client.http.mock;
 
 import dev.glomers.bench.client.http.HttpMessage;
 import dev.glomers.bench.client.http.UrlEncoding;
-import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.bench.support.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

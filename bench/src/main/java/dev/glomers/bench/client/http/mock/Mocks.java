@@ -4,7 +4,7 @@ import dev.glomers.bench.client.Mistakes;
 import dev.glomers.bench.client.http.HttpMessage;
 import dev.glomers.bench.client.http.HttpServer;
 import dev.glomers.bench.client.template.UnresolvedVariables;
-import dev.glomers.bench.random.Seed;
+import dev.glomers.bench.support.Seed;
 import dev.glomers.checkers.OpText;
 import dev.glomers.checkers.advice.Advice;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.glomers.bench.client.http.mock;
 
-import dev.glomers.bench.text.EdnJson;
+import dev.glomers.bench.support.EdnJson;
 import dev.glomers.wire.Json;
 import java.util.LinkedHashMap;
 import java.util.Map;

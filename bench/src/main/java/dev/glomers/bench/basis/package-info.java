@@ -1,8 +1,0 @@
-/**
- * Describes what a valid verdict rests on: the checks that ran, the operations that they judged, and the faults that
- * took effect.
- */
-@NullMarked
-package dev.glomers.bench.basis;
-
-import org.jspecify.annotations.NullMarked;

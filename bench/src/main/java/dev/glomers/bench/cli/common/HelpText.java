@@ -1,0 +1,162 @@
+package dev.glomers.bench.cli.common;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+
+/**
+ * Lays out the {@code --help} of {@code glomers} and {@code bench}. Picocli's own layout breaks lines inside paths and
+ * flags, so that examples cannot be copied. This layout breaks lines only at spaces outside of backticks.
+ *
+ * <p>The description of a command consists of paragraphs with empty lines between them, and the first paragraph is its
+ * summary. The footer has example commands, which are printed as they are. The manual's page on commands is generated
+ * from the same texts.
+ */
+public final class HelpText {
+    /** Fits into a terminal with 80 columns. */
+    private static final int WIDTH = 79;
+
+    private static final String SECTION = "help";
+    private static final String DESCRIPTION_INDENT = "      ";
+
+    /** A word, which may contain spaces between backticks. */
+    private static final Pattern WORD = Pattern.compile("(?:`[^`]*`|\\S)+");
+
+    private HelpText() {}
+
+    /** Gives this layout to a command and to the subcommands that it already has. */
+    public static void applyTo(CommandLine command) {
+        command.setHelpSectionKeys(List.of(SECTION));
+        command.setHelpSectionMap(Map.of(SECTION, help -> of(help.commandSpec(), subcommands(help.commandSpec()))));
+    }
+
+    /** Gives this layout to one command, with other text in place of the list of its subcommands. */
+    public static void applyTo(CommandSpec command, CommandLine.IHelpSectionRenderer overview) {
+        command.usageMessage()
+                .sectionKeys(List.of(SECTION))
+                .sectionMap(Map.of(SECTION, help -> of(command, overview.render(help))));
+    }
+
+    private static String of(CommandSpec command, String overview) {
+        StringBuilder text = new StringBuilder("Usage: " + synopsis(command) + "\n");
+        for (String paragraph : paragraphs(command.usageMessage().description())) {
+            text.append('\n').append(wrap("", paragraph));
+        }
+        text.append(overview);
+        text.append(entries("Arguments", arguments(command)));
+        text.append(entries("Options", flags(command)));
+
+        Map<String, String> exitCodes = command.usageMessage().exitCodeList();
+        if (!exitCodes.isEmpty()) {
+            text.append("\nExit codes:\n");
+            exitCodes.forEach((code, meaning) -> text.append(wrap("  %-5s".formatted(code), meaning)));
+        }
+        if (!examples(command).isEmpty()) {
+            text.append("\nExamples:\n").append(examples(command).indent(2));
+        }
+        return text.toString();
+    }
+
+    private static String subcommands(CommandSpec command) {
+        StringBuilder text = new StringBuilder(command.subcommands().isEmpty() ? "" : "\nCommands:\n");
+        command.subcommands().forEach((name, subcommand) -> {
+            text.append(summary(name, subcommand.getCommandSpec().usageMessage().description()));
+        });
+        return text.toString();
+    }
+
+    /** Returns the lines that stand for a command in a list of commands. */
+    public static String summary(String name, String[] description) {
+        return wrap("  %-12s".formatted(name), paragraphs(description).get(0));
+    }
+
+    private static String entries(String heading, List<? extends ArgSpec> entries) {
+        StringBuilder text = new StringBuilder(entries.isEmpty() ? "" : "\n" + heading + ":\n");
+        for (ArgSpec entry : entries) {
+            text.append("  ").append(label(entry)).append('\n');
+            text.append(wrap(DESCRIPTION_INDENT, String.join(" ", entry.description())));
+        }
+        return text.toString();
+    }
+
+    /** Returns the form of a command line, such as {@code glomers merge DIR... [OPTIONS]}. */
+    public static String synopsis(CommandSpec command) {
+        String[] custom = command.usageMessage().customSynopsis();
+        if (custom.length > 0) {
+            return custom[0];
+        }
+        List<String> words = new ArrayList<>(List.of(command.qualifiedName()));
+        if (!command.subcommands().isEmpty()) {
+            words.add("COMMAND");
+        }
+        for (PositionalParamSpec argument : arguments(command)) {
+            words.add(argument.arity().min() == 0 ? "[" + label(argument) + "]" : label(argument));
+        }
+        words.add("[OPTIONS]");
+        return String.join(" ", words);
+    }
+
+    /** Returns how a flag or an argument is written, such as {@code -j, --jobs N} or {@code RUN...}. */
+    public static String label(ArgSpec entry) {
+        if (!(entry instanceof OptionSpec flag)) {
+            return entry.paramLabel() + (entry.isMultiValue() ? "..." : "");
+        }
+        String names = String.join(", ", flag.names());
+        if (flag.arity().max() == 0) {
+            return names;
+        }
+        return names + " " + (flag.arity().min() == 0 ? "[" + flag.paramLabel() + "]" : flag.paramLabel());
+    }
+
+    /** Returns the visible positional arguments. */
+    public static List<PositionalParamSpec> arguments(CommandSpec command) {
+        return command.positionalParameters().stream()
+                .filter(argument -> !argument.hidden())
+                .toList();
+    }
+
+    /** Returns the visible flags in alphabetical order. */
+    public static List<OptionSpec> flags(CommandSpec command) {
+        return command.options().stream()
+                .filter(flag -> !flag.hidden())
+                .sorted(Comparator.comparing(OptionSpec::longestName))
+                .toList();
+    }
+
+    /** Splits a description at its empty lines, and returns each paragraph as one line. */
+    public static List<String> paragraphs(String[] description) {
+        return Stream.of(String.join("\n\n", description).split("\n\n", -1))
+                .map(paragraph -> paragraph.strip().replace('\n', ' '))
+                .toList();
+    }
+
+    /** Returns the example commands as a shell script, or the empty string if there are none. */
+    public static String examples(CommandSpec command) {
+        return String.join("\n", command.usageMessage().footer()).strip();
+    }
+
+    /** Wraps prose that follows a prefix. The other lines are indented by the width of the prefix. */
+    private static String wrap(String prefix, String prose) {
+        StringBuilder text = new StringBuilder(prefix);
+        int column = prefix.length();
+        for (Matcher word = WORD.matcher(prose); word.find(); ) {
+            if (column > prefix.length()) {
+                boolean fits = column + 1 + word.group().length() <= WIDTH;
+                text.append(fits ? " " : "\n" + " ".repeat(prefix.length()));
+                column = fits ? column + 1 : prefix.length();
+            }
+            text.append(word.group());
+            column += word.group().length();
+        }
+        return text.append('\n').toString();
+    }
+}

@@ -1,0 +1,59 @@
+package dev.glomers.bench.cli.common;
+
+import dev.glomers.bench.hunt.shrink.ShrinkOptions;
+import dev.glomers.bench.plan.TestPlan.Clock;
+import dev.glomers.bench.process.SearchBudget;
+import dev.glomers.bench.support.TimeWithUnit;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+
+/** The flags that limit a search of many runs of one test. */
+public final class SearchFlags {
+    private static final Duration DEFAULT_TIME = Duration.ofSeconds(60);
+
+    @Option(
+            names = "--budget",
+            paramLabel = "TIME",
+            converter = Time.class,
+            description = "Stop the search after this time, such as `90s`, `5m` or `1h`. A plain number counts"
+                    + " seconds. Default: 60s, but in virtual time, shrinking gets at least 100 trials. With only"
+                    + " --trials, shrinking has no time limit.")
+    private @Nullable Duration time;
+
+    @Option(
+            names = "--trials",
+            paramLabel = "N",
+            converter = Count.class,
+            description = "Stop the search after this many trials. Each trial runs the test once. Default: no limit.")
+    private int trials = Integer.MAX_VALUE;
+
+    public SearchBudget budget() {
+        return new SearchBudget(time == null ? DEFAULT_TIME : time, trials);
+    }
+
+    public SearchBudget forShrinking(Clock clock) {
+        return time == null ? ShrinkOptions.budgetWithDefaultTime(budget(), clock) : budget();
+    }
+
+    static final class Time implements ITypeConverter<Duration> {
+        @Override
+        public Duration convert(String text) {
+            if (text.matches("\\d{1,9}")) {
+                return Duration.ofSeconds(Long.parseLong(text));
+            }
+            return TimeWithUnit.parse(text).orElseThrow(() -> new UnexpectedValue(TimeWithUnit.EXPECTED));
+        }
+    }
+
+    static final class Count implements ITypeConverter<Integer> {
+        @Override
+        public Integer convert(String text) {
+            if (!text.matches("\\d{1,9}")) {
+                throw new UnexpectedValue("a whole number, 0 or more");
+            }
+            return Integer.valueOf(text);
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** What the commands {@code bench} and {@code glomers} share: the version, usage errors, flags and summaries. */
-@NullMarked
-package dev.glomers.bench.commandline;
-
-import org.jspecify.annotations.NullMarked;

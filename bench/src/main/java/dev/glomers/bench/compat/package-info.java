@@ -1,2 +1,0 @@
-/** Reads the files that earlier releases wrote. */
-package dev.glomers.bench.compat;

@@ -1,9 +1,0 @@
-package dev.glomers.bench.definition;
-
-import dev.glomers.bench.workload.NamedWorkload;
-
-/** What the map {@code workload} of a YAML file defines: requests for Glomers to send, or a program of the user. */
-sealed interface WorkloadDefinition permits Definition, ProgramDefinition {
-    /** The parameters are those of {@link NamedWorkload}. */
-    NamedWorkload named(String name, String flag, String text);
-}

@@ -1,5 +1,0 @@
-/** Workloads that users define in YAML or Java. docs/reference/workload.md describes them. */
-@NullMarked
-package dev.glomers.bench.definition;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,52 @@
+package dev.glomers.bench.hunt.shrink;
+
+import dev.glomers.bench.plan.TestPlan.Clock;
+import dev.glomers.bench.process.tracer.TracerFailure;
+import dev.glomers.bench.session.FailureKind;
+import dev.glomers.bench.session.TestResult;
+import java.util.function.Function;
+
+/**
+ * Decides whether a run fails in a certain way. On the wall clock, runs of one scenario differ, so it takes several.
+ *
+ * @param judge finds the kind of a run's failure
+ * @param needed how many of the runs must fail in the same way
+ * @param runs the maximal number of runs of each scenario; in virtual time, one is enough
+ */
+public record FailureCriterion(Function<TestResult, FailureKind> judge, int needed, int runs) {
+    /** Runs each scenario once. */
+    public static final FailureCriterion ONCE = new FailureCriterion(FailureKind::of, 1, 1);
+
+    public FailureCriterion {
+        if (needed < 1 || needed > runs) {
+            throw new IllegalArgumentException("expected 1 to " + runs + " failing runs, found " + needed);
+        }
+    }
+
+    /** One failing run in virtual time, and two of three on the wall clock. */
+    public static FailureCriterion defaultFor(Clock clock) {
+        return clock == Clock.REAL ? new FailureCriterion(FailureKind::of, 2, 3) : ONCE;
+    }
+
+    public FailureCriterion withJudge(Function<TestResult, FailureKind> other) {
+        return new FailureCriterion(other, needed, runs);
+    }
+
+    /** Runs a scenario until it is clear whether enough of its runs fail in this way. */
+    boolean isMetBy(FailureKind kind, ScenarioRun run) {
+        int failed = 0;
+        for (int left = runs; failed < needed && failed + left >= needed; left--) {
+            failed += failsOnce(kind, run) ? 1 : 0;
+        }
+        return failed >= needed;
+    }
+
+    private boolean failsOnce(FailureKind kind, ScenarioRun run) {
+        try {
+            return kind.isShownBy(judge.apply(run.play()));
+        } catch (TracerFailure e) {
+            // A failure of the tracer says nothing about the nodes.
+            return false;
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package dev.glomers.bench.hunt.shrink;
+
+import dev.glomers.bench.input.ScenarioFile;
+import dev.glomers.bench.picture.Spacetime;
+import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.scenario.Event;
+import dev.glomers.bench.scenario.MessageRule;
+import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.session.FailureKind;
+import dev.glomers.bench.session.Session;
+import dev.glomers.bench.session.SessionObserver;
+import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.session.recording.RaceExplanation;
+import dev.glomers.bench.session.recording.Recording;
+import dev.glomers.bench.support.Seed;
+import dev.glomers.bench.workload.Workload;
+import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.history.StoreFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** A test with the scenario that it replays. */
+public record ScenarioRun(TestPlan plan, Scenario scenario) {
+    public long ops() {
+        return scenario.events().stream().filter(event -> !event.isFault()).count();
+    }
+
+    /** The number of events that begin or end a fault. */
+    public long faults() {
+        return scenario.events().size() - ops();
+    }
+
+    ScenarioRun with(List<Event> events) {
+        return new ScenarioRun(plan, scenario.withEvents(events));
+    }
+
+    ScenarioRun withMessages(List<MessageRule> rules) {
+        return new ScenarioRun(plan, scenario.withMessages(rules));
+    }
+
+    ScenarioRun withSeed(long seed) {
+        return new ScenarioRun(plan.withSeed(seed), scenario.withSeed(seed));
+    }
+
+    /** Runs the test and checks its history. */
+    public TestResult play(SessionObserver... observers) {
+        return Session.run(plan, Optional.of(scenario), observers);
+    }
+
+    /** The same run, with all decisions of its seed written into the scenario. */
+    ScenarioRun decided() {
+        return new ScenarioRun(plan, Recording.scenarioOf(plan, Optional.of(scenario)));
+    }
+
+    /** The same run without the ops that no client could begin, and without the rules for messages that nobody sent. */
+    public ScenarioRun withoutIdleLines() {
+        Recording recording = new Recording();
+        play(recording);
+        return new ScenarioRun(plan, recording.effectiveScenario());
+    }
+
+    /** Whether this failure only says that values were still on their way, since the last ops came too early. */
+    public boolean endsTooEarly(FailureKind failure) {
+        QuietEnding ending = QuietEnding.of(failure, scenario.events(), plan.clock());
+        Workload workload = plan.workload().create(plan.forWorkload(new Seed(plan.seed())));
+        return failure.isDisagreement()
+                && ending.equals(QuietEnding.ANY)
+                && workload.finalGenerator().isPresent();
+    }
+
+    /**
+     * Draws a page beside the scenario's file, and a picture of a very small run. Returns the picture's path, or else
+     * the page's.
+     */
+    public Path draw(Path file) throws IOException {
+        Spacetime picture = Recording.draw(plan, Optional.of(scenario));
+        String name = String.valueOf(file.getFileName()).replaceFirst("[.]txt$", "");
+        Path page = picture.write(file.resolveSibling(name + ".html"));
+        Optional<String> sheet = picture.svg();
+        return sheet.isEmpty() ? page : StoreFile.write(file.resolveSibling(name + ".svg"), sheet.get());
+    }
+
+    /** Names the preemptions that the failure needs. Runs the test again, unless it has none. */
+    public List<String> explainPreemptions() {
+        return scenario.hasPreemptions() ? RaceExplanation.of(plan, Optional.of(scenario)) : List.of();
+    }
+
+    /** Describes the size of the run: {@code 5 ops, 2 lines of faults, 3 nodes, 2 clients}. */
+    public String size() {
+        String ops = plan.workload().clientProgram().isPresent()
+                ? "all ops that the client's program chooses"
+                : Plural.of(ops(), "op");
+        return ops + ", " + Plural.of(faults(), "line") + " of faults, "
+                + Plural.of(plan.nodes().size(), "node") + ", " + Plural.of(plan.concurrency(), "client");
+    }
+
+    /** The text of a scenario file that reproduces this run. Its paths are relative to that file. */
+    public String text(Path file) {
+        return ScenarioFile.text(file, plan, scenario);
+    }
+
+    /** Java code of a unit test that replays the scenario in this file. Empty for processes, and for several roles. */
+    public String unitTest(Path file) {
+        return plan.hasProcesses() || plan.nodeRoles().size() > 1 ? "" : UnitTestSource.of(plan, file);
+    }
+}

@@ -1,0 +1,22 @@
+package dev.glomers.bench.hunt.shrink;
+
+import dev.glomers.bench.session.FailureKind;
+
+/** Follows the progress of shrinking. All methods are called on the thread that shrinks. */
+public interface ShrinkListener {
+    ShrinkListener NONE = new ShrinkListener() {};
+
+    /** The original test has failed, and the search begins. */
+    default void failed(FailureKind kind, ScenarioRun original) {}
+
+    /** A simpler test fails in the same way. It may have the same size, with simpler times or messages. */
+    default void smaller(ScenarioRun run) {}
+
+    /** Called before each batch of trials, with the number of trials so far. */
+    default void progress(int trials) {}
+
+    /** Return true to end the search early, with the smallest test so far. */
+    default boolean isStopped() {
+        return false;
+    }
+}

@@ -1,0 +1,41 @@
+package dev.glomers.bench.hunt.shrink;
+
+import dev.glomers.bench.session.FailureKind;
+import dev.glomers.checkers.advice.Plural;
+
+/** What {@link Shrinker} found. */
+public sealed interface ShrinkResult {
+    /** The test did not fail in any of this number of runs, so there is nothing to shrink. */
+    record NotFailing(int runs) implements ShrinkResult {}
+
+    /**
+     * The smallest test that was found to fail in the same way as the original.
+     *
+     * @param trials the number of smaller tests that were tried
+     * @param isComplete false if the budget or the listener ended the search, so that a smaller test may exist
+     * @param reruns how often the smallest test ran again after the search; 0 if the listener stopped the search
+     * @param failedReruns how many of these runs failed in the same way
+     */
+    record Shrunk(
+            FailureKind kind,
+            ScenarioRun original,
+            ScenarioRun smallest,
+            int trials,
+            boolean isComplete,
+            int reruns,
+            int failedReruns)
+            implements ShrinkResult {
+        /** Whether an op, a fault or a node was removed. */
+        public boolean isSmaller() {
+            return smallest.ops() < original.ops()
+                    || smallest.faults() < original.faults()
+                    || smallest.plan().nodes().size() < original.plan().nodes().size();
+        }
+
+        /** One line with the number of trials and the size. */
+        public String summary() {
+            return (isSmaller() ? "Smallest after " : "No op, fault or node was removed in ")
+                    + Plural.of(trials, "trial") + ": " + smallest.size();
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package dev.glomers.bench.input;
+
+import dev.glomers.bench.input.compat.PlanMigration;
+import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.support.json.JsonMistake;
+import dev.glomers.bench.support.json.RecordReader;
+import dev.glomers.bench.workload.Servers;
+import dev.glomers.checkers.history.StoreFile;
+import dev.glomers.checkers.history.TextFile;
+import dev.glomers.wire.Json;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Reads a plan from its own file, or from the text that a scenario file contains. */
+final class PlanFile {
+    private PlanFile() {}
+
+    /**
+     * Reads a plan file, which may be packed, and the scenario to which it refers.
+     *
+     * @param name the file's name in messages
+     */
+    static PreparedTest read(String name, Path file, Path workingDirectory) {
+        ObjectNode json = parse(name, text(name, file));
+        PreparedTest test = read(name, json, file, workingDirectory);
+        if (!json.has("scenario")) {
+            return test;
+        }
+        String scenario = json.path("scenario").stringValue();
+        Path named = file.resolveSibling(scenario);
+        String shown = Path.of(name).resolveSibling(scenario).toString();
+        return test.withScenario(Scenario.read(shown, text(shown, named)));
+    }
+
+    /** Reads a plan whose paths are relative to this file. */
+    static PreparedTest read(String name, ObjectNode json, Path file, Path workingDirectory) {
+        try {
+            PathReader paths = new PathReader(name, file, workingDirectory, writtenIn(json));
+            PlanPaths.makeAbsolute(json, paths);
+            OptionalInt port = PlanMigration.removeProtocol(json);
+            PreparedTest test = RecordReader.read(json, SavedPlan.class).restore(name, workingDirectory);
+            Optional<Servers> servers = test.plan().workload().servers();
+            if (port.isPresent() && servers.isPresent() && servers.get().port() != port.getAsInt()) {
+                test = test.withNotes(List.of(name + " has the port " + port.getAsInt()
+                        + " below protocol, but clients use the workload's port "
+                        + servers.get().port() + ". To change that, write port: " + port.getAsInt()
+                        + " in the workload."));
+            }
+            return test.withNotes(paths.notes());
+        } catch (InvalidPathException e) {
+            throw error(name, new JsonMistake("", "a path is not valid: " + e.getReason()));
+        } catch (JsonMistake e) {
+            throw error(name, e);
+        }
+    }
+
+    /** The directory in which a store's plan was written. It finds the project if the store alone is moved. */
+    static Optional<Path> writtenIn(JsonNode plan) {
+        JsonNode directory = plan.path("writtenIn");
+        return directory.isString() ? Optional.of(Path.of(directory.stringValue())) : Optional.empty();
+    }
+
+    /** Parses the JSON of a plan, and brings it into the current format. */
+    static ObjectNode parse(String name, String text) {
+        JsonNode json;
+        try {
+            json = Json.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidTestException(name + ": the plan is damaged: " + e.getMessage()
+                    + ". Restore the file, or run the test again to write a new one.");
+        }
+        JsonNode schema = json.path("schema");
+        if (!(json instanceof ObjectNode plan) || schema.isMissingNode()) {
+            throw error(name, new JsonMistake("", "this is not a plan, since it has no key \"schema\""));
+        }
+        if (!Json.isNatural(schema, Integer.MAX_VALUE) || schema.intValue() == 0) {
+            throw error(name, JsonMistake.expected("schema", "a whole number from 1 to " + SavedPlan.SCHEMA, schema));
+        }
+        if (!plan.has("roles") && schema.intValue() <= SavedPlan.SCHEMA) {
+            throw error(name, new JsonMistake("", "this is not a plan, since it has no key \"roles\""));
+        }
+        if (schema.intValue() > SavedPlan.SCHEMA) {
+            throw new InvalidTestException(
+                    name + ": a newer release of Glomers wrote this plan. It has schema " + schema.intValue()
+                            + ", but this release reads schemas up to " + SavedPlan.SCHEMA + ". Upgrade Glomers.");
+        }
+        if (schema.intValue() == 1) {
+            PlanMigration.fromSchema1(plan);
+        }
+        return plan;
+    }
+
+    private static InvalidTestException error(String name, JsonMistake mistake) {
+        return new InvalidTestException(
+                name + ": " + mistake.getMessage() + " See docs/reference/plan.md for the format of a plan.");
+    }
+
+    /** Reads a file, or its packed form in an archive. */
+    static String text(String name, Path file) {
+        try {
+            Path found = StoreFile.find(file).orElse(file);
+            if (!found.toString().endsWith(StoreFile.PACKED)) {
+                return TextFile.read(found, Scenario.MAX_BYTES);
+            }
+            try (InputStream in = StoreFile.open(found)) {
+                return new String(in.readNBytes(Scenario.MAX_BYTES), StandardCharsets.UTF_8);
+            }
+        } catch (IOException e) {
+            throw new InvalidTestException("Failed to read " + name + ": " + FileErrors.reason(e));
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package dev.glomers.bench.input;
+
+import dev.glomers.bench.support.ShellWords;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
+
+/** Converts the paths in a plan's JSON between their absolute form and the form that is relative to the plan's file. */
+final class PlanPaths {
+    /** A jar in a workload's definition. Other paths there are those of HTTP requests, and must stay as they are. */
+    private static final Pattern JAR = Pattern.compile("(?:\\$\\{here})?/[^\\s:,\"'\\[\\]{}]+[.]jar(?=:)");
+
+    /** The keys of a launch whose texts may contain paths. */
+    private static final List<String> TEXTS = List.of("arguments", "environment", "files", "init");
+
+    private PlanPaths() {}
+
+    static void makeRelative(JsonNode plan, PathWriter paths) {
+        convert(plan, path -> paths.path(Path.of(ShellWords.withHome(path))), paths::text);
+    }
+
+    /** Ignores values of the wrong type, which the reader reports afterwards. */
+    static void makeAbsolute(JsonNode plan, PathReader paths) {
+        for (JsonNode role : plan.path("roles")) {
+            JsonNode launch = role.path("launch");
+            if (launch.has("image")) {
+                for (JsonNode volume : launch.path("volumes")) {
+                    List<String> source = strings(List.of(volume.path("source")));
+                    if (volume.path("shared").asBoolean(false)) {
+                        // Such a source may be missing.
+                        source.forEach(path -> paths.expectIn(path, List.of()));
+                    } else {
+                        paths.expect(source);
+                    }
+                }
+                continue;
+            }
+            List<String> arguments =
+                    new ArrayList<>(strings(launch.path("arguments").values()));
+            arguments.addAll(strings(List.of(launch.path("program"))));
+            paths.expect(strings(List.of(launch.path("executable"))));
+            paths.expectArguments(arguments);
+            paths.expectArguments(strings(launch.path("environment").values()));
+            strings(List.of(launch.path("directory"))).forEach(directory -> paths.expectIn(directory, arguments));
+        }
+        strings(List.of(plan.path("origin").path("experiment"))).forEach(file -> paths.expectIn(file, List.of()));
+        for (String source : strings(List.of(plan.path("workload").path("source")))) {
+            paths.expect(WorkloadFiles.file(source).stream().toList());
+        }
+        convert(plan, path -> paths.path(path).toString(), paths::text);
+    }
+
+    /** @param inText converts the paths that a longer text, such as an argument, may contain */
+    private static void convert(JsonNode plan, UnaryOperator<String> path, UnaryOperator<String> inText) {
+        for (JsonNode role : plan.path("roles")) {
+            JsonNode launch = role.path("launch");
+            replace(launch, "archive", path);
+            launch.path("volumes").forEach(volume -> replace(volume, "source", path));
+            // In an image, all other paths are those of the image.
+            if (!launch.has("image")) {
+                replace(launch, "executable", path);
+                replace(launch, "directory", path);
+                TEXTS.forEach(key -> replace(launch, key, inText));
+                replace(role.path("readiness"), "command", inText);
+            }
+        }
+        replace(plan.path("origin"), "experiment", path);
+        replace(plan.path("origin"), "arguments", inText);
+        replace(plan.path("origin"), "build", inText);
+        JsonNode workload = plan.path("workload");
+        replace(workload, "source", flag -> WorkloadFiles.mapFile(flag, path));
+        replace(
+                workload,
+                "definition",
+                text -> JAR.matcher(text).replaceAll(jar -> Matcher.quoteReplacement(inText.apply(jar.group()))));
+    }
+
+    private static void replace(JsonNode parent, String key, UnaryOperator<String> conversion) {
+        if (parent instanceof ObjectNode object && object.has(key)) {
+            object.set(key, converted(object.path(key), conversion));
+        }
+    }
+
+    /** Converts a string, or all strings in an array or an object. */
+    private static JsonNode converted(JsonNode value, UnaryOperator<String> conversion) {
+        if (value instanceof ArrayNode array) {
+            for (int i = 0; i < array.size(); i++) {
+                array.set(i, converted(array.get(i), conversion));
+            }
+        }
+        List.copyOf(value.propertyNames()).forEach(name -> replace(value, name, conversion));
+        return value.isString() ? StringNode.valueOf(conversion.apply(value.stringValue())) : value;
+    }
+
+    private static List<String> strings(Collection<JsonNode> values) {
+        return values.stream()
+                .filter(JsonNode::isString)
+                .map(JsonNode::stringValue)
+                .toList();
+    }
+}

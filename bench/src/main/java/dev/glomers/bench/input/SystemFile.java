@@ -1,0 +1,100 @@
+package dev.glomers.bench.input;
+
+import dev.glomers.bench.input.system.SystemDescription;
+import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.support.yaml.Location;
+import dev.glomers.bench.support.yaml.Problem;
+import dev.glomers.bench.support.yaml.Problems;
+import dev.glomers.bench.support.yaml.Yaml;
+import dev.glomers.bench.support.yaml.YamlReader;
+import dev.glomers.bench.workload.NamedWorkload;
+import dev.glomers.checkers.history.TextFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A YAML file with the key {@code services} or {@code compose}. Arguments change the services, as in
+ * {@code --app.count 3}. Each variant of the system is read once, however many tests it has.
+ */
+public final class SystemFile {
+    private final Path file;
+    private final Map<List<Object>, List<Role>> variants = new LinkedHashMap<>();
+
+    public SystemFile(Path file) {
+        this.file = file.toAbsolutePath().normalize();
+    }
+
+    public Path path() {
+        return file;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof SystemFile system && file.equals(system.file);
+    }
+
+    @Override
+    public int hashCode() {
+        return file.hashCode();
+    }
+
+    /**
+     * Returns a role for each service, in the order in which they start.
+     *
+     * @throws InvalidTestException with all mistakes of the file and the arguments
+     */
+    public synchronized List<Role> roles(List<String> arguments, NamedWorkload workload) {
+        return variants.computeIfAbsent(List.of(arguments, workload.flag()), variant -> read(arguments, workload));
+    }
+
+    private List<Role> read(List<String> arguments, NamedWorkload workload) {
+        Problems problems = new Problems(file.toString());
+        List<Role> services = new YamlReader(problems)
+                .read(text(file))
+                .flatMap(yaml -> yaml.asMap("a map with the key services"))
+                .flatMap(root -> SystemDescription.of(file, root)
+                        .or(() -> root.place()
+                                .refuseWhole(
+                                        "neither services nor compose",
+                                        "the services of a system",
+                                        "name an executable")))
+                .map(system -> system.read(settings(arguments, problems), Optional.of(workload)))
+                .orElse(List.of());
+        if (!problems.isEmpty()) {
+            throw new InvalidTestException(
+                    problems.inOrder().stream().map(Problem::toString).collect(Collectors.joining("\n")));
+        }
+        return services;
+    }
+
+    private static String text(Path file) {
+        try {
+            return TextFile.read(file, 4 * YamlReader.MAX_CHARACTERS);
+        } catch (IOException e) {
+            throw new InvalidTestException("Failed to read " + file + ": " + FileErrors.reason(e));
+        }
+    }
+
+    private static Map<String, Yaml.Scalar> settings(List<String> arguments, Problems problems) {
+        Map<String, Yaml.Scalar> settings = new LinkedHashMap<>();
+        for (int i = 0; i < arguments.size(); i += 2) {
+            String flag = arguments.get(i);
+            if (!flag.startsWith("--") || i + 1 == arguments.size()) {
+                throw new InvalidTestException("The arguments of a system are pairs such as --app.count 3, but found \""
+                        + flag + "\"" + (flag.startsWith("--") ? " without a value." : "."));
+            }
+            String value = arguments.get(i + 1);
+            Yaml.Place place = new Yaml.Place(problems, Location.WHOLE_FILE, flag);
+            settings.put(
+                    flag.substring(2),
+                    new Yaml.Scalar(place, value, value.matches("\\d+") ? Yaml.Kind.NUMBER : Yaml.Kind.TEXT));
+        }
+        return settings;
+    }
+}

@@ -1,0 +1,83 @@
+package dev.glomers.bench.input.compat;
+
+import java.util.OptionalInt;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Converts the JSON of a plan from schema 1 to schema 2. It leaves values of the wrong type to the reader's errors.
+ *
+ * <p>Outside an image, schema 1 describes a service with {@code init} as {@code /bin/sh} with a script. Such a launch is
+ * still valid, and stays as it is, so that a stored failure keeps its history.
+ */
+public final class PlanMigration {
+    private PlanMigration() {}
+
+    public static void fromSchema1(ObjectNode plan) {
+        plan.put("schema", 2);
+        for (JsonNode role : plan.path("roles")) {
+            if (role.path("launch") instanceof ObjectNode launch && launch.has("image")) {
+                launch.path("volumes").forEach(PlanMigration::addType);
+                if (launch.path("environment") instanceof ObjectNode variables) {
+                    moveSupervision(variables, launch);
+                    moveReadiness(variables, role.path("readiness"));
+                }
+            }
+        }
+    }
+
+    /**
+     * Removes the key {@code protocol}, in which releases repeated what the workload says. Returns its port, if it has one,
+     * since a user may have changed that.
+     */
+    public static OptionalInt removeProtocol(ObjectNode plan) {
+        JsonNode port = plan.path("protocol").path("port");
+        plan.remove("protocol");
+        return port.isIntegralNumber() && port.canConvertToInt()
+                ? OptionalInt.of(port.intValue())
+                : OptionalInt.empty();
+    }
+
+    private static void addType(JsonNode volume) {
+        if (volume instanceof ObjectNode object) {
+            object.put("type", object.has("source") ? "of-user" : "own");
+        }
+    }
+
+    /** In an image, the supervisor got its instructions in variables. */
+    private static void moveSupervision(ObjectNode variables, ObjectNode launch) {
+        move(variables, "GLOMERS_DIRECTORY", launch, "directory");
+        move(variables, "GLOMERS_INIT", launch, "init");
+        move(variables, "GLOMERS_RESTART", launch, "restart");
+        for (int i = 0; variables.path("GLOMERS_FILE_NAME_" + i).isString(); i++) {
+            String name = variables.remove("GLOMERS_FILE_NAME_" + i).stringValue();
+            move(
+                    variables,
+                    "GLOMERS_FILE_" + i,
+                    i == 0 ? launch.putObject("files") : launch.withObjectProperty("files"),
+                    name);
+        }
+    }
+
+    private static void moveReadiness(ObjectNode variables, JsonNode readiness) {
+        ArrayNode command = variables.arrayNode();
+        for (int i = 0; variables.has("GLOMERS_READY_" + i); i++) {
+            command.add(variables.remove("GLOMERS_READY_" + i));
+        }
+        JsonNode text = variables.remove("GLOMERS_READY_TEXT");
+        if (readiness instanceof ObjectNode check && check.path("text").equals(text)) {
+            check.remove("text");
+            check.put("type", command.isEmpty() ? "exit" : "command");
+            if (!command.isEmpty()) {
+                check.set("command", command);
+            }
+        }
+    }
+
+    private static void move(ObjectNode variables, String variable, ObjectNode target, String key) {
+        if (variables.has(variable)) {
+            target.set(key, variables.remove(variable));
+        }
+    }
+}

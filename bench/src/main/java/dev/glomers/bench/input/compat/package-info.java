@@ -1,0 +1,2 @@
+/** Reads the files that earlier releases wrote. */
+package dev.glomers.bench.input.compat;

@@ -1,0 +1,50 @@
+package dev.glomers.bench.input.compose;
+
+import dev.glomers.bench.support.yaml.Yaml;
+import dev.glomers.bench.support.yaml.YamlReader;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The YAML of Compose files: two tags, and the numbers of YAML 1.1, which Compose passes on in decimal. */
+final class ComposeDialect implements YamlReader.Dialect {
+    private static final Pattern INTEGER = Pattern.compile(
+            "([-+]?)(?:0[xX](\\p{XDigit}{1,15})|0[oO]?([0-7]{1,20})|0[bB]([01]{1,60})|([1-9]\\d{0,17}|0))");
+    private static final List<Integer> RADIXES = List.of(16, 8, 2, 10);
+    private static final Pattern DECIMAL =
+            Pattern.compile("[-+]?(\\d{1,6}\\.\\d{0,9}|\\.\\d{1,9}|\\d(\\.\\d{1,5})?[eE]\\+?[0-5])");
+
+    @Override
+    public List<String> tags() {
+        return List.of(Merge.RESET, Merge.OVERRIDE);
+    }
+
+    @Override
+    public Yaml.Scalar plain(Yaml.Place place, String text) {
+        if (text.matches("|~|null|Null|NULL")) {
+            return Trees.nothing(place);
+        }
+        if (text.matches("true|True|TRUE|false|False|FALSE")) {
+            return new Yaml.Scalar(place, text.toLowerCase(Locale.ROOT), Yaml.Kind.BOOLEAN);
+        }
+        return number(text.startsWith("_") ? text : text.replace("_", ""))
+                .map(number -> new Yaml.Scalar(place, number, Yaml.Kind.NUMBER))
+                .orElse(Trees.text(place, text));
+    }
+
+    private static Optional<String> number(String text) {
+        Matcher integer = INTEGER.matcher(text);
+        for (int i = 0; integer.matches() && i < RADIXES.size(); i++) {
+            String digits = integer.group(i + 2);
+            if (digits != null) {
+                return Optional.of(Long.toString(Long.parseLong(integer.group(1) + digits, RADIXES.get(i))));
+            }
+        }
+        return DECIMAL.matcher(text).matches()
+                ? Optional.of(new BigDecimal(text).stripTrailingZeros().toPlainString())
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,198 @@
+package dev.glomers.bench.input.compose;
+
+import dev.glomers.bench.support.Nearest;
+import dev.glomers.bench.support.yaml.KeyTable;
+import dev.glomers.bench.support.yaml.Yaml;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The services of an experiment with the key {@code compose}.
+ *
+ * @param services a map from names to our keys of a service
+ * @param ports the ports that these services publish
+ * @param sources what the archive keeps of each file that was read, by its path from the experiment
+ * @param added the services that only the experiment has
+ */
+public record ComposeSystem(
+        Yaml.Mapping services, List<PublishedPort> ports, Map<String, String> sources, Set<String> added) {
+    public static final String KEY = "compose";
+
+    /** The keys of the long form of {@link #KEY}. */
+    public static final KeyTable KEYS = Objects.requireNonNull(
+            KeyTable.readAll(ComposeSystem.class, "keys.txt").get(KEY));
+
+    private static final int MAX_SERVICES = 500;
+    private static final String FILES = "files";
+
+    /**
+     * Reads the files, and reports their mistakes and what a test does not follow.
+     *
+     * @param changes the experiment's {@code services}, which change, remove and add services
+     * @param directory the absolute directory of the experiment
+     * @param shell the user's environment variables, which only cause warnings
+     */
+    public static ComposeSystem read(Yaml compose, Optional<Yaml> changes, Path directory, Map<String, String> shell) {
+        try {
+            return translate(compose, changes, directory, shell);
+        } catch (Expansion.LimitExceeded e) {
+            return none(compose);
+        }
+    }
+
+    private static ComposeSystem none(Yaml compose) {
+        return new ComposeSystem(Trees.emptyMap(compose.place()), List.of(), Map.of(), Set.of());
+    }
+
+    private static ComposeSystem translate(
+            Yaml compose, Optional<Yaml> changes, Path directory, Map<String, String> shell) {
+        Yaml.Mapping options = compose instanceof Yaml.Mapping map ? map : Trees.map(FILES, compose);
+        options.allowOnly(KEYS.names());
+        List<ProjectLoader.Named> files = ProjectLoader.Named.all(Trees.itemsAt(options, FILES), directory);
+        Yaml.Mapping own = changes.flatMap(map -> map.asMap("a map from names to services"))
+                .orElse(Trees.emptyMap(compose.place()));
+        if (files.isEmpty()) {
+            compose.refuse("no file", "the path of a Compose file", "write compose: compose.yaml");
+            return none(compose);
+        }
+        Notices notices = new Notices();
+        Expansion expansion = new Expansion();
+        Sources sources = new Sources(compose.place().problems(), directory, expansion);
+        Support support = new Support(notices, Trees.valuesAt(options, "ignore"));
+        Project project = new ProjectLoader(sources, support, expansion)
+                .load(files, variables(options, shell, notices, expansion), List.of());
+
+        Set<String> leftOut = new TreeSet<>();
+        Map<String, Yaml.Mapping> chosen = choose(project, profiles(options, project), own, leftOut);
+        if (!isFewEnough(chosen.size(), compose)) {
+            return none(compose);
+        }
+        chosen.replaceAll(support::withoutIgnored);
+        Yaml.Mapping added = own.only(name -> !project.services().containsKey(name) && !leftOut.contains(name));
+        ServiceTranslator translator = new ServiceTranslator(
+                sources,
+                support,
+                notices,
+                new Relations(chosen, added.entries().keySet(), leftOut, support, notices),
+                new Mounts(project.definitions(), support, notices));
+        Map<String, Yaml.Entry> services = new LinkedHashMap<>();
+        List<PublishedPort> ports = new ArrayList<>();
+        chosen.forEach((name, keys) -> {
+            Project.Service service = Objects.requireNonNull(project.services().get(name));
+            services.put(
+                    name,
+                    new Yaml.Entry(service.name(), translator.translate(name, service, keys, Trees.mapAt(own, name))));
+            ports.addAll(PublishedPort.of(name, keys));
+            if (keys.has("ports")) {
+                notices.add(Notices.Reason.NO_EFFECT, "ports");
+            }
+        });
+        checkAdded(added, project);
+        services.putAll(added.entries());
+        notices.warnAt(compose.place());
+        support.warnOfUnused();
+        return new ComposeSystem(
+                new Yaml.Mapping(own.place(), services),
+                ports,
+                sources.records(),
+                added.entries().keySet());
+    }
+
+    /** Reports a system with too many services. Comparing all pairs of them would take minutes. */
+    public static boolean isFewEnough(int services, Yaml where) {
+        if (services > MAX_SERVICES) {
+            where.place().refuseWhole(services + " services", "at most " + MAX_SERVICES, "");
+        }
+        return services <= MAX_SERVICES;
+    }
+
+    static boolean isNone(Yaml value) {
+        return Trees.is(value, "none");
+    }
+
+    private static Variables variables(
+            Yaml.Mapping options, Map<String, String> shell, Notices notices, Expansion expansion) {
+        Map<String, String> given = new TreeMap<>();
+        Trees.mapAt(options, "variables")
+                .entries()
+                .forEach((name, entry) ->
+                        entry.value().asValue("a single value").ifPresent(value -> given.put(name, value.text())));
+        // Whoever sets a variable in the experiment does not expect the shell's value.
+        Map<String, String> others = new TreeMap<>(shell);
+        others.keySet().removeAll(given.keySet());
+        others.remove("PWD");
+        return new Variables(List.of(given), others, notices, expansion);
+    }
+
+    private static List<String> profiles(Yaml.Mapping options, Project project) {
+        if (!options.has("profiles")) {
+            return List.of(project.variables()
+                    .get("COMPOSE_PROFILES", options.place())
+                    .orElse("")
+                    .split(" *, *", -1));
+        }
+        Set<String> known = new TreeSet<>(List.of("*"));
+        project.services().values().forEach(service -> known.addAll(profilesOf(service)));
+        List<Yaml.Scalar> wanted = Trees.valuesAt(options, "profiles");
+        wanted.stream()
+                .filter(profile -> !known.contains(profile.text()))
+                .forEach(profile ->
+                        profile.refuse("one of " + String.join(", ", known), Nearest.hint(profile.text(), known)));
+        return wanted.stream().map(Yaml.Scalar::text).toList();
+    }
+
+    private static List<String> profilesOf(Project.Service service) {
+        return Trees.valuesAt(service.keys(), "profiles").stream()
+                .map(Yaml.Scalar::text)
+                .toList();
+    }
+
+    /** Returns the Compose keys of the services that take part, and collects those that are left out on purpose. */
+    private static Map<String, Yaml.Mapping> choose(
+            Project project, List<String> active, Yaml.Mapping own, Set<String> leftOut) {
+        Map<String, Yaml.Mapping> chosen = new LinkedHashMap<>();
+        project.services().forEach((name, service) -> {
+            List<String> profiles = profilesOf(service);
+            boolean hasNoReplicas = ServiceTranslator.replicas(service.keys())
+                    .filter(count -> Trees.is(count, "0"))
+                    .isPresent();
+            if (own.get(name).filter(ComposeSystem::isNone).isPresent()
+                    || hasNoReplicas && !Trees.mapAt(own, name).has("count")) {
+                leftOut.add(name);
+            } else if (profiles.isEmpty()
+                    || own.has(name)
+                    || active.contains("*")
+                    || !Collections.disjoint(profiles, active)) {
+                chosen.put(name, service.keys());
+            }
+        });
+        return chosen;
+    }
+
+    /** A service that does not say what to run is more likely a misspelled name than a new service. */
+    private static void checkAdded(Yaml.Mapping added, Project project) {
+        Set<String> known = project.services().keySet();
+        added.entries().forEach((name, entry) -> {
+            boolean runsSomething = entry.value() instanceof Yaml.Mapping keys
+                    && Stream.of("image", "build", "command", "use").anyMatch(keys::has);
+            if (!runsSomething && !known.isEmpty()) {
+                entry.key()
+                        .refuse(
+                                "a service that the Compose file does not have",
+                                "one of " + String.join(", ", known)
+                                        + ", or a new service with image, build, command or use",
+                                Nearest.hint(name, known));
+            }
+        });
+    }
+}

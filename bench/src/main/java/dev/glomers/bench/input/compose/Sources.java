@@ -1,0 +1,106 @@
+package dev.glomers.bench.input.compose;
+
+import dev.glomers.bench.support.yaml.Problems;
+import dev.glomers.bench.support.yaml.Yaml;
+import dev.glomers.bench.support.yaml.YamlReader;
+import dev.glomers.checkers.history.TextFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Reads the files of a Compose project, and keeps a record of them for the archive. */
+final class Sources {
+    private final Map<String, String> records = new LinkedHashMap<>();
+    private final Map<Path, Optional<String>> texts = new TreeMap<>();
+    private final Map<Path, Optional<Yaml.Mapping>> composeFiles = new TreeMap<>();
+    private final Expansion expansion;
+    private final Problems problems;
+    private final Path directory;
+
+    /** @param directory that of the experiment, whose problems these are */
+    Sources(Problems problems, Path directory, Expansion expansion) {
+        this.expansion = expansion;
+        this.problems = problems;
+        this.directory = directory;
+    }
+
+    /** The text of each Compose file and the digest of each file of variables, by their paths from the experiment. */
+    Map<String, String> records() {
+        return Collections.unmodifiableMap(records);
+    }
+
+    Problems problemsOf(Path file) {
+        return problems.ofSibling(directory.relativize(file));
+    }
+
+    /** @param name the value that names the file, and gets the error if it cannot be read */
+    Optional<Yaml.Mapping> composeFile(Path file, Yaml name) {
+        return composeFiles.computeIfAbsent(file, first -> parsed(file, name));
+    }
+
+    private Optional<Yaml.Mapping> parsed(Path file, Yaml name) {
+        String expected = "a Compose file, which is a map with the key services";
+        return text(file, name).flatMap(text -> {
+            records.put(directory.relativize(file).toString(), text);
+            if (text.lines().allMatch(line -> line.isBlank() || line.strip().startsWith("#"))) {
+                return name.refuse("the empty file " + file, expected, "");
+            }
+            return new YamlReader(problemsOf(file), new ComposeDialect())
+                    .read(text)
+                    .flatMap(root -> root.asMap(expected));
+        });
+    }
+
+    /** Only the digest is recorded, since such a file often has secrets that no service of the test gets. */
+    Optional<String> variablesFile(Path file, Yaml name) {
+        Optional<String> text = text(file, name);
+        text.ifPresent(content -> {
+            expansion.addValue(content, name.place());
+            records.computeIfAbsent(directory.relativize(file).toString(), first -> "SHA-256 " + digest(content));
+        });
+        return text;
+    }
+
+    private Optional<String> text(Path file, Yaml name) {
+        Optional<String> known = texts.getOrDefault(file, Optional.empty());
+        if (known.isPresent()) {
+            return known;
+        }
+        Optional<String> text = read(file, name);
+        text.ifPresent(content -> expansion.addRead(content, name.place()));
+        texts.put(file, text);
+        return text;
+    }
+
+    private static Optional<String> read(Path file, Yaml name) {
+        if (Files.notExists(file)) {
+            return name.refuse("no file at " + file, "a file", "create it, or correct the path");
+        }
+        try {
+            return Optional.of(TextFile.read(file, YamlReader.MAX_CHARACTERS));
+        } catch (IOException e) {
+            String reason = e instanceof FileSystemException failure ? failure.getReason() : e.getMessage();
+            return name.refuse(
+                    file + ", which cannot be read" + (reason == null ? "" : ": " + reason), "a text file", "");
+        }
+    }
+
+    private static String digest(String text) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Every JDK has SHA-256.", e);
+        }
+    }
+}

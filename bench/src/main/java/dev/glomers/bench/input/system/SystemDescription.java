@@ -1,0 +1,147 @@
+package dev.glomers.bench.input.system;
+
+import dev.glomers.bench.input.compose.ComposeSystem;
+import dev.glomers.bench.input.compose.PublishedPort;
+import dev.glomers.bench.input.workload.CaseWorkload;
+import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.support.Nearest;
+import dev.glomers.bench.support.yaml.Problems;
+import dev.glomers.bench.support.yaml.Yaml;
+import dev.glomers.bench.workload.NamedWorkload;
+import dev.glomers.bench.workload.Servers;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The system of a YAML file, from its keys {@code compose} and {@code services}.
+ *
+ * @param directory the absolute directory of the file
+ * @param ports those that the services of a Compose file publish
+ * @param sources what the archive keeps of the other files that describe the system, by their paths
+ * @param isComplete false if a Compose file has mistakes, whose consequences should not be reported as well
+ */
+public record SystemDescription(
+        Path directory, Yaml services, List<PublishedPort> ports, Map<String, String> sources, boolean isComplete) {
+    private static final String SERVES_CLIENTS = "serves-clients";
+
+    public static boolean isIn(Yaml.Mapping root) {
+        return root.has(ComposeSystem.KEY) || root.has(SystemReader.KEY);
+    }
+
+    /** Empty if the file describes no system. */
+    public static Optional<SystemDescription> of(Path file, Yaml.Mapping root) {
+        Path directory = file.toAbsolutePath().normalize().resolveSibling("");
+        Optional<Yaml> services = root.get(SystemReader.KEY);
+        return root.get(ComposeSystem.KEY)
+                .map(compose -> {
+                    Problems problems = compose.place().problems();
+                    int before = problems.inOrder().size();
+                    ComposeSystem system = ComposeSystem.read(compose, services, directory, System.getenv());
+                    return new SystemDescription(
+                            directory,
+                            startingTogether(system),
+                            system.ports(),
+                            system.sources(),
+                            problems.inOrder().size() == before);
+                })
+                .or(() -> services.map(map -> new SystemDescription(directory, map, List.of(), Map.of(), true)));
+    }
+
+    /** In Compose, a service without dependencies does not wait for those above it. */
+    private static Yaml startingTogether(ComposeSystem system) {
+        Map<String, Yaml.Entry> services = new LinkedHashMap<>(system.services().entries());
+        services.replaceAll((name, entry) -> {
+            if (system.added().contains(name) || !(entry.value() instanceof Yaml.Mapping keys) || keys.has("after")) {
+                return entry;
+            }
+            Map<String, Yaml.Entry> all = new LinkedHashMap<>(keys.entries());
+            all.put("after", new Yaml.Entry(keys.place(), new Yaml.Sequence(keys.place(), List.of())));
+            return new Yaml.Entry(entry.key(), new Yaml.Mapping(keys.place(), all));
+        });
+        return new Yaml.Mapping(system.services().place(), services);
+    }
+
+    public List<String> names() {
+        return services instanceof Yaml.Mapping map ? List.copyOf(map.entries().keySet()) : List.of();
+    }
+
+    /**
+     * Returns the services in the order in which they start, as {@link SystemReader#read} does. If none is said to serve
+     * clients, the one that publishes the workload's port does.
+     */
+    public List<Role> read(Map<String, Yaml.Scalar> settings, Optional<NamedWorkload> workload) {
+        if (!isComplete) {
+            return List.of();
+        }
+        Map<String, Yaml.Scalar> all = new LinkedHashMap<>(settings);
+        if (!namesServer(settings)) {
+            workload.flatMap(NamedWorkload::servers)
+                    .flatMap(servers -> serverAt(servers.port()))
+                    .ifPresent(name -> all.put(
+                            name + "." + SERVES_CLIENTS, new Yaml.Scalar(services.place(), "true", Yaml.Kind.BOOLEAN)));
+        }
+        List<Role> read = new SystemReader(directory).read(services, all, workload);
+        workload.ifPresent(each -> checkDatabases(each, read));
+        return read;
+    }
+
+    private void checkDatabases(NamedWorkload workload, List<Role> read) {
+        List<String> known = new ArrayList<>(names());
+        read.forEach(service -> known.addAll(service.namedIds()));
+        for (Servers.DatabaseName database :
+                workload.servers().map(Servers::databases).orElse(List.of())) {
+            // A service with mistakes has no nodes, so one of its nodes would seem unknown.
+            if (read.size() == names().size() && !known.contains(database.name())) {
+                placeOf(database, workload)
+                        .refuse(
+                                "the unknown service " + database.name(),
+                                "one of " + String.join(", ", names()) + ", or a node of theirs",
+                                Nearest.hint(database.name(), names()));
+            }
+        }
+    }
+
+    /** The workload has been read on its own, and may be in another file. */
+    private Yaml.Place placeOf(Servers.DatabaseName database, NamedWorkload workload) {
+        Path file =
+                Path.of(CaseWorkload.of(workload.flag()).map(CaseWorkload::file).orElse(workload.flag()));
+        Path sibling = directory.relativize(file.toAbsolutePath().normalize());
+        return new Yaml.Place(services.place().problems().ofSibling(sibling), database.at(), database.path());
+    }
+
+    private boolean namesServer(Map<String, Yaml.Scalar> settings) {
+        return settings.keySet().stream().anyMatch(path -> path.endsWith("." + SERVES_CLIENTS))
+                || services instanceof Yaml.Mapping map
+                        && map.entries().values().stream()
+                                .anyMatch(entry ->
+                                        entry.value() instanceof Yaml.Mapping keys && keys.has(SERVES_CLIENTS));
+    }
+
+    private Optional<String> serverAt(int port) {
+        List<String> listening = ports.stream()
+                .filter(each -> each.target() == port)
+                .map(PublishedPort::service)
+                .distinct()
+                .toList();
+        if (listening.size() == 1) {
+            return Optional.of(listening.get(0));
+        }
+        Optional<PublishedPort> published = ports.stream()
+                .filter(each -> each.published().equals(Optional.of(port)))
+                .findFirst();
+        if (listening.isEmpty() && published.isPresent()) {
+            services.place()
+                    .refuse(
+                            "the workload's port " + port + ", which the Compose file maps to port "
+                                    + published.get().target() + " of "
+                                    + published.get().service(),
+                            "the port at which the service listens, since clients connect to its nodes directly",
+                            "write port: " + published.get().target() + " in the workload");
+        }
+        return published.map(PublishedPort::service);
+    }
+}

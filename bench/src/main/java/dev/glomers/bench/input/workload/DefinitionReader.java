@@ -1,0 +1,236 @@
+package dev.glomers.bench.input.workload;
+
+import dev.glomers.bench.client.ClientProtocol;
+import dev.glomers.bench.client.WorkloadKeys;
+import dev.glomers.bench.client.database.Database;
+import dev.glomers.bench.client.http.HttpProtocol;
+import dev.glomers.bench.client.http.mock.Mock;
+import dev.glomers.bench.client.http.mock.MockReader;
+import dev.glomers.bench.client.template.Template;
+import dev.glomers.bench.support.Nearest;
+import dev.glomers.bench.support.yaml.KeyTable;
+import dev.glomers.bench.support.yaml.Yaml;
+import dev.glomers.bench.workload.Servers;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+
+/**
+ * Reads the map {@code workload} of a YAML file, and reports its mistakes.
+ *
+ * @param directory the base of relative paths
+ */
+record DefinitionReader(Path directory) {
+    private static final int MAX_REQUESTS = 500;
+    private static final int MAX_VARIABLES = 5_000;
+    private static final int MAX_KEYS = 1000;
+    private static final String REQUESTS = "the requests of clients, by name";
+
+    /** Returns empty if the definition has a mistake. It reads on after a mistake, so as to report all of them. */
+    Optional<Definition> read(Yaml.Mapping asWritten) {
+        if (dollarSigns(asWritten) > MAX_VARIABLES) {
+            return asWritten
+                    .place()
+                    .refuseWhole(
+                            "more than " + MAX_VARIABLES + " dollar signs",
+                            "at most " + MAX_VARIABLES + " variables",
+                            "");
+        }
+        Yaml.Mapping workload = CheckShorthands.expand(asWritten);
+        Optional<Yaml.Mapping> written = workload.required(
+                        "requests", REQUESTS, "write requests: and below it the first one")
+                .flatMap(value -> value.asMap(REQUESTS));
+        boolean hasServers = written.isPresent() && hasRequestForServer(written.get());
+        workload.allowOnly(
+                WorkloadKeys.table(hasServers ? "http-workload" : "workload").names());
+        RequestReader reader = new RequestReader(workload, hasServers);
+
+        Optional<Request> login = readLogin(workload, reader);
+        if (written.isPresent() && written.get().entries().size() > MAX_REQUESTS) {
+            return written.get().refuse(written.get().entries().size() + " requests", "at most " + MAX_REQUESTS, "");
+        }
+        Optional<Integer> keys = workload.get("keys")
+                .flatMap(count -> count.asNumber(1, MAX_KEYS))
+                .map(Long::intValue);
+        Optional<Request> setUp = readSetUp(workload, reader);
+        Map<String, Request> requests = new LinkedHashMap<>();
+        if (written.isPresent()) {
+            requests.putAll(readRequests(workload, written.get(), reader));
+            checkOrder(written.get(), requests);
+        }
+        List<Mock> mocks = hasServers ? MockReader.read(workload) : List.of();
+        mocks.forEach(mock -> requests.put(mock.name(), Request.ofMockEffects(mock)));
+        Optional<Servers> servers =
+                hasServers ? Optional.of(readServers(workload, mocks, reader.databases())) : Optional.empty();
+
+        Optional<Yaml> check = workload.required("check", "the name of a check, such as check: set-full", "");
+        if (check.isEmpty() || written.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<WorkloadChecks> checks = new CheckReader(
+                        directory, withMocks(written.get(), workload), requests, keys.isPresent())
+                .read(check.get());
+        if (checks.isEmpty() || requests.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Definition(keys, setUp, login, requests, checks.get(), reader.protocols(), servers, mocks));
+    }
+
+    private static Servers readServers(Yaml.Mapping workload, List<Mock> mocks, List<Servers.DatabaseName> databases) {
+        Database.checkEntries(workload);
+        KeyTable keys = WorkloadKeys.table("ready");
+        Optional<Yaml> request = workload.get("ready");
+        Yaml.Mapping ready = new Yaml.Mapping(workload.place(), Map.of());
+        if (request.orElse(null) instanceof Yaml.Mapping full) {
+            full.allowOnly(keys.names());
+            ready = full;
+            request = full.get(HttpProtocol.KEY);
+        }
+        return new Servers(
+                HttpProtocol.port(workload),
+                request.flatMap(HttpProtocol::request).map(Matcher::group),
+                keys.valueIn(ready, "within").asDuration().orElse(Duration.ZERO),
+                mocks.stream().map(Mock::server).distinct().toList(),
+                databases);
+    }
+
+    /** The self-test fills in each variable thousands of times. */
+    private static long dollarSigns(Yaml tree) {
+        if (tree instanceof Yaml.Mapping map) {
+            return map.entries().values().stream()
+                    .mapToLong(entry -> dollarSigns(entry.value()))
+                    .sum();
+        }
+        return tree instanceof Yaml.Sequence list
+                ? list.items().stream().mapToLong(DefinitionReader::dollarSigns).sum()
+                : ((Yaml.Scalar) tree)
+                        .text()
+                        .chars()
+                        .filter(letter -> letter == '$')
+                        .count();
+    }
+
+    private static boolean hasRequestForServer(Yaml.Mapping requests) {
+        return requests.entries().values().stream()
+                .anyMatch(entry -> entry.value() instanceof Yaml.Mapping map && RequestReader.isForServer(map));
+    }
+
+    private static Optional<Request> readLogin(Yaml.Mapping workload, RequestReader reader) {
+        Optional<Yaml.Mapping> login =
+                workload.get(HttpProtocol.LOGIN).flatMap(value -> value.asMap("a map of http, send and reply"));
+        if (login.isEmpty()) {
+            return Optional.empty();
+        }
+        warnOfIgnoredKeys(login.get(), WorkloadKeys.table("login"));
+        return reader.read(HttpProtocol.LOGIN, login.get(), variablesFor(Set.of(), false), Map.of());
+    }
+
+    private static Optional<Request> readSetUp(Yaml.Mapping workload, RequestReader reader) {
+        Optional<Yaml.Mapping> setUp = workload.get("setup").flatMap(value -> value.asMap("a map of send and reply"));
+        if (setUp.isEmpty()) {
+            return Optional.empty();
+        }
+        ClientProtocol<?> protocol = reader.protocolOf(setUp.get());
+        KeyTable keys = protocol == ClientProtocols.MESSAGES ? WorkloadKeys.table("setup") : protocol.keys();
+        setUp.get().allowOnly(keys.names());
+        if (protocol instanceof HttpProtocol) {
+            warnOfIgnoredKeys(setUp.get().only(keys::has), WorkloadKeys.table("http-setup"));
+        }
+        return reader.read("setup", setUp.get(), RequestReader.CONSTANTS, Map.of());
+    }
+
+    /** Such a key is no mistake, because workloads that have one must keep working. */
+    private static void warnOfIgnoredKeys(Yaml.Mapping request, KeyTable table) {
+        request.entries().forEach((key, entry) -> {
+            if (!table.has(key)) {
+                String hint = Nearest.hint(key, table.names());
+                entry.key().warn("a key that has no effect here", hint.isEmpty() ? "remove it" : hint);
+            }
+        });
+    }
+
+    /** Leaves out the requests that have mistakes. */
+    private static Map<String, Request> readRequests(
+            Yaml.Mapping workload, Yaml.Mapping written, RequestReader reader) {
+        List<String> usualKeys = reader.usualProtocol().keys().names();
+        Map<String, Yaml> withResults = new LinkedHashMap<>();
+        written.entries().forEach((name, entry) -> withResults.put(name, entry.value()));
+        workload.get(HttpProtocol.LOGIN).ifPresent(login -> withResults.put(HttpProtocol.LOGIN, login));
+        Set<String> variables = variablesFor(withResults.keySet(), workload.has("keys"));
+
+        Map<String, Request> requests = new LinkedHashMap<>();
+        written.entries().forEach((name, entry) -> {
+            Optional<Yaml.Mapping> map = entry.value().asMap("a map of " + String.join(", ", usualKeys));
+            if (map.isPresent()) {
+                KeyTable keys = reader.protocolOf(map.get()).keys();
+                map.get().allowOnly(keys.names(), key -> keys.has("send") ? otherKey(key) : "");
+                reader.read(name, map.get(), variables, withResults).ifPresent(request -> requests.put(name, request));
+            }
+        });
+        return requests;
+    }
+
+    /** What to write instead of a key that other tools have for a request. */
+    private static String otherKey(String key) {
+        if (key.equals("definite-errors")) {
+            return "write refused, with the statuses after which the request had no effect";
+        }
+        if (List.of("body", "data", "json").contains(key)) {
+            return "write send instead of " + key;
+        }
+        return key.matches("(?i)get|head|post|put|patch|delete|url|path") ? "write http: " + HttpProtocol.EXAMPLE : "";
+    }
+
+    private static Set<String> variablesFor(Set<String> requests, boolean isKeyed) {
+        Set<String> names = new LinkedHashSet<>(List.of(Template.VALUE));
+        if (isKeyed) {
+            names.add(Template.KEY);
+        }
+        names.addAll(Template.OF_OP);
+        names.addAll(RequestReader.CONSTANTS);
+        names.addAll(requests);
+        return names;
+    }
+
+    /** Adds the requests that the mocks answer to those of clients, since checks can refer to both by name. */
+    private static Yaml.Mapping withMocks(Yaml.Mapping requests, Yaml.Mapping workload) {
+        if (!(workload.get(MockReader.MOCKS).orElse(null) instanceof Yaml.Mapping servers)) {
+            return requests;
+        }
+        Yaml.Mapping all = requests;
+        for (Yaml.Entry server : servers.entries().values()) {
+            if (server.value() instanceof Yaml.Mapping mocked) {
+                mocked.entries().keySet().stream()
+                        .filter(requests::has)
+                        .forEach(name -> mocked.key(name).refuse("the name of a request", "another name", ""));
+                all = all.over(mocked);
+            }
+        }
+        return all;
+    }
+
+    private static void checkOrder(Yaml.Mapping written, Map<String, Request> requests) {
+        for (Request request : requests.values()) {
+            List<String> others = new ArrayList<>(written.entries().keySet());
+            others.remove(request.name());
+            String before = request.after().orElse(null);
+            if (before != null && !others.contains(before)) {
+                Yaml.Mapping entry = (Yaml.Mapping) written.get(request.name()).orElseThrow();
+                entry.get("after")
+                        .orElseThrow()
+                        .refuse("another request: " + String.join(", ", others), Nearest.hint(before, others));
+            }
+        }
+        if (!requests.isEmpty() && requests.values().stream().noneMatch(Request::isUsual)) {
+            written.refuse("a request without after and at-end: only, to begin with", "");
+        }
+    }
+}

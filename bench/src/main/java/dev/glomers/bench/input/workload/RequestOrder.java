@@ -1,0 +1,85 @@
+package dev.glomers.bench.input.workload;
+
+import dev.glomers.bench.client.template.Template;
+import dev.glomers.bench.input.workload.Request.AtEnd;
+import dev.glomers.bench.workload.generator.OpRule;
+import dev.glomers.bench.workload.generator.Plan;
+import dev.glomers.checkers.edn.Keyword;
+import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.history.OpType;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What follows another request comes directly after it, about the same key, and what is only sent at the end comes
+ * last.
+ */
+record RequestOrder(Map<String, Request> requests, boolean isKeyed) implements OpRule {
+    /** Marks an op of the end. */
+    static final String FINAL = "final?";
+
+    /** The request that a client sends next, now that this op has ended. */
+    Optional<Request> after(Op op) {
+        return requests.values().stream()
+                .filter(request -> op.type() == OpType.OK && request.after().equals(Optional.of(op.f())))
+                .findFirst();
+    }
+
+    @Override
+    public Plan sentBy(int client, Plan op) {
+        Request request = requests.get(op.f());
+        if (request == null || isKeyed && !(op.value() instanceof List)) {
+            return op; // the client refuses it
+        }
+        return op.withValue(
+                changed(isKeyed, op.value(), value -> request.value().sentBy(op.process(), client, value)));
+    }
+
+    @Override
+    public List<Plan> readsForCheck() {
+        return requests.values().stream()
+                .filter(request -> request.form() instanceof RequestForm.MockEffects)
+                .map(request -> Plan.invoke(request.name(), null).with(FINAL, true))
+                .toList();
+    }
+
+    /** Changes an op's value, but not its key. */
+    static @Nullable Object changed(
+            boolean isKeyed, @Nullable Object value, Function<@Nullable Object, @Nullable Object> change) {
+        return isKeyed
+                ? Ops.withKey(key(value), change.apply(Template.part(value, List.of("1"))))
+                : change.apply(value);
+    }
+
+    @Override
+    public Optional<String> problem(@Nullable Op before, Plan op) {
+        if (isOfEnd(op.f(), op.extra())) {
+            return Optional.empty();
+        }
+        if (before != null && isOfEnd(before.f(), before.extra())) {
+            return Optional.of("never follows " + before.f() + " at the end");
+        }
+        Optional<String> due = Optional.ofNullable(before).flatMap(this::after).map(Request::name);
+        if (before == null || due.isEmpty()) {
+            return Optional.ofNullable(requests.get(op.f()))
+                    .flatMap(Request::after)
+                    .map(first -> "only follows " + first + " that succeeded");
+        }
+        boolean isDue = due.get().equals(op.f()) && (!isKeyed || Objects.equals(key(before.value()), key(op.value())));
+        return due.filter(name -> !isDue).map(name -> "never follows " + before.f() + ": first comes its " + name);
+    }
+
+    private boolean isOfEnd(String name, Map<Keyword, @Nullable Object> extra) {
+        Request request = requests.get(name);
+        return request != null && request.atEnd() == AtEnd.ONLY || extra.containsKey(Keyword.of(FINAL));
+    }
+
+    /** The key of an op's value; null for workloads without keys. */
+    static @Nullable Object key(@Nullable Object value) {
+        return Template.part(value, List.of("0"));
+    }
+}

@@ -1,0 +1,79 @@
+package dev.glomers.bench.input.workload;
+
+import dev.glomers.bench.check.CheckDefinition;
+import dev.glomers.bench.check.CheckTrait;
+import dev.glomers.bench.workload.CheckScope;
+import dev.glomers.bench.workload.ScopedChecker;
+import dev.glomers.bench.workload.WorkloadOptions;
+import dev.glomers.checkers.advice.Advice;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/**
+ * The checks of a workload, all of which must hold.
+ *
+ * @param ignored the requests that no check looks at
+ */
+record WorkloadChecks(List<Check> checks, List<String> ignored) {
+    WorkloadChecks {
+        checks = List.copyOf(checks);
+        ignored = List.copyOf(ignored);
+    }
+
+    ScopedChecker checker(WorkloadOptions options) {
+        List<CheckScope> scopes = checks.stream()
+                .map(check -> new CheckScope(check.name(), List.copyOf(check.seen())))
+                .toList();
+        return new ScopedChecker(CombinedChecker.of(checks, options).withWarnings(warnings()), scopes);
+    }
+
+    private List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        if (!ignored.isEmpty()) {
+            String names = checks.stream().map(Check::name).collect(Collectors.joining(" and "));
+            String cause = (checks.size() == 1 ? "The check " + names + " ignores" : "The checks " + names + " ignore")
+                    + " the request " + String.join(" and ", ignored) + ", so any response to it is valid";
+            warnings.add(new Advice(cause, "add a check for it, or name its role below check").text());
+        }
+        checks.forEach(check -> warnings.addAll(check.warnings()));
+        return warnings;
+    }
+
+    /**
+     * The requests that write the same data in the same role as this one, including this one, in the order of the
+     * checks.
+     */
+    List<String> sameRole(String request) {
+        for (Check check : checks) {
+            Map<String, String> roles = check.data().map(CheckedData::roles).orElse(Map.of());
+            if (roles.containsKey(request)) {
+                return roles.keySet().stream()
+                        .filter(other -> Objects.equals(roles.get(request), roles.get(other)))
+                        .toList();
+            }
+        }
+        return List.of(request);
+    }
+
+    /**
+     * Whether the history shows this request with the value that was sent, in place of its response. That is so for a
+     * write, unless another check needs the response, as {@code unique-ids} does.
+     */
+    boolean recordsSentValue(Request request) {
+        List<Check> judges = checks.stream()
+                .filter(check -> check.seen().contains(request.name()))
+                .filter(check -> CheckDefinition.named(check.name())
+                        .filter(known -> known.has(CheckTrait.IGNORES_VALUES))
+                        .isEmpty())
+                .toList();
+        return request.result().isEmpty()
+                && !judges.isEmpty()
+                && judges.stream()
+                        .allMatch(check -> check.data()
+                                .filter(data -> data.isWrittenBy(request.name()))
+                                .isPresent());
+    }
+}

@@ -1,0 +1,77 @@
+package dev.glomers.bench.process.nodelog;
+
+import dev.glomers.checkers.advice.WordTable;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * An error that ended a program or a thread, as the runtime of its language reported it on stderr.
+ *
+ * @param message one line: {@code KeyError: 'msg_id'}, {@code panic: runtime error: ...}
+ * @param place {@code node.py:12}: the innermost frame of the program's own code, or else of a library; may be empty. If
+ *     the stack does not show which code is the program's, it names a line of each candidate
+ * @param frames the lines of the stack, without indentation
+ * @param isCrash false for a race between threads, after which the program goes on
+ */
+public record Panic(
+        String language, String message, String place, Origin origin, List<String> frames, boolean isCrash) {
+    /** Which code raised the error. */
+    public enum Origin {
+        /** The line that is the panic's place, or a function of the standard library that it has called. */
+        PROGRAM,
+        /** The runtime or the standard library, with no line of the program on the stack. */
+        RUNTIME,
+        /** An installed package, or unknown code. The message then says nothing certain about the program. */
+        PACKAGE
+    }
+
+    /** Longer messages are cut. */
+    public static final int MAX_MESSAGE = 300;
+
+    public static final int MAX_FRAMES = 20;
+
+    private static final Map<String, String> FIXES = WordTable.read(Panic.class, "fixes.txt");
+
+    public Panic {
+        frames = List.copyOf(frames);
+    }
+
+    public static Optional<Panic> last(Iterable<String> lines) {
+        Panics panics = new Panics();
+        lines.forEach(panics::line);
+        return panics.last();
+    }
+
+    /** How and where to fix it, if the message makes that certain. Otherwise it is empty. */
+    public String fix() {
+        if (origin == Origin.PACKAGE) {
+            return "";
+        }
+        int colon = place.lastIndexOf(':');
+        String where = origin == Origin.PROGRAM && colon >= 0
+                ? "in line " + place.substring(colon + 1) + " of " + place.substring(0, colon) + ", "
+                : "";
+        for (Map.Entry<String, String> each : FIXES.entrySet()) {
+            Matcher known = Pattern.compile(each.getKey()).matcher(message);
+            if (known.find()) {
+                StringBuilder text = new StringBuilder();
+                known.appendReplacement(text, each.getValue());
+                return where + text.substring(known.start());
+            }
+        }
+        return "";
+    }
+
+    /** The message with the place: {@code KeyError: 'msg_id' (node.py:12)}. */
+    public String describe() {
+        return place.isEmpty() ? message : message + " (" + place + ")";
+    }
+
+    /** Whether a stack frame or a source file belongs to a standard library or to an installed package. */
+    public static boolean isOfLibrary(String frame) {
+        return StackFrame.ownerOf(frame) != StackFrame.Owner.PROGRAM;
+    }
+}

@@ -1,0 +1,119 @@
+package dev.glomers.bench.process.nodelog;
+
+import dev.glomers.checkers.advice.Cut;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the message and the stack trace of one panic or uncaught exception from a node's log. The caller creates it
+ * at the panic's first line, passes each following line to {@link #takes}, and then calls {@link #panic}.
+ */
+final class PanicReader {
+    /** How many unrecognized lines may come before the first stack frame, since a message can have several lines. */
+    private static final int MAX_UNRECOGNIZED_LINES = 10;
+
+    /** The JVM prints no more frames than these. */
+    private static final int MAX_STACK = 1024;
+
+    private static final String CAUSE = "Caused by: ";
+    private static final Pattern WHAT = Pattern.compile("\\s+what\\(\\):\\s+");
+
+    private final PanicForm form;
+    private final List<String> frames = new ArrayList<>();
+    /** The frames with a place, the innermost first. If an exception has causes, they are those of one exception. */
+    private final Deque<StackFrame> stack = new ArrayDeque<>();
+
+    private boolean isStackComplete;
+    private String cause = "";
+    private @Nullable String message;
+    private boolean hasPassedGate;
+    private int unrecognizedLines;
+
+    PanicReader(PanicForm form, String head, String before) {
+        this.form = form;
+        this.message = form.isBehindMessage()
+                ? PanicForm.group(form.message().matcher(before), "message")
+                : PanicForm.group(form.head().matcher(head), "message");
+        this.hasPassedGate = form.gate() == PanicForm.NOTHING;
+        form.frameInHead(head).ifPresent(stack::add);
+    }
+
+    /** Reads a line if it belongs to the panic, and returns whether it does. */
+    boolean takes(String line) {
+        if (!hasPassedGate) {
+            hasPassedGate = form.gate().matcher(line).matches();
+            return hasPassedGate;
+        }
+        if (form.frame().matcher(line).matches()) {
+            frame(line);
+            return true;
+        }
+        if (message == null) {
+            message = PanicForm.group(form.message().matcher(line), "message");
+            if (message != null) {
+                return true;
+            }
+        }
+        boolean belongs = form.filler().matcher(line).matches();
+        if (belongs && line.startsWith(CAUSE)) {
+            cause = "; caused by " + line.substring(CAUSE.length());
+            // A wrapper such as an ExecutionException may have no frame of the program, while its cause has.
+            isStackComplete = stack.stream().anyMatch(frame -> frame.owner() == StackFrame.Owner.PROGRAM);
+            if (!isStackComplete) {
+                stack.clear();
+            }
+        } else if (belongs && WHAT.matcher(line).lookingAt()) {
+            cause = ": " + WHAT.matcher(line).replaceFirst("");
+        }
+        return belongs;
+    }
+
+    private void frame(String line) {
+        if (frames.size() < Panic.MAX_FRAMES) {
+            frames.add(line.strip());
+        } else if (form.isInnermostLast()) {
+            frames.remove(0);
+            frames.add(line.strip());
+        }
+        if (!isStackComplete) {
+            StackFrame.in(line).ifPresent(this::push);
+        }
+    }
+
+    private void push(StackFrame frame) {
+        if (form.isInnermostLast()) {
+            stack.addFirst(frame);
+        } else {
+            stack.addLast(frame);
+        }
+        if (stack.size() > MAX_STACK) {
+            stack.removeLast();
+        }
+    }
+
+    /** Whether the panic may continue after a line that does not belong to it. */
+    boolean mayContinue() {
+        return frames.isEmpty() && unrecognizedLines++ < MAX_UNRECOGNIZED_LINES;
+    }
+
+    Optional<Panic> panic() {
+        if (message == null || (form.needsFrames() && frames.isEmpty())) {
+            return Optional.empty();
+        }
+        String text = message + cause;
+        PanicPlace place = PanicPlace.of(List.copyOf(stack));
+        return Optional.of(new Panic(
+                form.language(frames),
+                text.length() <= Panic.MAX_MESSAGE ? text : Cut.at(text, Panic.MAX_MESSAGE - 3, "..."),
+                place.text(),
+                // The message ends with that of the cause, which was raised elsewhere.
+                isStackComplete ? Panic.Origin.PACKAGE : place.origin(),
+                frames,
+                !form.goesOn()));
+    }
+}

@@ -1,0 +1,72 @@
+package dev.glomers.bench.process.nodelog;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the last panic in a log, which it reads line by line with constant memory. Not thread-safe. */
+public final class Panics {
+    private static final int MAX_LINE = 500;
+    private static final Pattern COLOURS = Pattern.compile("\u001b\\[[0-9;]*m");
+
+    /** Python's servers log these when a fault ends a connection, and go on. */
+    private static final Pattern CONNECTION =
+            Pattern.compile("(?:ConnectionReset|ConnectionAborted|BrokenPipe)Error\\b");
+
+    /** In Rust, a thread that waits for a panicked one, or shares a lock with it, panics, too. */
+    private static final Pattern CONSEQUENCE = Pattern.compile("PoisonError|value: Any \\{ \\.\\. \\}");
+
+    private @Nullable PanicReader open;
+    private @Nullable Panic last;
+    private String before = "";
+
+    public void line(String raw) {
+        String line = clean(raw);
+        read(line);
+        before = line.isEmpty() ? before : line;
+    }
+
+    private void read(String line) {
+        if (open != null && open.takes(line)) {
+            return;
+        }
+        for (PanicForm form : PanicForm.thatMayBegin(line)) {
+            if (form.begins(line, before)) {
+                close();
+                open = new PanicReader(form, line, before);
+                return;
+            }
+        }
+        if (open != null && !open.mayContinue()) {
+            close();
+        }
+    }
+
+    /**
+     * The last panic so far. Ignores panics that are only a consequence of another one. The stack may be incomplete.
+     */
+    public Optional<Panic> last() {
+        Optional<Panic> unfinished = Optional.ofNullable(open).flatMap(PanicReader::panic);
+        return unfinished.filter(this::counts).or(() -> Optional.ofNullable(last));
+    }
+
+    private void close() {
+        Panic found = open == null ? null : open.panic().orElse(null);
+        if (found != null && counts(found)) {
+            last = found;
+        }
+        open = null;
+    }
+
+    private boolean counts(Panic found) {
+        return !CONNECTION.matcher(found.message()).lookingAt()
+                && (last == null || !CONSEQUENCE.matcher(found.message()).find());
+    }
+
+    private static String clean(String raw) {
+        String line = raw.length() <= MAX_LINE ? raw : raw.substring(0, MAX_LINE);
+        return line.indexOf('\u001b') < 0
+                ? line.stripTrailing()
+                : COLOURS.matcher(line).replaceAll("").stripTrailing();
+    }
+}

@@ -1,0 +1,23 @@
+package dev.glomers.bench.process.races;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * A preemption that has happened. The times are those of the history.
+ *
+ * @param armedNanos since when the preemption waited for a thread. A scenario has this time
+ * @param heldNanos when the thread reached the instruction
+ * @param overtaker the first other thread that executed the same instruction meanwhile, or 0
+ * @param frames where the thread stood, and as many of its callers as are known
+ * @param program the node's executable
+ */
+public record HeldThread(
+        String node,
+        Preemption preemption,
+        long armedNanos,
+        long heldNanos,
+        int thread,
+        int overtaker,
+        List<CodeAddress> frames,
+        Path program) {}

@@ -1,0 +1,113 @@
+package dev.glomers.bench.process.races;
+
+import dev.glomers.bench.sim.EventLoop;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Preempts the threads of one node in all of its lives, and keeps what has come of it. */
+public final class NodeThreads {
+    private final String id;
+    private final Path program;
+    private final EventLoop loop;
+    private final Consumer<Site> onSite;
+
+    /** The index is the id by which the tracer refers to a preemption. */
+    private final List<Attempt> attempts = new ArrayList<>();
+
+    private @Nullable Tracer tracer;
+    private boolean hasThreads;
+    private boolean isLifeSurveyed;
+
+    /** The tracer of a life of the node. Calls have no effect once that life has ended. */
+    public interface Tracer {
+        void survey(int steps);
+
+        void preempt(int id, Preemption preemption, boolean findsCallers);
+    }
+
+    /** A preemption that the tracer was asked for. Its thread is 0 until it has happened. */
+    private static final class Attempt {
+        final Preemption preemption;
+        final long armedNanos;
+        final List<CodeAddress> frames = new ArrayList<>();
+        long heldNanos;
+        int thread;
+        int overtaker;
+
+        Attempt(Preemption preemption, long armedNanos) {
+            this.preemption = preemption;
+            this.armedNanos = armedNanos;
+        }
+    }
+
+    NodeThreads(String id, Path program, EventLoop loop, Consumer<Site> onSite) {
+        this.loop = loop;
+        this.id = id;
+        this.program = program;
+        this.onSite = onSite;
+    }
+
+    /** Call this at the start of each life. */
+    public void attach(Tracer ofLife) {
+        tracer = ofLife;
+        isLifeSurveyed = false;
+    }
+
+    boolean hasThreads() {
+        return hasThreads;
+    }
+
+    /** Whether the node has been asked for a survey since it last started. */
+    boolean isLifeSurveyed() {
+        return isLifeSurveyed;
+    }
+
+    void survey(int steps) {
+        if (tracer != null) {
+            tracer.survey(steps);
+            isLifeSurveyed = true;
+        }
+    }
+
+    /** Replaces the preemption that has not happened yet. */
+    void arm(Preemption preemption, boolean findsCallers) {
+        if (tracer != null) {
+            attempts.add(new Attempt(preemption, loop.nowNanos()));
+            tracer.preempt(attempts.size() - 1, preemption, findsCallers);
+        }
+    }
+
+    public void accept(ThreadReport report) {
+        if (report instanceof ThreadReport.HasThreads) {
+            hasThreads = true;
+        } else if (report instanceof ThreadReport.Found found) {
+            onSite.accept(found.site());
+        } else if (report instanceof ThreadReport.Preempted preempted) {
+            attempts.get(preempted.id()).thread = preempted.thread();
+            attempts.get(preempted.id()).heldNanos = loop.nowNanos();
+        } else if (report instanceof ThreadReport.Frame frame) {
+            attempts.get(frame.id()).frames.add(frame.code());
+        } else if (report instanceof ThreadReport.Overtaken overtaken) {
+            attempts.get(overtaken.id()).overtaker = overtaken.thread();
+        }
+    }
+
+    /** The preemptions that have happened, with times since {@code originNanos}. */
+    List<HeldThread> held(long originNanos) {
+        return attempts.stream()
+                .filter(attempt -> attempt.thread > 0)
+                .map(attempt -> new HeldThread(
+                        id,
+                        attempt.preemption,
+                        attempt.armedNanos - originNanos,
+                        attempt.heldNanos - originNanos,
+                        attempt.thread,
+                        attempt.overtaker,
+                        List.copyOf(attempt.frames),
+                        program))
+                .toList();
+    }
+}

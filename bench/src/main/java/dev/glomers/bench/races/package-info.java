@@ -1,8 +1,0 @@
-/**
- * Finds races between the threads of a node. The tracer holds a thread before an instruction; this package decides where
- * and when, and explains what happened. {@code tracer/RACES.md} describes the method.
- */
-@NullMarked
-package dev.glomers.bench.races;
-
-import org.jspecify.annotations.NullMarked;

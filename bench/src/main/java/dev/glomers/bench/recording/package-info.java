@@ -1,5 +1,0 @@
-/** Runs tests in memory, without a store, and records what unit tests, shrinking and pictures need of them. */
-@NullMarked
-package dev.glomers.bench.recording;
-
-import org.jspecify.annotations.NullMarked;

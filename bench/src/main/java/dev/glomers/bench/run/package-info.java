@@ -1,5 +1,0 @@
-/** Runs a test, writes its store, and returns a typed result. The entry point is the TestRunner. */
-@NullMarked
-package dev.glomers.bench.run;
-
-import org.jspecify.annotations.NullMarked;

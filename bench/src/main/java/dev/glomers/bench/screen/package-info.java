@@ -1,5 +1,0 @@
-/** Turns the result of a test into the output and the exit code of {@code maelstrom test}. */
-@NullMarked
-package dev.glomers.bench.screen;
-
-import org.jspecify.annotations.NullMarked;

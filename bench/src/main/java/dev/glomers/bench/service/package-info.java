@@ -1,8 +1,0 @@
-/**
- * The services that Maelstrom offers to nodes: the key-value stores lin-kv, seq-kv and lww-kv, and the timestamp oracle
- * lin-tso.
- */
-@NullMarked
-package dev.glomers.bench.service;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,156 @@
+package dev.glomers.bench.session;
+
+import dev.glomers.bench.explain.Explanation;
+import dev.glomers.checkers.Anomaly;
+import dev.glomers.checkers.AnomalyKind;
+import dev.glomers.checkers.Checks;
+import dev.glomers.checkers.Verdict;
+import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.stored.StoredResults;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * How a run failed. Hunts count failures by its {@linkplain #toString name}, and the shrinker only accepts a smaller run
+ * that fails in the same way.
+ *
+ * @param part {@code workload} if a response was wrong, or else the names of the other invalid parts of the verdict. It
+ *     is {@code crash}, {@code hang}, the label of a gap in the evidence or a missed limit, and empty if the run did not fail.
+ * @param anomalies the kinds of the workload's anomalies, the clearest first, each with its keys as EDN
+ * @param place the source line at which a node hangs; empty for other failures
+ */
+public record FailureKind(String part, Map<AnomalyKind, Set<String>> anomalies, String place) {
+    public static final FailureKind NONE = new FailureKind("", Map.of());
+
+    /** The kinds and the keys of anomalies do not depend on the history. */
+    private static final History NO_HISTORY = new History(List.of());
+
+    public FailureKind {
+        anomalies = Collections.unmodifiableMap(new LinkedHashMap<>(anomalies));
+    }
+
+    public FailureKind(String part, Map<AnomalyKind, Set<String>> anomalies) {
+        this(part, anomalies, "");
+    }
+
+    /** How a test failed. A test that is only unknown because its checkers could not decide, or a fault missed, has not. */
+    public static FailureKind of(TestResult result) {
+        return switch (result.status()) {
+            case VALID -> NONE;
+            case INVALID -> of(result.verdict().orElseThrow());
+            case UNKNOWN ->
+                result.first(Explanation.Kind.MISSING_EVIDENCE)
+                        .map(gap -> missed(gap.key()))
+                        .orElse(NONE);
+            case HUNG ->
+                ofHang(result.first(Explanation.Kind.HANG).orElseThrow().key());
+            case CRASHED -> ofCrash();
+        };
+    }
+
+    /** The failure of a run in which a node hangs at this source line, which is empty if it is unknown. */
+    public static FailureKind ofHang(String place) {
+        return new FailureKind("hang", Map.of(), place);
+    }
+
+    public static FailureKind of(Verdict verdict) {
+        return ofAnomalies(StoredResults.anomalies(verdict, NO_HISTORY));
+    }
+
+    /** The failure in the results.edn of a stored test. */
+    public static FailureKind ofResults(Map<?, ?> results) {
+        return ofAnomalies(StoredResults.anomalies(results, Map.of(), NO_HISTORY));
+    }
+
+    /** The failure of a run in which a node crashed, so that nothing was checked. */
+    public static FailureKind ofCrash() {
+        return missed("crash");
+    }
+
+    /** The failure of a valid run that misses a limit, such as {@code msgs-per-op < 30}. */
+    public static FailureKind missed(String limit) {
+        return new FailureKind(limit, Map.of());
+    }
+
+    private static FailureKind ofAnomalies(List<Anomaly> all) {
+        Map<AnomalyKind, Set<String>> ofWorkload = new LinkedHashMap<>();
+        Set<String> otherParts = new TreeSet<>();
+        for (Anomaly anomaly : all) {
+            if (anomaly.part().isEmpty() || anomaly.part().equals(Checks.WORKLOAD)) {
+                Set<String> keys = ofWorkload.computeIfAbsent(anomaly.kind(), kind -> new TreeSet<>());
+                anomaly.keys().forEach(key -> keys.add(Edn.write(key)));
+            } else {
+                otherParts.add(anomaly.part());
+            }
+        }
+        return new FailureKind(ofWorkload.isEmpty() ? String.join(" ", otherParts) : Checks.WORKLOAD, ofWorkload);
+    }
+
+    public boolean isFailure() {
+        return !part.isEmpty();
+    }
+
+    /** Whether the workload's checker rejected the history. */
+    public boolean isOfAnswers() {
+        return !anomalies.isEmpty();
+    }
+
+    /** Whether the only failure is that too few ops succeeded, or none. Then no response was wrong. */
+    public boolean isOnlyMissingReplies() {
+        if (isOfAnswers()) {
+            return anomalies.keySet().stream().allMatch(kind -> kind.category() == AnomalyKind.Category.PROGRESS);
+        }
+        return List.of(Checks.AVAILABILITY, Checks.STATS).containsAll(List.of(part.split(" ", -1)));
+    }
+
+    /** Whether the checkers found nothing, but nodes served no client, or no final read succeeded. */
+    public boolean isUnanswered() {
+        return Stream.of(EvidenceGap.Kind.values())
+                .anyMatch(gap ->
+                        gap != EvidenceGap.Kind.MUTED_NODES && gap.label().equals(part));
+    }
+
+    /** Whether the nodes did not converge, which correct nodes only do if the end of the test leaves them time. */
+    public boolean isDisagreement() {
+        return isOfAnswers() && clearest().category() == AnomalyKind.Category.CONVERGENCE;
+    }
+
+    /** The keys of the clearest kind of anomaly, as EDN; may be empty. */
+    public Set<String> keys() {
+        return isOfAnswers() ? Objects.requireNonNull(anomalies.get(clearest())) : Collections.emptySet();
+    }
+
+    private AnomalyKind clearest() {
+        return anomalies.keySet().iterator().next();
+    }
+
+    /**
+     * Whether a smaller run's failure has the clearest kind of this one, on one of the same keys. It must not have a
+     * new kind that correct nodes would show, too, only because the run is so short.
+     */
+    public boolean isShownBy(FailureKind smaller) {
+        if (!part.equals(smaller.part) || anomalies.isEmpty()) {
+            return part.equals(smaller.part) && place.equals(smaller.place);
+        }
+        for (AnomalyKind kind : smaller.anomalies.keySet()) {
+            if (kind.category() != AnomalyKind.Category.SAFETY && !anomalies.containsKey(kind)) {
+                return false;
+            }
+        }
+        Set<String> smallerKeys = smaller.anomalies.get(clearest());
+        return smallerKeys != null && (keys().isEmpty() || !Collections.disjoint(keys(), smallerKeys));
+    }
+
+    /** The name of the failure: that of its clearest kind of anomaly, or else its {@link #part}. */
+    @Override
+    public String toString() {
+        return isOfAnswers() ? clearest().name() : part;
+    }
+}

@@ -1,0 +1,96 @@
+package dev.glomers.bench.session.divergence;
+
+import dev.glomers.bench.input.StoredPlan;
+import dev.glomers.bench.process.os.TemporaryDirectory;
+import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.support.store.SyscallRecords;
+import dev.glomers.checkers.edn.EdnException;
+import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.HistoryFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How a second run of a test compares with the first.
+ *
+ * @param history empty if the histories are identical
+ * @param hasSyscallRecords whether the syscalls of the nodes were recorded
+ * @param syscalls empty if the records are identical, or if there are none
+ */
+public record ReplayComparison(
+        RunEnding firstEnding,
+        RunEnding secondEnding,
+        Optional<HistoryDifference> history,
+        boolean hasSyscallRecords,
+        Optional<SyscallDivergence> syscalls) {
+    /** The directory in the store of the first run that keeps a second run which differs. */
+    public static final String SECOND_RUN = "second-run";
+
+    /** Compares two runs whose syscalls were not recorded. */
+    public static ReplayComparison of(TestResult first, TestResult second) {
+        return new ReplayComparison(
+                RunEnding.of(first),
+                RunEnding.of(second),
+                HistoryDifference.between(first.historyOrEmpty(), second.historyOrEmpty()),
+                false,
+                Optional.empty());
+    }
+
+    /**
+     * Compares the stores of two runs. If they differ in any way, the second store is moved into the first one, as
+     * {@link #SECOND_RUN}. Otherwise the second store and the records of syscalls are deleted.
+     */
+    public static ReplayComparison merge(Path first, Path second) throws IOException {
+        SyscallRecords records = new SyscallRecords(first);
+        ReplayComparison comparison = new ReplayComparison(
+                RunEnding.ofStore(first),
+                RunEnding.ofStore(second),
+                historyDifference(first.resolve("history.edn"), second.resolve("history.edn")),
+                !records.lives().isEmpty(),
+                SyscallDivergence.between(records, new SyscallRecords(second)));
+        if (comparison.isIdentical()) {
+            TemporaryDirectory.delete(second);
+            TemporaryDirectory.delete(records.directory());
+        } else {
+            // The nodes' files can be large, and the plan is that of the first run.
+            TemporaryDirectory.delete(second.resolve("node-storage"));
+            Files.deleteIfExists(second.resolve(StoredPlan.FILE));
+            Files.move(second, first.resolve(SECOND_RUN));
+        }
+        return comparison;
+    }
+
+    private static Optional<HistoryDifference> historyDifference(Path first, Path second) throws IOException {
+        if (Files.exists(first) && Files.exists(second) && Files.mismatch(first, second) < 0) {
+            return Optional.empty();
+        }
+        return HistoryDifference.between(read(first), read(second));
+    }
+
+    /** A run that crashed during its setup has no file. That counts as an empty history, and so does a damaged file. */
+    private static History read(Path file) throws IOException {
+        try {
+            return Files.exists(file) && Files.size(file) > 0 ? HistoryFile.read(file) : new History(List.of());
+        } catch (EdnException e) {
+            return new History(List.of());
+        }
+    }
+
+    /** Whether both runs had the same history and ended in the same way. Their syscalls may still differ. */
+    public boolean isReproduced() {
+        return history.isEmpty() && firstEnding == secondEnding;
+    }
+
+    /** Whether the runs agree in everything that was compared. */
+    public boolean isIdentical() {
+        return isReproduced() && syscalls.isEmpty();
+    }
+
+    /** Where a node first behaved differently, if the records show that. */
+    public Optional<CallDifference> behavior() {
+        return syscalls.flatMap(SyscallDivergence::behavior);
+    }
+}

@@ -1,0 +1,16 @@
+package dev.glomers.bench.session.output;
+
+/** The files that a test writes besides results, logs and history.edn. */
+public enum StoreDetail {
+    /** The files of Maelstrom, and spacetime.html. */
+    ALL,
+    /** Only spacetime.html for a valid test, and all files for any other test. */
+    FEW_IF_VALID,
+    /** No pictures in virtual time, where the seed repeats the test. */
+    FOR_HUNT,
+    /**
+     * Like {@link #FOR_HUNT}, but a test in virtual time that finds nothing has no store. For thousands of tests,
+     * this takes half as long.
+     */
+    ONLY_FAILURES
+}

@@ -1,0 +1,180 @@
+package dev.glomers.bench.session.output;
+
+import dev.glomers.bench.check.EvidenceFiles;
+import dev.glomers.bench.check.StoredSpacetime;
+import dev.glomers.bench.check.evidence.StoredBasis;
+import dev.glomers.bench.check.evidence.VerdictBasis;
+import dev.glomers.bench.explain.Explanation;
+import dev.glomers.bench.explain.Explanation.Kind;
+import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.picture.Costs;
+import dev.glomers.bench.picture.MessageCauses;
+import dev.glomers.bench.picture.MessageJournal;
+import dev.glomers.bench.process.races.PreemptionText;
+import dev.glomers.bench.session.Assertions;
+import dev.glomers.bench.session.DataRaces;
+import dev.glomers.bench.session.Session;
+import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.session.recording.LogLines;
+import dev.glomers.bench.session.recording.RaceExplanation;
+import dev.glomers.bench.support.store.Store;
+import dev.glomers.checkers.Anomaly;
+import dev.glomers.checkers.Validity;
+import dev.glomers.checkers.Verdict;
+import dev.glomers.checkers.advice.Warning;
+import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.evidence.BlamedOps;
+import dev.glomers.checkers.picture.Finding;
+import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.remark.UnsentValues;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Draws the pictures of a test, looks for the cause of its failure, and writes its result to its store. */
+final class TestAnalysis {
+    private final PreparedTest request;
+    private final Session session;
+    private final Store store;
+    private final StoreDetail detail;
+    private final StoreLogs logs;
+    private final MessageJournal journal;
+    private final LogLines lines;
+    private Optional<UnaryOperator<Verdict>> drawing = Optional.empty();
+
+    TestAnalysis(PreparedTest request, Session session, Store store, StoreDetail detail, StoreLogs logs) {
+        this.request = request;
+        this.session = session;
+        this.store = store;
+        this.detail = detail;
+        this.logs = logs;
+        this.journal = new MessageJournal(session::elapsedNanos);
+        this.lines = new LogLines(session::elapsedNanos);
+    }
+
+    /** Takes the messages for the pictures. */
+    MessageJournal journal() {
+        return journal;
+    }
+
+    /** Takes the nodes' lines for the pictures. */
+    LogLines lines() {
+        return lines;
+    }
+
+    /** If Maelstrom's pictures are needed whatever the verdict is, they are drawn while the checkers run. */
+    void begin(Scene scene) {
+        if (detail == StoreDetail.ALL) {
+            drawing = Optional.of(new TestPictures(scene, journal, store).draw());
+        }
+    }
+
+    TestResult finish(TestResult result) throws IOException {
+        result.observed().forEach(this::keep);
+        if (result.scene().isPresent() && (detail != StoreDetail.FEW_IF_VALID || !result.hasFoundNothing())) {
+            store.writeText(result.historyOrEmpty());
+        }
+        if (result.verdict().isEmpty()) {
+            return endedEarly(result);
+        }
+        TestResult whole = detail == StoreDetail.FOR_HUNT ? result : withPictures(result);
+        result.warnings().stream()
+                .filter(warning -> warning.kind().compareTo(Warning.Kind.ISOLATION) >= 0)
+                .forEach(warning -> logs.warn(warning.text()));
+        store.write(whole.verdict().orElseThrow());
+        logs.info("Analysis complete");
+        if (!whole.isValid()) {
+            return whole;
+        }
+        VerdictBasis basis = new ValidTest(request.plan(), whole, session.preemptions()).basis();
+        StoredBasis.write(store, basis);
+        return whole.withAnalysis(whole.verdict().orElseThrow(), whole.metrics().costs(), Optional.of(basis));
+    }
+
+    /** A store says in warnings.edn why its test crashed or hung. */
+    private void keep(Explanation explanation) {
+        switch (explanation.kind()) {
+            case CRASH -> logs.keep(new Warning(Warning.Kind.CRASH, explanation.node(), explanation.text()));
+            case LATE_START -> logs.keep(new Warning(Warning.Kind.LATE_START, explanation.node(), explanation.text()));
+            case HANG -> logs.keep(new Warning(Warning.Kind.HANG, explanation.node(), explanation.text()));
+            default -> {}
+        }
+    }
+
+    private TestResult endedEarly(TestResult result) {
+        // In the log, the path is relative to the store, since users can move the store.
+        logs.warn(CrashReport.of(result.earlyEnd().orElseThrow(), store, Path.of("")));
+        for (Warning warning : result.warnings()) {
+            if (warning.kind() == Warning.Kind.ISOLATION) {
+                logs.keep(new Warning(Warning.Kind.OTHER, "", warning.advice()));
+                logs.warn(warning.text());
+            } else if (warning.kind() == Warning.Kind.REAL_CLOCK && !logs.kept().contains(warning)) {
+                logs.keep(warning);
+            }
+        }
+        if (detail == StoreDetail.FOR_HUNT) {
+            return result;
+        }
+        result.scene().ifPresent(scene -> drawSpacetime(scene, result, result.blamed()));
+        return result.with(race(result), List.of());
+    }
+
+    private TestResult withPictures(TestResult result) throws IOException {
+        Scene scene = result.scene().orElseThrow();
+        Verdict judged = result.verdict().orElseThrow();
+        boolean hasPassed = result.hasFoundNothing();
+        UnaryOperator<Verdict> addPictures = drawing.orElseGet(
+                () -> hasPassed ? UnaryOperator.identity() : new TestPictures(scene, journal, store).draw());
+        Verdict pictured = withoutReportsOfNodes(judged);
+        List<Finding> blames = BlamedOps.of(pictured, scene.history());
+        // A value that a node has changed into another one can't be followed.
+        boolean isTraceable = !hasPassed && UnsentValues.remark(scene.history()).isEmpty();
+        // Unlike the causes in the messages, a race has been tested, so it comes first.
+        List<Explanation> found = new ArrayList<>(race(result));
+        // The messages of a muted node are missing for that reason alone.
+        if (isTraceable && result.evidence().muted().isEmpty()) {
+            found.addAll(explanations(Kind.CAUSE, new MessageCauses(scene, journal).first(blames)));
+        }
+        List<String> causes = found.stream().map(Explanation::text).toList();
+        found.addAll(explanations(Kind.PICTURE, EvidenceFiles.write(scene, pictured, store.directory())));
+        List<String> stories = drawSpacetime(scene, result, blames);
+        found.addAll(explanations(
+                Kind.STORY, stories.stream().limit(isTraceable ? 1 : 0).toList()));
+        List<String> costs = hasPassed ? Costs.of(scene, journal, judged.results()) : List.of();
+        Verdict whole = StoredSpacetime.addTo(
+                addPictures.apply(judged), Edn.map("causes", causes, "followed", stories, "costs", costs));
+        return result.withAnalysis(whole, costs, Optional.empty()).with(found, List.of());
+    }
+
+    /** Returns what happened to the values that the errors name. */
+    private List<String> drawSpacetime(Scene scene, TestResult result, List<Finding> blames) {
+        PreemptionText preemptions = new PreemptionText(
+                result.hasFoundNothing() ? List.of() : session.preemptions().held());
+        return new TestPictures(scene, journal, store)
+                .drawSpacetime(preemptions.addTo(lines.all()), blames, logs::warn);
+    }
+
+    private List<Explanation> race(TestResult result) {
+        List<String> sentences = new RaceExplanation(request.plan(), request.scenario(), session).sentences(result);
+        return sentences.isEmpty() ? List.of() : List.of(new Explanation(Kind.CAUSE, String.join(" ", sentences)));
+    }
+
+    private static List<Explanation> explanations(Kind kind, List<String> texts) {
+        return texts.stream().map(text -> new Explanation(kind, text)).toList();
+    }
+
+    /** A failed assertion or a data race has no operations to draw, and its warning is already on the console and in the picture. */
+    private static Verdict withoutReportsOfNodes(Verdict verdict) {
+        List<Anomaly> others = verdict.anomalies().stream()
+                .filter(anomaly -> !List.of(Assertions.FAILED_ASSERTION, DataRaces.DATA_RACE)
+                        .contains(anomaly.kind()))
+                .toList();
+        if (others.size() == verdict.anomalies().size()) {
+            return verdict;
+        }
+        return others.isEmpty() ? Verdict.of(Validity.UNKNOWN) : verdict.withAnomalies(others);
+    }
+}

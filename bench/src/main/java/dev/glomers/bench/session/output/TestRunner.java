@@ -1,0 +1,132 @@
+package dev.glomers.bench.session.output;
+
+import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.plan.TestPlan.Clock;
+import dev.glomers.bench.process.os.TemporaryDirectory;
+import dev.glomers.bench.scenario.ScenarioException;
+import dev.glomers.bench.session.Session;
+import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.session.divergence.ReplayComparison;
+import dev.glomers.bench.session.regression.Regression;
+import dev.glomers.bench.support.store.Store;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs tests on the bench and writes their stores. Tests that run at the same time each need a runner and a thread of
+ * their own. To stop a test, interrupt its thread.
+ */
+public final class TestRunner {
+    private static final DateTimeFormatter STORE_TIME =
+            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSSX", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private final Path workingDirectory;
+    private final StoreDetail detail;
+    private final TestProgress progress;
+    private volatile @Nullable StoreWriter latest;
+
+    /** @param workingDirectory the absolute path of the directory in which {@code store/} is created */
+    public TestRunner(Path workingDirectory, StoreDetail detail, TestProgress progress) {
+        this.workingDirectory = workingDirectory;
+        this.detail = detail;
+        this.progress = progress;
+    }
+
+    /**
+     * Runs a test to its end. A node that crashes is a result, not an exception.
+     *
+     * @throws IOException if the store cannot be written
+     * @throws ScenarioException if the scenario does not fit the test
+     */
+    public FinishedTest run(PreparedTest given) throws IOException, InterruptedException {
+        PreparedTest request = Regression.decidingTest(given);
+        if (detail != StoreDetail.ONLY_FAILURES) {
+            return runWithStore(request, detail, progress);
+        }
+        Optional<TestResult> first = request.plan().clock() == Clock.VIRTUAL ? runInMemory(request) : Optional.empty();
+        if (first.isPresent() && (first.get().hasFoundNothing() || !first.get().hasGrounds())) {
+            progress.operationsCompleted(first.get().coverage());
+            return new FinishedTest(request, first.get(), Optional.empty(), Optional.empty());
+        }
+        // The failure has to run again to get its store, which also shows whether it reproduces.
+        FinishedTest second = runWithStore(request, StoreDetail.FOR_HUNT, progress);
+        return new FinishedTest(
+                second.request(),
+                second.result(),
+                second.store(),
+                first.map(result -> ReplayComparison.of(result, second.result())));
+    }
+
+    /** Returns empty if the test cannot run. A run with a store then reports the error. */
+    private static Optional<TestResult> runInMemory(PreparedTest request) {
+        try {
+            return Optional.of(Session.run(request.plan(), request.scenario()));
+        } catch (ScenarioException | UncheckedIOException | OutOfMemoryError e) {
+            return Optional.empty();
+        }
+    }
+
+    private FinishedTest runWithStore(PreparedTest request, StoreDetail stored, TestProgress shown)
+            throws IOException, InterruptedException {
+        // Nodes may see the path of their store, so the names of all stores are equally long.
+        StoreWriter writer =
+                new StoreWriter(request, workingDirectory, STORE_TIME.format(Instant.now()), stored, shown);
+        latest = writer;
+        try (writer) {
+            return writer.finish(Session.run(request.plan(), request.scenario(), writer));
+        } catch (UncheckedIOException e) {
+            writer.abort(e);
+            if (e.getCause() instanceof InterruptedIOException && Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            throw e;
+        } catch (IOException | RuntimeException | Error e) {
+            writer.abort(e);
+            throw e;
+        }
+    }
+
+    /**
+     * Runs a test again, and compares the two runs: also their syscalls, if the test records them. A second run that
+     * differs is kept in the store of the first.
+     *
+     * @param first a result of this runner that has a store
+     */
+    public ReplayComparison runAgain(FinishedTest first) throws IOException, InterruptedException {
+        Store store = first.store().orElseThrow();
+        PreparedTest request = first.request().withoutScenarioOut();
+        try {
+            FinishedTest second = runWithStore(request, StoreDetail.FOR_HUNT, TestProgress.NONE);
+            return ReplayComparison.merge(
+                    store.directory(), second.store().orElseThrow().directory());
+        } finally {
+            // Only an interrupted second run still has its store here.
+            unfinished()
+                    .map(UnfinishedTest::store)
+                    .filter(left -> !left.equals(store))
+                    .ifPresent(left -> TemporaryDirectory.delete(left.directory()));
+            store.markAsLatest();
+        }
+    }
+
+    /**
+     * What is known of the latest test, for a caller that has stopped the test or has caught its exception. Empty if
+     * the test had no store yet. Any thread may call this.
+     */
+    public Optional<UnfinishedTest> unfinished() {
+        return Optional.ofNullable(latest).flatMap(StoreWriter::snapshot);
+    }
+
+    /** How far the latest run has come. Empty if it has no store yet. Any thread may call this. */
+    public Optional<TestStatus> status() {
+        return Optional.ofNullable(latest).flatMap(StoreWriter::status);
+    }
+}

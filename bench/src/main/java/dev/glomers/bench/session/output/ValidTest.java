@@ -1,0 +1,50 @@
+package dev.glomers.bench.session.output;
+
+import dev.glomers.bench.check.evidence.TestChecks;
+import dev.glomers.bench.check.evidence.TestEvidence;
+import dev.glomers.bench.check.evidence.VerdictBasis;
+import dev.glomers.bench.plan.TestOption;
+import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.process.races.Preemptions;
+import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.support.Seed;
+import dev.glomers.bench.workload.CheckScope;
+import dev.glomers.bench.workload.NamedWorkload;
+import dev.glomers.bench.workload.ScopedChecker;
+import dev.glomers.checkers.history.Op;
+import java.util.List;
+import java.util.Optional;
+
+/** A test that the bench has judged to be valid. */
+record ValidTest(TestPlan plan, TestResult result, Preemptions preemptions) {
+    /** What the verdict rests on. */
+    VerdictBasis basis() {
+        TestChecks checks = new TestChecks(
+                scopes(), TestOption.names(plan.value(TestOption.CONSISTENCY_MODELS)), plan.availability());
+        VerdictBasis basis = new TestEvidence(
+                        result.historyOrEmpty(),
+                        plan.nodes().size(),
+                        Optional.of(result.metrics().messages()))
+                .basis(checks);
+        return preemptions.hasThreads()
+                ? basis.withPreemptions(preemptions.held().size())
+                : basis;
+    }
+
+    private List<CheckScope> scopes() {
+        NamedWorkload workload = plan.workload();
+        if (workload.isOfMaelstrom()) {
+            return List.of(TestChecks.ofMaelstrom(workload.flag()).orElseThrow());
+        }
+        // Creating a workload from a YAML file a second time has no side effects, which is not known of a user's class.
+        if (workload.definition().isPresent()
+                && workload.create(plan.forWorkload(new Seed(plan.seed()))).checker()
+                        instanceof ScopedChecker checker) {
+            return checker.scopes();
+        }
+        // A checker that is written in Java gets the whole history.
+        List<String> requests =
+                result.historyOrEmpty().clientOps().map(Op::f).distinct().toList();
+        return List.of(new CheckScope("the checker of " + workload.name(), requests));
+    }
+}

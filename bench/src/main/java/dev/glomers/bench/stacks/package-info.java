@@ -1,8 +1,0 @@
-/**
- * Reads the stacks of a stopped node in the language of its program, and says which of them explain a hang. It only
- * reads memory and files, so it cannot change a run. Start with {@link dev.glomers.bench.stacks.Stacks}.
- */
-@NullMarked
-package dev.glomers.bench.stacks;
-
-import org.jspecify.annotations.NullMarked;

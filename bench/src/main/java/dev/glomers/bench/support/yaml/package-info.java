@@ -1,0 +1,5 @@
+/** Reads YAML with the place of each value, so that errors can name it. */
+@NullMarked
+package dev.glomers.bench.support.yaml;
+
+import org.jspecify.annotations.NullMarked;

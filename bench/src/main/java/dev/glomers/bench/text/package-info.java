@@ -1,5 +1,0 @@
-/** Recognizes misspelled names and options; quotes words for shells. */
-@NullMarked
-package dev.glomers.bench.text;
-
-import org.jspecify.annotations.NullMarked;

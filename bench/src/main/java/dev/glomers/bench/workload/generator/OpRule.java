@@ -1,0 +1,35 @@
+package dev.glomers.bench.workload.generator;
+
+import dev.glomers.checkers.history.Op;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which op a client can begin after its last one. A workload's generators make no others, but a scenario can name them:
+ * somebody wrote it, or it was shrunk. A checker may blame the nodes for such an op, so it is left out.
+ */
+@FunctionalInterface
+public interface OpRule {
+    /** Clients can begin any op at any time. */
+    OpRule ANY_ORDER = (last, next) -> Optional.empty();
+
+    /**
+     * Why a client can't begin an op, to be read after its name; empty if it can. The last one is the completion of the
+     * client's last op; null if there is none. After one with an unknown result, the client is a new process.
+     */
+    Optional<String> problem(@Nullable Op last, Plan next);
+
+    /**
+     * The final reads that reach no node, such as those of a mock's effects. They belong to the check, so a scenario gets
+     * them even if it does not name them.
+     */
+    default List<Plan> readsForCheck() {
+        return List.of();
+    }
+
+    /** The op as this client makes it, since the value may name its client. */
+    default Plan sentBy(int client, Plan op) {
+        return op;
+    }
+}

@@ -1,5 +1,0 @@
-/** Reads YAML with the place of each value, so that errors can name it. */
-@NullMarked
-package dev.glomers.bench.yaml;
-
-import org.jspecify.annotations.NullMarked;

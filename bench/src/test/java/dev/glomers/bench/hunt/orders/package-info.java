@@ -1,0 +1,4 @@
+@NullMarked
+package dev.glomers.bench.hunt.orders;
+
+import org.jspecify.annotations.NullMarked;

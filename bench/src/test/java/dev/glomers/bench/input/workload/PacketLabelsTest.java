@@ -1,0 +1,55 @@
+package dev.glomers.bench.input.workload;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.glomers.bench.sim.Packet;
+import dev.glomers.bench.sim.Segment;
+import dev.glomers.bench.sim.Segment.Kind;
+import java.util.Base64;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PacketLabelsTest {
+    private static String label(Kind kind, String text) {
+        String base64 = Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
+        Segment segment = new Segment("198.18.0.1:1", "198.18.0.2:2", kind, base64);
+        return Packet.ofSegment("n0", "n1", segment, ClientProtocols::label).type();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PUT /items/7, PUT /items/7 HTTP/1.1~Host: n1~~{}",
+        "200 OK, HTTP/1.1 200 OK~Content-Length: 0~~",
+        "SET x 5, *3~$3~SET~$1~x~$1~5~",
+        "PING, *1~$4~PING~*1~$4~PING~",
+        "OK, +OK~",
+        "5, $1~5~",
+        "12, :12~",
+        "ERR unknown command 'x', '-ERR unknown command \"x\"~'",
+        "tcp 5 bytes, $-1~",
+        "tcp 5 bytes, hello",
+        "tcp 18 bytes, GET / HTTP/1.1 and",
+        "tcp 21 bytes, *2~$3~GET~$2~é~",
+    })
+    void theFirstLineNamesASegmentOfAKnownProtocol(String label, String text) {
+        assertEquals(label, label(Kind.BYTES, text.replace("~", "\r\n")));
+    }
+
+    @Test
+    void aLongLineIsCut() {
+        assertEquals(
+                "GET /" + "x".repeat(55) + "...", label(Kind.BYTES, "GET /" + "x".repeat(200) + " HTTP/1.1\r\n\r\n"));
+        assertEquals("tcp 10000 bytes", label(Kind.BYTES, "x".repeat(10_000)));
+        assertEquals(
+                "SET x " + "y".repeat(54) + "...",
+                label(Kind.BYTES, "*3\r\n$3\r\nSET\r\n$1\r\nx\r\n$900\r\n" + "y".repeat(900)));
+    }
+
+    @Test
+    void otherSegmentsSayWhatTheyAre() {
+        assertEquals("tcp connect", label(Kind.CONNECT, ""));
+        assertEquals("udp 3 bytes", label(Kind.DATAGRAM, "+a\n"));
+    }
+}

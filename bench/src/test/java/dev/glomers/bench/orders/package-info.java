@@ -1,4 +1,0 @@
-@NullMarked
-package dev.glomers.bench.orders;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,214 @@
+package dev.glomers.bench.process.nodelog;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Logs of crashed programs from real runtimes; those of Ruby and Erlang are from public reports. */
+class PanicTest {
+    private static final Path LOGS = Path.of("src/test/resources/panics");
+
+    private static List<String> log(String name) throws IOException {
+        return Files.readAllLines(LOGS.resolve(name + ".txt"));
+    }
+
+    private static Panic panic(String name) throws IOException {
+        return Panic.last(log(name)).orElseThrow();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            go-index            | Go      | panic: runtime error: index out of range [5] with length 3 (index.go:12)
+            go-nil              | Go      | panic: runtime error: invalid memory address or nil pointer dereference (index.go:22)
+            go-error            | Go      | panic: cannot parse: (index.go:24)
+            go-goroutine        | Go      | panic: in a goroutine (index.go:40)
+            go-deadlock         | Go      | fatal error: all goroutines are asleep - deadlock! (index.go:28)
+            go-map              | Go      | fatal error: concurrent map writes (index.go:34)
+            go-library          | Go      | panic: Invalid order, should be at least 3 (main.go:14)
+            go-race             | Go      | DATA RACE (main.go:40)
+            go-scanner          | Go      | bufio.Scanner: token too long
+            rust-index          | Rust    | index out of bounds: the len is 3 but the index is 5 (main.rs:2)
+            rust-1.72           | Rust    | index out of bounds: the len is 3 but the index is 5 (main.rs:2)
+            rust-backtrace      | Rust    | index out of bounds: the len is 3 but the index is 5 (main.rs:2)
+            rust-unwrap         | Rust    | called `Result::unwrap()` on an `Err` value: ParseIntError { kind: InvalidDigit } (main.rs:9)
+            rust-assert         | Rust    | assertion `left == right` failed: sizes (main.rs:10)
+            rust-thread         | Rust    | in a thread (main.rs:11)
+            rust-deep           | Rust    | fatal runtime error: stack overflow, aborting
+            python-key          | Python  | KeyError: 'msg_id' (n.py:4)
+            python-json         | Python  | json.decoder.JSONDecodeError: Expecting property name enclosed in double quotes: line 1 column 2 (char 1) (n.py:9)
+            python-chain        | Python  | RuntimeError: cannot handle it (n.py:14)
+            python-during       | Python  | TypeError: 'NoneType' object is not subscriptable (n.py:4)
+            python-thread       | Python  | KeyError: 'body' (n.py:4)
+            python-group        | Python  | ExceptionGroup: two (2 sub-exceptions) (n.py:26)
+            python-recursion    | Python  | RecursionError: maximum recursion depth exceeded (n.py:28)
+            python-bare         | Python  | AssertionError (n.py:31)
+            python-syntax       | Python  | SyntaxError: '(' was never closed (syntax.py:2)
+            python-indent       | Python  | IndentationError: expected an indented block after function definition on line 1 (indent.py:2)
+            java-cause          | Java    | Node$BadState: no msg_id; caused by java.lang.NullPointerException: Cannot invoke "java.lang.Integer.intValue()" because the return value of "java.util.Map.get(Object)" is null (Node.java:6)
+            java-list           | Java    | java.lang.ArrayIndexOutOfBoundsException: Index 5 out of bounds for length 3 (Node.java:12)
+            java-printed        | Java    | java.lang.NumberFormatException: For input string: "x" (Node.java:13)
+            java-main-class     | Java    | Error: Could not find or load main class Nope; caused by java.lang.ClassNotFoundException: Nope
+            java-jar            | Java    | Error: Unable to access jarfile nope.jar
+            node-type           | Node.js | TypeError: Cannot read properties of undefined (reading 'length') (n.js:3)
+            node-string         | Node.js | no such node (n.js:6)
+            node-assert         | Node.js | AssertionError [ERR_ASSERTION]: Expected values to be strictly equal: (n.js:7)
+            node-promise        | Node.js | Error: late (n.js:8)
+            node-json           | Node.js | SyntaxError: Unexpected end of JSON input (n.js:10)
+            node-module         | Node.js | Error: Cannot find module './nope' (n.js:11)
+            node-syntax         | Node.js | SyntaxError: Unexpected end of input (syntax.js:2)
+            ruby-2.4            | Ruby    | divided by 0 (ZeroDivisionError) (division_service.rb:9)
+            ruby-3.4            | Ruby    | undefined local variable or method 'time' for main (NameError) (-e:1)
+            ruby-load           | Ruby    | cannot load such file -- maelstrom (LoadError) (node.rb:3)
+            elixir-script       | Elixir  | ** (Jason.DecodeError) unexpected end of input at position 0 (jason.ex:92)
+            elixir-genserver    | Elixir  | ** (RuntimeError) attempted to cast GenServer Boundary.Mix.Xref but no handle_cast/2 clause was provided (gen_server.ex:819)
+            erlang-escript      | Erlang  | exception error: no function clause matching (rt_config.erl:71)
+            erlang-boot         | Erlang  | {"init terminating in do_boot",{undef,[{test,main,[],[]},{init,start_it,1,[]},{init,start_em,1,[]}]}}
+            cpp-throw           | C++     | terminate called after throwing an instance of 'std::runtime_error': no such key
+            cpp-int             | C++     | terminate called after throwing an instance of 'int'
+            cpp-race            | C       | data race (node.cc:3)
+            cpp-assert          | C       | ct: c/t.cpp:4: int main(int, char**): Assertion `n == 5' failed.
+            dotnet              | .NET    | System.Collections.Generic.KeyNotFoundException: The given key 'msg_id' was not present in the dictionary. (Program.cs:12)
+            ocaml               | OCaml   | Fatal error: exception Not_found (node.ml:12)
+            erlang-eval         | Erlang  | exception error: bad argument
+            lua                 | Lua     | attempt to index a nil value (global 'nosuch') (crash.lua:4)
+            php                 | PHP     | Error: Call to undefined function strtouper() (crash.php:8)
+            tcl                 | Tcl     | can't read "nosuch": no such variable (crash.tcl:5)
+            lisp                | Lisp    | junk in string "c2"
+            raku                | Raku    | Cannot convert string to number: base-10 number must begin with valid digits or '.' in '⏏abc' (indicated by ⏏) (crash.raku:4)
+            haskell             | Haskell | echo: Prelude.head: empty list (Main.hs:12)
+            julia               | Julia   | KeyError: key "text" not found (echo.jl:7)
+            """)
+    void itsMessageAndItsPlaceAreFound(String name, String language, String words) throws IOException {
+        Panic panic = panic(name);
+        assertEquals(words, panic.describe());
+        assertEquals(language, panic.language());
+    }
+
+    @Test
+    void aProgramGoesOnAfterARaceAndNotAfterACrash() throws IOException {
+        assertFalse(panic("go-race").isCrash());
+        assertFalse(panic("cpp-race").isCrash());
+        assertTrue(panic("go-map").isCrash());
+    }
+
+    @Test
+    void thePanicIsFoundInEveryLog() throws IOException {
+        try (Stream<Path> logs = Files.list(LOGS)) {
+            List<String> silent = logs.map(log -> log.getFileName().toString().replace(".txt", ""))
+                    .filter(name -> {
+                        try {
+                            return Panic.last(log(name)).isEmpty();
+                        } catch (IOException e) {
+                            throw new AssertionError(e);
+                        }
+                    })
+                    .toList();
+            assertEquals(List.of(), silent);
+        }
+    }
+
+    @Test
+    void theFramesMatchTheLog() throws IOException {
+        assertEquals(
+                List.of("main.(*node).next(...)", "/srv/go/index.go:12", "main.main()", "/srv/go/index.go:19 +0x314"),
+                panic("go-index").frames());
+        assertEquals(
+                List.of("File \"/srv/py/n.py\", line 7, in <module>", "File \"/srv/py/n.py\", line 4, in handle"),
+                panic("python-key").frames());
+        assertEquals(
+                List.of("at Node.handle(Node.java:6)", "at Node.main(Node.java:11)", "at Node.handle(Node.java:5)"),
+                panic("java-cause").frames());
+        assertEquals(
+                List.of("from division_service.rb:9:in `divide'", "from division_service.rb:13:in `<main>'"),
+                panic("ruby-2.4").frames());
+        assertTrue(panic("c-sanitizer").message().startsWith("AddressSanitizer: heap-buffer-overflow on address"));
+        assertEquals("t.cpp:4", panic("c-sanitizer").place());
+    }
+
+    @Test
+    void aPanicIsFoundAnywhereInALog() throws IOException {
+        try (Stream<Path> logs = Files.list(LOGS)) {
+            for (Path log : logs.sorted().toList()) {
+                List<String> alone = Files.readAllLines(log);
+                Optional<Panic> expected = Panic.last(alone);
+                List<String> among = new ArrayList<>(Collections.nCopies(500, "12:30:45 INFO: got a message (gossip)"));
+                among.addAll(alone);
+                among.addAll(Collections.nCopies(500, "12:30:46 INFO: got another (gossip)"));
+                assertEquals(expected, Panic.last(among), log::toString);
+                List<String> coloured = alone.stream()
+                        .map(line -> line.replaceFirst("(\\S.*)", "\u001b[31m$1\u001b[0m"))
+                        .toList();
+                assertEquals(expected, Panic.last(coloured), log::toString);
+            }
+        }
+    }
+
+    @Test
+    void theLastPanicCounts() throws IOException {
+        List<String> both = new ArrayList<>(log("python-key"));
+        both.addAll(log("go-index"));
+        assertEquals("Go", Panic.last(both).orElseThrow().language());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            12:30:45: connected (OK)
+            received {"type":"error","code":13}
+            TypeError
+            java.lang.String
+            don't panic: all is well
+            thread pool started at 12:30:45
+            at last
+            """)
+    void anOrdinaryLineIsNone(String line) {
+        assertEquals(Optional.empty(), Panic.last(List.of("starting", line, "going on", "", "ready")));
+    }
+
+    @Test
+    void aStackWithoutEndIsCutAndSoIsALongMessage() {
+        List<String> lines = new ArrayList<>(List.of("panic: " + "x".repeat(1000), "", "goroutine 1 [running]:"));
+        for (int i = 0; i < 1000; i++) {
+            lines.add("main.f(" + i + ")");
+            lines.add("\t/srv/main.go:" + i + " +0x1d");
+        }
+        Panic panic = Panic.last(lines).orElseThrow();
+        assertEquals(Panic.MAX_MESSAGE, panic.message().length());
+        assertEquals(Panic.MAX_FRAMES, panic.frames().size());
+        assertEquals("main.go:0", panic.place());
+    }
+
+    @Test
+    void alsoInPythonTheInnermostFramesAreKept() {
+        List<String> lines = new ArrayList<>(List.of("Traceback (most recent call last):"));
+        for (int i = 0; i < 100; i++) {
+            lines.add("  File \"/srv/n.py\", line " + i + ", in f");
+        }
+        lines.add("ValueError: deep");
+        Panic panic = Panic.last(lines).orElseThrow();
+        assertEquals("ValueError: deep (n.py:99)", panic.describe());
+        assertTrue(panic.frames().get(0).contains("line 80"), panic.frames()::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            FileNotFoundError: [Errno 2] No such file or directory: '/tmp/a/n0.json' | create /tmp/a/n0.json or its directory first
+            FileNotFoundError: [Errno 2] No such file or directory: 'n0.json'        | use an absolute path, since nodes do not run in your directory
+            KeyError: key "text" not found                                           | correct the key "text", which the Dict does not have, or read it with get
+            Error: Unable to access jarfile /home/me/node.jar                        | correct the path /home/me/node.jar, where no jar can be read
+            """)
+    void theFixFitsTheMessage(String message, String fix) {
+        assertEquals(fix, new Panic("", message, "", Panic.Origin.RUNTIME, List.of(), true).fix());
+    }
+}

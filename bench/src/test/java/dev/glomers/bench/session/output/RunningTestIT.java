@@ -1,0 +1,66 @@
+package dev.glomers.bench.session.output;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.plan.Readiness;
+import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.plan.TestSettings;
+import dev.glomers.node.Protocol;
+import dev.glomers.wire.Json;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What users can see of a test while it runs. */
+@Timeout(120)
+class RunningTestIT {
+    @TempDir
+    Path directory;
+
+    @Test
+    void theLogAndTheTimeOfATestThatIsStuckCanBeSeen() throws Exception {
+        TestRunner runner = new TestRunner(directory, StoreDetail.FOR_HUNT, TestProgress.NONE);
+        AtomicReference<TestStatus> seen = new AtomicReference<>();
+        Protocol stuck = node -> {
+            node.on(
+                    "echo",
+                    request -> node.reply(
+                            request,
+                            Json.body("echo_ok").set("echo", request.body().get("echo"))));
+            node.after(Duration.ofMillis(500), () -> {
+                node.log("still here");
+                while (directory
+                                        .resolve("store/latest/node-logs/n0.log")
+                                        .toFile()
+                                        .length()
+                                == 0
+                        && !Thread.currentThread().isInterrupted()) {
+                    LockSupport.parkNanos(10_000_000);
+                }
+                seen.set(runner.status().orElseThrow());
+            });
+        };
+        Role role = Role.serving(
+                "node", 1, new Launch.InThisJvm(List.of("stuck"), () -> stuck), new Readiness.MaelstromInit());
+        TestPlan plan = TestPlan.builder(WorkloadLoader.find("echo", directory))
+                .role(role)
+                .settings(TestSettings.DEFAULT.withTimeLimitSeconds(1))
+                .build();
+
+        runner.run(PreparedTest.of(plan));
+
+        TestStatus status = Objects.requireNonNull(seen.get());
+        assertEquals(TestStatus.Phase.RUNNING, status.phase());
+        assertEquals(500, status.elapsedNanos() / 1_000_000);
+    }
+}

@@ -1,0 +1,174 @@
+package dev.glomers.runner.archive.results;
+
+import dev.glomers.bench.explain.Explanation;
+import dev.glomers.bench.nemesis.FaultEffects;
+import dev.glomers.bench.session.AssertionCoverage;
+import dev.glomers.bench.session.TestEvidence;
+import dev.glomers.bench.session.TestMetrics;
+import dev.glomers.bench.session.TestResult;
+import dev.glomers.checkers.Lazy;
+import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.advice.Warning;
+import dev.glomers.checkers.picture.Scene;
+import dev.glomers.runner.archive.CellDetail;
+import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.CellWarning;
+import dev.glomers.runner.archive.Metric;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * A {@link TestResult} in the form in which a cell records it, with what only the runner can know. It formats the
+ * status and the explanations of that result, and has no rules of its own.
+ *
+ * @param harnessFailure if present, the test has no result of its own, and {@code test} has only what was seen until then
+ * @param lazyMetrics searches judge thousands of tests, and rarely need their metrics
+ * @param added the runner's own warnings
+ */
+public record CellResult(
+        TestResult test,
+        Optional<HarnessFailure> harnessFailure,
+        NodeLogs logs,
+        Supplier<SortedMap<String, Double>> lazyMetrics,
+        List<CellWarning> added) {
+    /** For a test whose logs are not needed, or that ran in memory. */
+    public static CellResult of(TestResult test) {
+        return of(test, new NodeLogs(Optional.empty()));
+    }
+
+    public static CellResult of(TestResult test, NodeLogs logs) {
+        return new CellResult(test, Optional.empty(), logs, new Lazy<>(() -> MetricsReader.of(test)), List.of());
+    }
+
+    /** For a test that left nothing. */
+    public static CellResult of(HarnessFailure failure) {
+        return of(unchecked(Optional.empty(), List.of())).with(failure);
+    }
+
+    /** What is known of a test whose history was never checked. */
+    public static TestResult unchecked(Optional<Scene> scene, List<Warning> warnings) {
+        return new TestResult(
+                scene,
+                Optional.empty(),
+                List.of(),
+                warnings,
+                TestEvidence.NONE,
+                TestMetrics.NONE,
+                AssertionCoverage.NONE,
+                Optional.empty(),
+                false);
+    }
+
+    public CellStatus status() {
+        return harnessFailure.map(HarnessFailure::status).orElseGet(() -> CellStatus.of(test.status()));
+    }
+
+    /** Why the test is not valid, in at most three lines; empty if it is valid. Pictures are left to the cell's page. */
+    public String explanation() {
+        if (harnessFailure.isPresent()) {
+            return harnessFailure.get().explanation();
+        }
+        return joined(test.explanations().stream()
+                .filter(each -> each.kind() != Explanation.Kind.PICTURE)
+                .map(this::inCell)
+                .toList());
+    }
+
+    /** Joins texts to one, in which the first fix keeps its own line. */
+    public static String joined(List<String> texts) {
+        String all = "";
+        for (String text : texts) {
+            boolean hasNoFix = all.lines().count() == 1 && !text.isEmpty();
+            all = hasNoFix ? Advice.sentence(all) + " " + text : Advice.more(all, text);
+        }
+        return all;
+    }
+
+    public List<CellWarning> warnings() {
+        Stream<CellWarning> ofTest =
+                test.warnings().stream().map(warning -> new CellWarning(kind(warning), inCell(warning)));
+        return Stream.concat(ofTest, added.stream()).distinct().toList();
+    }
+
+    private static CellWarning.Kind kind(Warning warning) {
+        return switch (warning.kind()) {
+            case BUSY_MACHINE -> CellWarning.Kind.BUSY_MACHINE;
+            case WEAK_WORKLOAD -> CellWarning.Kind.WEAK_WORKLOAD;
+            default -> CellWarning.Kind.OTHER;
+        };
+    }
+
+    /** Names the node's log after a text about a crash or an error in that log, and says what muting means. */
+    private String inCell(Warning warning) {
+        String addition = switch (warning.kind()) {
+            case CRASH, LATE_START, LOGGED_ERROR -> logs.place(warning.node());
+            case MUTED -> "All later output was ignored.";
+            default -> "";
+        };
+        return Advice.more(warning.text(), addition);
+    }
+
+    private String inCell(Explanation explanation) {
+        for (Warning warning : test.warnings()) {
+            if (warning.text().equals(explanation.text())) {
+                return inCell(warning);
+            }
+        }
+        boolean isCrash =
+                explanation.kind() == Explanation.Kind.CRASH || explanation.kind() == Explanation.Kind.LATE_START;
+        return Advice.more(explanation.text(), isCrash ? logs.place(explanation.node()) : "");
+    }
+
+    /** By their labels. */
+    public SortedMap<String, Double> metrics() {
+        return lazyMetrics.get();
+    }
+
+    public FaultEffects faults() {
+        return test.history().map(FaultEffects::new).orElse(FaultEffects.NONE);
+    }
+
+    /** Whether the test ended early because a node answered too late, which a busy machine can cause. */
+    public boolean isLateStart() {
+        return test.first(Explanation.Kind.LATE_START).isPresent()
+                && test.first(Explanation.Kind.CRASH).isEmpty();
+    }
+
+    /** The data for the cell's page, with the last lines of the nodes that are blamed. */
+    public CellDetail detail() {
+        Set<String> blamed = new LinkedHashSet<>();
+        test.observed().forEach(explanation -> blamed.add(explanation.node()));
+        for (Warning warning : test.warnings()) {
+            if (warning.kind().compareTo(Warning.Kind.UNANSWERED) < 0) {
+                blamed.add(warning.node());
+            }
+        }
+        blamed.addAll(test.evidence().muted());
+        blamed.addAll(logs.panics().keySet());
+        return DetailReader.read(test, logs, blamed);
+    }
+
+    public CellResult with(HarnessFailure failure) {
+        return new CellResult(test, Optional.of(failure), logs, lazyMetrics, added);
+    }
+
+    public CellResult with(CellWarning warning) {
+        return with(Map.of(), List.of(warning));
+    }
+
+    public CellResult with(Map<Metric, Double> measurements, List<CellWarning> warnings) {
+        SortedMap<String, Double> all = new TreeMap<>(metrics());
+        measurements.forEach((metric, measurement) -> all.put(metric.label(), measurement));
+        List<CellWarning> allWarnings = new ArrayList<>(added);
+        allWarnings.addAll(warnings);
+        return new CellResult(test, harnessFailure, logs, () -> all, allWarnings);
+    }
+}

@@ -1,0 +1,51 @@
+package dev.glomers.runner.archive.results;
+
+import dev.glomers.bench.cli.screen.Abort;
+import dev.glomers.bench.process.os.MachineLimits;
+import dev.glomers.checkers.advice.ControlCharacters;
+import dev.glomers.checkers.advice.Cut;
+import dev.glomers.runner.archive.CellStatus;
+import java.util.Optional;
+
+/** Why a harness could not bring a test to its end, or why its results are unusable. This says nothing about the nodes. */
+public record HarnessFailure(CellStatus status, String explanation) {
+    private static final int MAX_REASON_LENGTH = 300;
+
+    /** @param hasHistory whether the last operation had completed */
+    public static HarnessFailure of(Abort abort, boolean hasHistory) {
+        String firstLine = abort.message().strip().lines().findFirst().orElse("");
+        String reason = Cut.at(ControlCharacters.escaped(firstLine.strip()), MAX_REASON_LENGTH);
+        return switch (abort.kind()) {
+            case OUT_OF_MEMORY -> outOfHeap(hasHistory);
+            case INVALID_TEST -> refusal(reason);
+            default -> crash(abort.exitCode(), Optional.of(reason));
+        };
+    }
+
+    public static HarnessFailure refusal(String reason) {
+        return new HarnessFailure(CellStatus.CRASHED, "The harness refused its arguments: " + reason);
+    }
+
+    /** @param hasHistory whether the last operation had completed */
+    public static HarnessFailure outOfHeap(boolean hasHistory) {
+        String when = hasHistory ? "in its analysis" : "before the test had ended";
+        return new HarnessFailure(
+                CellStatus.OUT_OF_MEMORY,
+                "The harness ran out of memory " + when + "; --harness-memory gives it a larger heap.");
+    }
+
+    /** @param reason the harness's own words, if it gave any */
+    public static HarnessFailure crash(int exitCode, Optional<String> reason) {
+        String crashed = "The harness crashed with exit code " + exitCode;
+        return new HarnessFailure(
+                CellStatus.CRASHED,
+                reason.map(words -> machineLimit(words).orElse(crashed + ": " + words))
+                        .orElse(crashed + ", and did not say why; see console.txt"));
+    }
+
+    /** Why the harness could not go on, and the fix, if this error of the operating system is about one of its limits. */
+    public static Optional<String> machineLimit(String error) {
+        return MachineLimits.explain(error)
+                .map(limit -> "The harness could not go on, and no node is the cause: " + limit + ".");
+    }
+}

@@ -1,0 +1,141 @@
+package dev.glomers.runner.archive.results;
+
+import dev.glomers.bench.session.TestResult;
+import dev.glomers.checkers.ResultMap;
+import dev.glomers.checkers.advice.UnitFormat;
+import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.edn.Ratio;
+import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.picture.Scene;
+import dev.glomers.runner.archive.Metric;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.commons.statistics.descriptive.Quantile;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes the metrics of a test from its checkers' results and its history. It skips those that it has no data for.
+ */
+final class MetricsReader {
+    private static final Map<Double, Metric> STABLE_QUANTILES =
+            Map.of(0.5, Metric.STABLE_P50, 0.95, Metric.STABLE_P95, 0.99, Metric.STABLE_P99, 1.0, Metric.STABLE_MAX);
+
+    private static final Quantile NEAREST_RANK = Quantile.withDefaults().with(Quantile.EstimationMethod.HF1);
+
+    private final Map<Metric, Double> metrics = new EnumMap<>(Metric.class);
+
+    /** The metrics by name. */
+    static SortedMap<String, Double> of(TestResult test) {
+        MetricsReader reader = new MetricsReader();
+        test.scene().ifPresent(reader::addHistory);
+        test.verdict().ifPresent(verdict -> reader.addResults(verdict.results()));
+        return reader.byName();
+    }
+
+    private void addResults(Map<?, ?> results) {
+        for (Metric metric : Metric.values()) {
+            put(metric, number(Edn.at(results, metric.path().toArray())));
+        }
+        // Clients of kafka crash by themselves, which is no request.
+        number(Edn.at(results, "stats", "by-f", "crash", "count")).ifPresent(crashes -> {
+            double requests =
+                    Math.max(1, number(Edn.at(results, "stats", "count")).orElse(0) - crashes);
+            metrics.put(
+                    Metric.OK_FRACTION,
+                    number(Edn.at(results, "stats", "ok-count")).orElse(0) / requests);
+        });
+
+        OptionalDouble lagSeconds = number(Edn.at(results, "workload", "worst-realtime-lag", "lag"));
+        lagSeconds.ifPresent(seconds -> metrics.put(Metric.REALTIME_LAG, seconds * 1000));
+        addQuantiles(Edn.at(results, "bench", "clock-lag"), Map.of(0.99, Metric.CLOCK_LAG_P99));
+        addQuantiles(Edn.at(results, "workload", "stable-latencies"), STABLE_QUANTILES);
+    }
+
+    private void addQuantiles(@Nullable Object measurements, Map<Double, Metric> wanted) {
+        ResultMap.fields(measurements).forEach((quantile, measurement) -> {
+            Metric metric = wanted.get(number(quantile).orElse(Double.NaN));
+            if (metric != null) {
+                put(metric, number(measurement));
+            }
+        });
+    }
+
+    /** A measurement of a checker. Empty for other values, and for NaN. */
+    static OptionalDouble number(@Nullable Object value) {
+        double number = Double.NaN;
+        if (value instanceof Float single) {
+            // This is the number that results.edn shows: 2.1, and not 2.0999999046325684.
+            number = Double.parseDouble(single.toString());
+        } else if (value instanceof Number plain) {
+            number = plain.doubleValue();
+        } else if (value instanceof Ratio ratio) {
+            number = ratio.doubleValue();
+        }
+        return Double.isFinite(number) ? OptionalDouble.of(number) : OptionalDouble.empty();
+    }
+
+    private void put(Metric metric, OptionalDouble measurement) {
+        measurement.ifPresent(value -> metrics.put(metric, value));
+    }
+
+    private void put(Metric metric, Duration time) {
+        metrics.put(metric, UnitFormat.millisOf(time.toNanos()));
+    }
+
+    /** Adds the metrics that need only the history. Quantiles of latencies use the nearest rank. */
+    void addHistory(Scene scene) {
+        History history = scene.history();
+        put(Metric.LONGEST_CUT, LongestPartition.of(history));
+        LongestGap.of(history).ifPresent(gap -> put(Metric.LONGEST_GAP, gap));
+        RecoveryTime.of(scene).ifPresent(recovery -> {
+            put(Metric.RECOVERS, recovery.all());
+            put(Metric.RECOVERS_MAJORITY, recovery.majority());
+        });
+        addService(scene);
+        double[] latencies = history.clientOps()
+                .filter(op -> op.type() == OpType.OK)
+                .flatMap(ok -> history.invocation(ok).map(asked -> ok.timeNanos() - asked.timeNanos()).stream())
+                .mapToDouble(UnitFormat::millisOf)
+                .toArray();
+        if (latencies.length > 0) {
+            double[] measurements = NEAREST_RANK.evaluate(latencies, 0.5, 0.95, 0.99, 1);
+            metrics.put(Metric.OP_P50, measurements[0]);
+            metrics.put(Metric.OP_P95, measurements[1]);
+            metrics.put(Metric.OP_P99, measurements[2]);
+            metrics.put(Metric.OP_MAX, measurements[3]);
+        }
+    }
+
+    private void addService(Scene scene) {
+        List<Request> requests = Request.of(scene.history());
+        if (!requests.isEmpty()) {
+            double indeterminate =
+                    requests.stream().filter(Request::isIndeterminate).count();
+            metrics.put(Metric.INFO_FRACTION, indeterminate / requests.size());
+        }
+        ServiceLevel.of(requests, scene.concurrency()).ifPresent(service -> {
+            metrics.put(Metric.THROUGHPUT, service.throughput());
+            put(Metric.DOWNTIME, service.downtime());
+            put(Metric.LONGEST_OUTAGE, service.longestOutage());
+            service.timeToRecover(RecoveryTime.afterFaults(scene)).ifPresent(time -> put(Metric.TIME_TO_RECOVER, time));
+        });
+    }
+
+    /** All metrics by name, including those that are calculated from others. */
+    SortedMap<String, Double> byName() {
+        SortedMap<String, Double> byName = new TreeMap<>();
+        metrics.forEach((metric, measurement) -> byName.put(metric.label(), measurement));
+        Double worst = metrics.get(Metric.STABLE_MAX);
+        Double cut = metrics.get(Metric.LONGEST_CUT);
+        if (worst != null && cut != null) {
+            byName.put(Metric.STABLE_OVER_CUT.label(), worst - cut);
+        }
+        return byName;
+    }
+}

@@ -1,2 +1,0 @@
-/** Supplies what the files of earlier releases did not record. */
-package dev.glomers.runner.compat;

@@ -1,0 +1,149 @@
+package dev.glomers.runner.experiment.discovery;
+
+import dev.glomers.runner.experiment.discovery.Probes.Answer;
+import dev.glomers.runner.experiment.discovery.Probes.Question;
+import dev.glomers.runner.experiment.discovery.ProgramName.Fit;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Chooses a program of a directory for each challenge. The programs' responses say which of them can take a workload,
+ * and their names decide among those.
+ *
+ * @param all the challenges of the experiment, including those that do not run
+ */
+public record Assignment(Path directory, List<Path> programs, List<Challenge> all, Probes probes) {
+    /** Returns the best programs for each challenge: none, one, or several that nothing tells apart. */
+    public Map<Challenge, List<Path>> choose(List<Challenge> wanted) throws InterruptedException {
+        // A program whose name fits beats all others, so the others only have to be asked if there is none.
+        probes.ask(questions(wanted, true));
+        List<Challenge> open = wanted.stream()
+                .filter(challenge -> best(challenge).stream().noneMatch(program -> isNamedFor(program, challenge)))
+                .filter(challenge ->
+                        partsOf(challenge).stream().allMatch(part -> best(part).isEmpty()))
+                .toList();
+        probes.ask(questions(open, false));
+        Map<Challenge, List<Path>> chosen = new LinkedHashMap<>();
+        wanted.forEach(challenge -> chosen.put(challenge, bestOfItOrItsParts(challenge)));
+        return chosen;
+    }
+
+    private Set<Question> questions(List<Challenge> challenges, boolean areNamed) {
+        Set<Question> questions = new LinkedHashSet<>();
+        for (Challenge challenge : challenges) {
+            for (Path program : programs) {
+                boolean isNamed = isNamedFor(program, challenge)
+                        || partsOf(challenge).stream().anyMatch(part -> isNamedFor(program, part));
+                if (areNamed ? isNamed : fit(program, challenge) == Fit.NONE) {
+                    questions.add(new Question(program, challenge.workload()));
+                }
+            }
+        }
+        return questions;
+    }
+
+    /**
+     * A challenge such as 3de repeats 3d and 3e. Without a program of its own, it takes that of its last part that has
+     * one.
+     */
+    private List<Path> bestOfItOrItsParts(Challenge challenge) {
+        List<Path> best = best(challenge);
+        if (best.stream().anyMatch(program -> fit(program, challenge).compareTo(Fit.TITLE) >= 0)) {
+            return best;
+        }
+        for (Challenge part : partsOf(challenge)) {
+            best = best(part).isEmpty() ? best : best(part);
+        }
+        return best;
+    }
+
+    private List<Challenge> partsOf(Challenge whole) {
+        return siblings(whole).stream()
+                .filter(part -> whole.letters().length() > 1 && part.letters().length() == 1)
+                .filter(part ->
+                        part.number().equals(whole.number()) && whole.letters().contains(part.letters()))
+                .toList();
+    }
+
+    private List<Path> best(Challenge challenge) {
+        Comparator<Path> order = Comparator.<Path, Fit>comparing(program -> fit(program, challenge))
+                .thenComparing(program -> answer(program, challenge));
+        List<Path> able = programs.stream()
+                .filter(program -> canTake(program, challenge))
+                .sorted(order.reversed())
+                .toList();
+        return withoutCopies(able.stream()
+                .filter(program -> order.compare(program, able.get(0)) == 0)
+                .toList());
+    }
+
+    /**
+     * The less a program answers, the more its name must show. A broken program is then tested, and its cells say what
+     * is wrong.
+     */
+    private boolean canTake(Path program, Challenge challenge) {
+        Fit fit = fit(program, challenge);
+        return fit != Fit.OTHER_CHALLENGE
+                && switch (answer(program, challenge)) {
+                    case ALL -> true;
+                    case SOME -> fit == Fit.ID || name(program).hasWorkloadWord(challenge);
+                    case NONE -> name(program).isClearlyFor(challenge);
+                };
+    }
+
+    /** Keeps one of several identical files, and the newer one of a program's debug build and release build. */
+    private static List<Path> withoutCopies(List<Path> tied) {
+        List<Path> newestFirst = tied.stream()
+                .sorted(Comparator.comparingLong(program -> -program.toFile().lastModified()))
+                .toList();
+        List<Path> kept = new ArrayList<>();
+        for (Path program : newestFirst) {
+            if (kept.stream().noneMatch(other -> isSameProgram(program, other))) {
+                kept.add(program);
+            }
+        }
+        return kept.stream().sorted().toList();
+    }
+
+    private static boolean isSameProgram(Path one, Path other) {
+        String profile = "(?i)/(?:debug|release)/(?!.*/(?:debug|release)/)";
+        try {
+            return one.toString()
+                            .replaceFirst(profile, "//")
+                            .equals(other.toString().replaceFirst(profile, "//"))
+                    || Files.mismatch(one, other) < 0;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private boolean isNamedFor(Path program, Challenge challenge) {
+        return fit(program, challenge).compareTo(Fit.NONE) > 0;
+    }
+
+    private Fit fit(Path program, Challenge challenge) {
+        return name(program).fit(challenge, siblings(challenge));
+    }
+
+    private Answer answer(Path program, Challenge challenge) {
+        return probes.answer(new Question(program, challenge.workload()));
+    }
+
+    private ProgramName name(Path program) {
+        return ProgramName.of(directory, program);
+    }
+
+    private List<Challenge> siblings(Challenge challenge) {
+        return all.stream()
+                .filter(other -> other.workload().equals(challenge.workload()))
+                .toList();
+    }
+}

@@ -1,0 +1,140 @@
+package dev.glomers.runner.experiment.discovery;
+
+import dev.glomers.bench.check.evidence.TestChecks;
+import dev.glomers.bench.process.TestThreads;
+import dev.glomers.bench.process.os.DryRun;
+import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.simulation.Simulation;
+import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.history.OpType;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
+
+/**
+ * Finds out which workloads programs answer, with a test of one second for each program and workload. Many nodes exit
+ * when they get an unknown request, so one process can't be asked about several workloads.
+ */
+public final class Probes {
+    public static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration GRACE = Duration.ofSeconds(5);
+    /** With one node, programs that choose a peer would crash. */
+    private static final int NODES = 2;
+
+    private static final int RATE = 20;
+    /** On the wall clock, a probe mostly waits. */
+    private static final int REAL_TIME_PROBES = 8;
+
+    /** How a program responds to a workload's requests, from worst to best. */
+    enum Answer {
+        NONE,
+        /**
+         * Some kinds of requests succeeded. A set, for example, acknowledges the adds of a counter, but fails its
+         * reads.
+         */
+        SOME,
+        ALL
+    }
+
+    record Question(Path program, String workload) {}
+
+    private final Map<Question, Answer> answers = new ConcurrentHashMap<>();
+
+    private final Set<Question> timedOut = ConcurrentHashMap.newKeySet();
+
+    /** The programs with a probe that reached its limit in real time. They may answer more than is known. */
+    public List<Path> timedOut() {
+        return timedOut.stream().map(Question::program).distinct().sorted().toList();
+    }
+
+    /** A program can change any of the user's files, so a dry run starts none, and assumes the best of each. */
+    Answer answer(Question question) {
+        return DryRun.isActive() ? Answer.ALL : answers.getOrDefault(question, Answer.NONE);
+    }
+
+    /**
+     * Runs the probes, several at a time. A program keeps the best answer that it ever gave: when an edit breaks a
+     * watched node, its tests must fail, not disappear.
+     */
+    void ask(Collection<Question> questions) throws InterruptedException {
+        int threads =
+                TracerProgram.ourProblem().isEmpty() ? Runtime.getRuntime().availableProcessors() : REAL_TIME_PROBES;
+        ExecutorService pool = Executors.newFixedThreadPool(threads);
+        try {
+            List<Future<?>> running = new ArrayList<>();
+            for (Question question : questions) {
+                if (answer(question) != Answer.ALL) {
+                    running.add(pool.submit(() -> answers.merge(question, withinLimit(question), Probes::better)));
+                }
+            }
+            for (Future<?> each : running) {
+                each.get();
+            }
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a probe failed", e);
+        } finally {
+            pool.shutdownNow();
+        }
+    }
+
+    private static Answer better(Answer one, Answer other) {
+        return one.compareTo(other) > 0 ? one : other;
+    }
+
+    private Answer withinLimit(Question question) throws InterruptedException, ExecutionException {
+        FutureTask<Answer> probe = new FutureTask<>(() -> probe(question));
+        Thread thread = new Thread(probe, "probe");
+        thread.setDaemon(true);
+        thread.start();
+        try {
+            thread.join(LIMIT.toMillis());
+            if (probe.isDone()) {
+                timedOut.remove(question);
+                return probe.get();
+            }
+            timedOut.add(question);
+            return Answer.NONE;
+        } finally {
+            if (!probe.isDone()) {
+                // The interrupted test ends its processes.
+                TestThreads.interrupt(thread);
+                thread.join(GRACE.toMillis());
+            }
+        }
+    }
+
+    private static Answer probe(Question question) {
+        History history = Simulation.of(question.workload(), question.program())
+                .nodes(NODES)
+                .clientsPerNode(2)
+                .rate(RATE)
+                .timeLimit(Duration.ofSeconds(1))
+                .run()
+                .history();
+        Set<String> succeeded = requests(history, OpType.OK);
+        if (succeeded.isEmpty()) {
+            return Answer.NONE;
+        }
+        return succeeded.containsAll(requests(history, OpType.INVOKE)) ? Answer.ALL : Answer.SOME;
+    }
+
+    private static Set<String> requests(History history, OpType type) {
+        return history.clientOps()
+                .filter(op -> op.type() == type)
+                .map(Op::f)
+                .filter(f -> !TestChecks.KAFKA_CLIENT_OPS.contains(f))
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,105 @@
+package dev.glomers.runner.experiment.discovery;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * What a program's path says about the challenge that it solves.
+ *
+ * @param path relative to the directory of all programs, and without the file's extension
+ */
+record ProgramName(String path) {
+    private static final Pattern WORD = Pattern.compile("[A-Z]?[a-z]+|[A-Z]+(?![a-z])");
+    /** {@code 3d}, {@code 03-d}, {@code challenge3de} */
+    private static final Pattern NUMBERED =
+            Pattern.compile("(?<![0-9])0*([0-9]{1,3})(?:[-_./]?([a-f]{1,6})(?![a-z0-9]))?(?![0-9])");
+
+    /** How well a name fits a challenge, from worst to best. */
+    enum Fit {
+        /** The name is that of another challenge with the same workload, such as 3b for 3d. */
+        OTHER_CHALLENGE,
+        /** The name says nothing about the workload. */
+        NONE,
+        /** The name has the challenge's number or a word for its workload. */
+        WORKLOAD,
+        /** The name has words of the challenge's title, such as {@code single} or {@code efficient}. */
+        TITLE,
+        /** The name has the challenge's id, such as {@code 3d} or {@code broadcast-d}. */
+        ID
+    }
+
+    static ProgramName of(Path directory, Path program) {
+        return new ProgramName(directory.relativize(program).toString().replaceFirst("(?:\\ba\\.out|\\.[a-z]+)$", ""));
+    }
+
+    /** The words of a text in lower case: {@code UniqueIds_2} has unique and ids. */
+    static List<String> words(String text) {
+        return WORD.matcher(text)
+                .results()
+                .map(word -> word.group().toLowerCase(Locale.ROOT))
+                .toList();
+    }
+
+    /** @param siblings all challenges of the experiment with the same workload */
+    Fit fit(Challenge challenge, List<Challenge> siblings) {
+        if (hasId(challenge)) {
+            return Fit.ID;
+        }
+        // Several workloads have a challenge for a single node, so a title only counts together with its workload.
+        boolean hasWorkload = hasWorkloadWord(challenge) || hasNumber(challenge);
+        long bestTitle = hasWorkload
+                ? siblings.stream().mapToLong(this::titleWords).max().orElse(0)
+                : 0;
+        if (siblings.stream().anyMatch(this::hasId) || titleWords(challenge) < bestTitle) {
+            return Fit.OTHER_CHALLENGE;
+        }
+        if (bestTitle > 0) {
+            return Fit.TITLE;
+        }
+        return hasWorkload ? Fit.WORKLOAD : Fit.NONE;
+    }
+
+    /** Whether the name has two signs of the workload. A number alone can be a chapter of a tutorial. */
+    boolean isClearlyFor(Challenge challenge) {
+        return hasId(challenge) || (hasNumber(challenge) && hasWorkloadWord(challenge));
+    }
+
+    boolean hasWorkloadWord(Challenge challenge) {
+        return words(path).stream().anyMatch(challenge.workloadWords()::contains);
+    }
+
+    private boolean hasNumber(Challenge challenge) {
+        return numbered().stream().anyMatch(found -> found.group(1).equals(challenge.number()));
+    }
+
+    private boolean hasId(Challenge challenge) {
+        String letters = challenge.letters();
+        if (letters.isEmpty()) {
+            return false;
+        }
+        boolean followsNumber = numbered().stream()
+                .anyMatch(found -> found.group(1).equals(challenge.number())
+                        && found.group(2) != null
+                        && found.group(2).contains(letters));
+        List<String> words = words(path);
+        for (int i = 1; i < words.size(); i++) {
+            boolean isPart = challenge.workloadWords().contains(words.get(i - 1))
+                    || (words.get(i - 1).equals("part") && (hasWorkloadWord(challenge) || hasNumber(challenge)));
+            if (isPart && words.get(i).equals(letters)) {
+                return true;
+            }
+        }
+        return followsNumber;
+    }
+
+    private long titleWords(Challenge challenge) {
+        return challenge.ownWords().stream().filter(words(path)::contains).count();
+    }
+
+    private List<MatchResult> numbered() {
+        return NUMBERED.matcher(path.toLowerCase(Locale.ROOT)).results().toList();
+    }
+}

@@ -1,7 +1,0 @@
-/**
- * Hunts for failures: runs cells with one seed after another, names the failures, and shrinks them.
- */
-@NullMarked
-package dev.glomers.runner.hunt;
-
-import org.jspecify.annotations.NullMarked;

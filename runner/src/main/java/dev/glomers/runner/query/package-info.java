@@ -1,8 +1,0 @@
-/**
- * Indexes the archive in SQLite, so that users can query all runs with SQL. The index can always be rebuilt from the
- * archive.
- */
-@NullMarked
-package dev.glomers.runner.query;
-
-import org.jspecify.annotations.NullMarked;

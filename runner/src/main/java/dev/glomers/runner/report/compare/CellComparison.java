@@ -1,0 +1,122 @@
+package dev.glomers.runner.report.compare;
+
+import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.EvidenceExpectation;
+import dev.glomers.runner.archive.Grade;
+import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.Replay;
+import dev.glomers.runner.report.effects.Difference;
+import dev.glomers.runner.report.effects.Repeats;
+import dev.glomers.runner.support.statistics.PassRate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** A cell of two runs, with its repetitions, and the metrics that both runs have. */
+record CellComparison(CellGroup base, CellGroup other, List<Delta> deltas) {
+    static CellComparison of(CellGroup base, CellGroup other, List<Metric> metrics, Comparability runs) {
+        Stream<Delta> deltas = metrics.stream().flatMap(metric -> Delta.of(base, other, metric, runs).stream());
+        return new CellComparison(base, other, deltas.toList());
+    }
+
+    String cell() {
+        return other.id();
+    }
+
+    /** {@code valid, beyond a limit}; {@code 5/6} passed for a repeated cell. */
+    private static String verdict(CellGroup group) {
+        if (group.isRepeated()) {
+            return group.passRate().ofTotal();
+        }
+        CellRecord cell = group.first();
+        if (EvidenceExpectation.isMissedBy(cell)) {
+            return cell.status().label() + ", evidence missing";
+        }
+        if (Replay.isExpectationMissedBy(cell)) {
+            return cell.status().label() + ", not reproducible";
+        }
+        boolean isBeyond = cell.status() == CellStatus.VALID && cell.grade() == Grade.MISSED;
+        String limits = cell.grade() == Grade.DISTURBED ? ", disturbed" : isBeyond ? ", beyond a limit" : "";
+        return cell.status().label() + limits;
+    }
+
+    String verdictBefore() {
+        return verdict(base);
+    }
+
+    String verdict() {
+        return verdict(other);
+    }
+
+    /** Parameters that differ between the runs: {@code rate 100 → 50}. */
+    String differences() {
+        SortedMap<String, String> before = RunComparison.parametersOf(base);
+        SortedMap<String, String> after = RunComparison.parametersOf(other);
+        TreeSet<String> names = new TreeSet<>(before.keySet());
+        names.addAll(after.keySet());
+        List<String> differences = new ArrayList<>();
+        for (String name : names) {
+            String old = before.getOrDefault(name, "none");
+            String now = after.getOrDefault(name, "none");
+            if (!old.equals(now)) {
+                differences.add(name + " " + old + " → " + now);
+            }
+        }
+        return String.join(", ", differences);
+    }
+
+    boolean hasFaults() {
+        return Repeats.hasFaults(base.parameters()) || Repeats.hasFaults(other.parameters());
+    }
+
+    boolean isDisturbed() {
+        return base.undisturbed().isEmpty() || other.undisturbed().isEmpty();
+    }
+
+    private boolean isJudgedInBoth() {
+        return !base.passRate().isEmpty() && !other.passRate().isEmpty();
+    }
+
+    boolean hasSameVerdict() {
+        return isJudgedInBoth()
+                && base.passRate().fraction() == other.passRate().fraction();
+    }
+
+    /** How many of its verdict and its metrics differ, so that chance could make each look like a regression. */
+    long differenceCount() {
+        return (isJudgedInBoth() && !hasSameVerdict() ? 1 : 0)
+                + deltas.stream().filter(Delta::needsEvidence).count();
+    }
+
+    Judgement judgement(Criteria criteria) {
+        if (!isJudgedInBoth()) {
+            return Judgement.NOT_JUDGED;
+        }
+        if (hasSameVerdict()) {
+            return Judgement.SAME;
+        }
+        PassRate before = base.passRate();
+        PassRate after = other.passRate();
+        if (isPlainFlip(base, other)
+                || isPlainFlip(other, base)
+                || before.pValue(after) <= Difference.RISK / criteria.differences()) {
+            return criteria.ofShownChange(after.fraction() < before.fraction());
+        }
+        return before.hasFailures() || criteria.comparesEngines() ? Judgement.UNDECIDED : Judgement.NEW_FAILURE;
+    }
+
+    /**
+     * Whether one version always passes a test without faults, and the other is never valid. A missed limit does not
+     * count, because noise can move a metric across it.
+     */
+    private boolean isPlainFlip(CellGroup passing, CellGroup failing) {
+        return !hasFaults()
+                && passing.passRate().isPerfect()
+                && failing.passRate().passes() == 0
+                && !failing.statuses().containsKey(CellStatus.VALID);
+    }
+}

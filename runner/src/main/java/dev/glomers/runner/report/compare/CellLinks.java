@@ -1,0 +1,47 @@
+package dev.glomers.runner.report.compare;
+
+import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.DirectoryName;
+import dev.glomers.runner.archive.Run;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Makes the addresses by which a comparison in this directory links to the pages of cells. */
+public record CellLinks(Path directory) {
+    /**
+     * The page of a cell, or of its first failed repetition. Without such a page, the run's report. Empty if the run
+     * has neither.
+     */
+    public String to(Run run, CellGroup group) {
+        CellRecord cell = group.cells().stream()
+                .filter(it -> CellGroup.wasTried(it) && !CellGroup.passes(it))
+                .findFirst()
+                .orElse(group.first());
+        Path page = Archive.cellFolder(run.directory(), cell.id()).resolve("cell.html");
+        if (Files.exists(page)) {
+            return address(page);
+        }
+        Path report = run.directory().resolve("report.html");
+        return Files.exists(report) ? address(report) + "#c" + run.cells().indexOf(cell) : "";
+    }
+
+    /** The index of the archive that has this run. Empty if there is none. */
+    public String toIndex(Run run) {
+        Path index = run.directory().resolve("../../index.html").normalize();
+        return Files.exists(index) ? address(index) : "";
+    }
+
+    private String address(Path file) {
+        Path relative = directory
+                .toAbsolutePath()
+                .normalize()
+                .relativize(file.toAbsolutePath().normalize());
+        List<String> names = new ArrayList<>();
+        relative.forEach(name -> names.add(DirectoryName.encoded(name.toString())));
+        return String.join("/", names);
+    }
+}

@@ -1,0 +1,103 @@
+package dev.glomers.runner.report.compare;
+
+import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.RunClock;
+import dev.glomers.runner.archive.RunManifest;
+import dev.glomers.runner.report.effects.Difference;
+import dev.glomers.runner.report.effects.MeaningfulChange;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Decides from the harness and the clock of two runs which of their metrics can be compared, and explains that in
+ * notes.
+ */
+record Comparability(RunManifest base, RunManifest other) {
+    /** In virtual time, shorter latencies consist mostly of the delay that the harness gives each message. */
+    private static final int SHORT_LATENCY_MS = 5;
+    /** On the wall clock, waiting for a processor can explain latencies up to this one. */
+    private static final int SHORT_REAL_LATENCY_MS = 50;
+
+    /** Why a metric does not say anything about the node. */
+    enum Obstacle {
+        NONE,
+        /** The latency is so short that the harness or the machine determines it. */
+        SHORT_LATENCY,
+        /** On the wall clock, slow clients make fewer operations. */
+        COUNT_ON_REAL_CLOCK
+    }
+
+    boolean harnessesDiffer() {
+        return RunClock.isOfBench(base) != RunClock.isOfBench(other);
+    }
+
+    /** Whether one run is in virtual time, and the other on the wall clock. */
+    private boolean clocksDiffer() {
+        return has(RunClock.VIRTUAL) && has(RunClock.REAL);
+    }
+
+    boolean has(RunClock clock) {
+        return RunClock.of(base) == clock || RunClock.of(other) == clock;
+    }
+
+    private boolean areVirtual() {
+        return RunClock.of(base) == RunClock.VIRTUAL && RunClock.of(other) == RunClock.VIRTUAL;
+    }
+
+    Obstacle obstacle(Metric metric, Difference difference) {
+        // A lost or duplicated value is a fault of the node on every harness.
+        if (!harnessesDiffer() && !clocksDiffer() || metric == Metric.LOST_COUNT || metric == Metric.DUPLICATED_COUNT) {
+            return Obstacle.NONE;
+        }
+        if (MeaningfulChange.isLatency(metric)
+                && Math.max(difference.before(), difference.after()) < shortLatencyMs()) {
+            return Obstacle.SHORT_LATENCY;
+        }
+        if ((metric.unit() == Metric.Unit.COUNT || metric == Metric.THROUGHPUT) && !areVirtual()) {
+            return Obstacle.COUNT_ON_REAL_CLOCK;
+        }
+        return Obstacle.NONE;
+    }
+
+    private int shortLatencyMs() {
+        return areVirtual() ? SHORT_LATENCY_MS : SHORT_REAL_LATENCY_MS;
+    }
+
+    /** A note on how the runs differ, and one for each kind of obstacle that occurs. */
+    List<String> notes(List<Obstacle> obstacles, boolean hasFaults) {
+        List<String> notes = new ArrayList<>();
+        if (!base.harness().equals(other.harness()) || clocksDiffer()) {
+            notes.add("The base ran on %s; this run on %s. That may explain some changes."
+                    .formatted(RunClock.withHarness(base), RunClock.withHarness(other)));
+        }
+        if (obstacles.contains(Obstacle.SHORT_LATENCY)) {
+            notes.add("Latencies below %s ms are not comparable, because %s."
+                    .formatted(shortLatencyMs(), causeOfShortLatencies()));
+        }
+        if (obstacles.contains(Obstacle.COUNT_ON_REAL_CLOCK)) {
+            notes.add(
+                    "Throughput and counts of operations and messages are not comparable, because on the real clock they depend on"
+                            + " the speed of the machine.");
+        }
+        // The bench draws the same faults from a seed on both clocks.
+        if (hasFaults && harnessesDiffer()) {
+            notes.add("Cells with a nemesis had different faults in the two runs, because %s."
+                    .formatted(causeOfDifferentFaults()));
+        }
+        return notes;
+    }
+
+    private String causeOfShortLatencies() {
+        return has(RunClock.REAL)
+                ? "on the real clock they depend on the machine"
+                : "each harness adds its own small delay to a message";
+    }
+
+    String causeOfDifferentFaults() {
+        boolean isUnseeded = List.of(base, other).stream()
+                .anyMatch(run -> !RunClock.isOfBench(run) && RunClock.of(run) != RunClock.VIRTUAL);
+        return isUnseeded
+                ? "Maelstrom has no seed on the real clock"
+                : "each harness chooses different faults from the same seed";
+    }
+}

@@ -1,0 +1,157 @@
+package dev.glomers.runner.report.compare;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.glomers.bench.support.Seed;
+import dev.glomers.runner.archive.CsvText;
+import dev.glomers.runner.report.effects.Difference;
+import dev.glomers.runner.support.statistics.Interval;
+import dev.glomers.runner.support.statistics.MedianDifference;
+import dev.glomers.runner.support.statistics.PassRate;
+import dev.glomers.runner.support.statistics.Spread;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The table for programs, with exact numbers: first the medians, and then the means, on which the judgement rests. The
+ * change is a share of the base, and missing where that is 0.
+ */
+final class MetricTable {
+    private static final JsonMapper MAPPER = new JsonMapper();
+    private static final Seed BOOTSTRAP = new Seed(95);
+    private static final Pattern WORD_START = Pattern.compile("[-:](.)");
+
+    private MetricTable() {}
+
+    static String csv(List<RunComparison> runs) {
+        return CsvText.table(rows(runs));
+    }
+
+    /**
+     * An array of objects, one on each line, with camel-case names: {@code differenceLow} for {@code difference:low}.
+     */
+    static String json(List<RunComparison> runs) {
+        return rows(runs).stream().map(MetricTable::object).collect(joining(",\n", "[\n", "\n]\n"));
+    }
+
+    private static String object(Map<String, @Nullable Object> row) {
+        Map<String, @Nullable Object> named = new LinkedHashMap<>();
+        row.forEach((name, value) -> {
+            Matcher wordStart = WORD_START.matcher(name);
+            named.put(wordStart.replaceAll(match -> match.group(1).toUpperCase(Locale.ROOT)), value);
+        });
+        return MAPPER.writeValueAsString(named);
+    }
+
+    private static List<Map<String, @Nullable Object>> rows(List<RunComparison> runs) {
+        List<Map<String, @Nullable Object>> rows = new ArrayList<>();
+        for (RunComparison run : runs) {
+            for (CellComparison cell : run.cells()) {
+                rows.add(verdictRow(run, cell));
+                cell.deltas().forEach(delta -> rows.add(metricRow(run, cell, delta)));
+            }
+        }
+        for (Map<String, @Nullable Object> row : rows) {
+            row.replaceAll((name, value) -> value instanceof Double number && !Double.isFinite(number) ? null : value);
+        }
+        return rows;
+    }
+
+    private static Map<String, @Nullable Object> verdictRow(RunComparison run, CellComparison cell) {
+        PassRate before = cell.base().passRate();
+        PassRate after = cell.other().passRate();
+        Judgement judgement = run.judgement(cell);
+        Map<String, @Nullable Object> row = row(run, cell, "pass-rate", before.total(), after.total());
+        double change = (after.fraction() - before.fraction()) / before.fraction();
+        Optional<Interval> rise =
+                judgement == Judgement.NOT_JUDGED ? Optional.empty() : Optional.of(before.riseTo(after));
+        putMeasurements(row, before.fraction(), after.fraction(), change, rise);
+        row.put("judgement", verdictKey(cell, judgement));
+        row.put("regression", run.failsGate(judgement));
+        putMeans(row, before.fraction(), after.fraction(), Optional.empty());
+        return row;
+    }
+
+    private static String verdictKey(CellComparison cell, Judgement judgement) {
+        boolean failed = cell.base().passRate().hasFailures();
+        boolean fails = cell.other().passRate().hasFailures();
+        return switch (judgement) {
+            case REGRESSION, NEW_FAILURE -> failed ? "fails more often" : "fails";
+            case IMPROVEMENT -> fails ? "fails less often" : "passes";
+            case SAME -> failed ? "fails, as before" : "passes, as before";
+            case NOT_JUDGED -> cell.isDisturbed() ? "not judged: the machine was busy" : "did not run in both";
+            default -> key(judgement);
+        };
+    }
+
+    private static Map<String, @Nullable Object> metricRow(RunComparison run, CellComparison cell, Delta delta) {
+        Spread base = delta.base();
+        Spread other = delta.other();
+        Judgement judgement = run.judgement(delta);
+        Map<String, @Nullable Object> row = row(run, cell, delta.metric().label(), base.count(), other.count());
+        putMeasurements(row, base.median(), other.median(), delta.changeOfMedians(), intervalOfMedians(cell, delta));
+        row.put("judgement", key(judgement));
+        row.put("regression", run.failsGate(judgement));
+        Difference means = delta.difference();
+        putMeans(row, means.before(), means.after(), means.interval());
+        return row;
+    }
+
+    /** Scripts depend on these words. */
+    private static String key(Judgement judgement) {
+        return switch (judgement) {
+            case REGRESSION -> "worse";
+            case IMPROVEMENT -> "better";
+            case UNDECIDED -> "not sure";
+            default -> judgement.words();
+        };
+    }
+
+    private static Optional<Interval> intervalOfMedians(CellComparison cell, Delta delta) {
+        if (Math.min(delta.base().count(), delta.other().count()) < MedianDifference.FEWEST) {
+            return Optional.empty();
+        }
+        List<Double> before = Delta.judged(cell.base()).figures(delta.metric());
+        List<Double> after = Delta.judged(cell.other()).figures(delta.metric());
+        Seed seed = BOOTSTRAP.fork(cell.base().id()).fork(delta.metric().label());
+        return Optional.of(MedianDifference.interval(before, after, seed));
+    }
+
+    private static void putMeans(
+            Map<String, @Nullable Object> row, double base, double mean, Optional<Interval> interval) {
+        row.put("base-mean", base);
+        row.put("mean", mean);
+        row.put("mean-difference:low", interval.map(Interval::low).orElse(null));
+        row.put("mean-difference:high", interval.map(Interval::high).orElse(null));
+    }
+
+    private static Map<String, @Nullable Object> row(
+            RunComparison run, CellComparison cell, String measurement, int baseCount, int count) {
+        Map<String, @Nullable Object> row = new LinkedHashMap<>();
+        row.put("base-run", RunComparison.name(run.base()));
+        row.put("run", RunComparison.name(run.run()));
+        row.put("cell", cell.cell());
+        row.put("name", cell.other().name());
+        row.put("figure", measurement);
+        row.put("base-n", baseCount);
+        row.put("n", count);
+        return row;
+    }
+
+    private static void putMeasurements(
+            Map<String, @Nullable Object> row, double base, double value, double change, Optional<Interval> interval) {
+        row.put("base", base);
+        row.put("value", value);
+        row.put("change", change);
+        row.put("difference:low", interval.map(Interval::low).orElse(null));
+        row.put("difference:high", interval.map(Interval::high).orElse(null));
+    }
+}

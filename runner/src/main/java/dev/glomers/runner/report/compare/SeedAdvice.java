@@ -1,0 +1,114 @@
+package dev.glomers.runner.report.compare;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.RunInputs;
+import dev.glomers.runner.archive.RunManifest;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * How to get the evidence that a comparison lacks.
+ *
+ * @param text empty if nothing is undecided
+ * @param command the arguments of {@code glomers}; empty if the archive shows that seeds can't be added
+ */
+record SeedAdvice(String text, List<String> command) {
+    private static final String HASH = "-sha256";
+    private static final String RUN_AGAIN = " To decide, run both versions again with --repeats 32.";
+
+    static SeedAdvice of(RunComparison run, List<Metric> metrics) {
+        Optional<Integer> repeats = run.undecidedCells().stream()
+                .map(cell -> Math.min(MoreSeeds.started(cell.base()), MoreSeeds.started(cell.other())))
+                .min(Integer::compare);
+        if (repeats.isEmpty() || repeats.get() >= MoreSeeds.HIGHEST_LIMIT) {
+            return new SeedAdvice("", List.of());
+        }
+        RunManifest base = run.base().manifest();
+        RunManifest other = run.run().manifest();
+        if (!MoreSeeds.canExtend(base) || !MoreSeeds.canExtend(other)) {
+            return new SeedAdvice("Only more repeats of both versions can decide the rest.", List.of());
+        }
+        Optional<String> replaced = replacedFile(base, other);
+        if (replaced.isPresent() && needsBoth(run)) {
+            return new SeedAdvice(afterReplacement(base, replaced.get()), List.of());
+        }
+        List<String> command = new ArrayList<>(List.of(
+                "compare",
+                run.base().directory().toString(),
+                run.run().directory().toString(),
+                "--add-seeds"));
+        int limit = MoreSeeds.USUAL_LIMIT;
+        while (limit <= repeats.get()) {
+            limit *= 4;
+        }
+        if (limit != MoreSeeds.USUAL_LIMIT) {
+            command.addAll(List.of("--max-repeats", Integer.toString(limit)));
+        }
+        run.criteria().threshold().ifPresent(share -> command.addAll(List.of("--threshold", percent(share))));
+        if (!metrics.equals(ComparisonReport.USUAL_METRICS)) {
+            command.addAll(
+                    List.of("--metric", metrics.stream().map(Metric::label).collect(joining(","))));
+        }
+        String text = "To decide, add seeds to both runs, up to " + limit + " repeats of each undecided group:";
+        return new SeedAdvice(text, command);
+    }
+
+    /** False if the base already has more repeats than the run in some group, as a baseline for CI may. */
+    private static boolean needsBoth(RunComparison run) {
+        return run.undecidedCells().stream()
+                .allMatch(cell -> MoreSeeds.started(cell.base()) <= MoreSeeds.started(cell.other()));
+    }
+
+    /** A program that had the same place in both runs, but another content, so that one of its versions is gone. */
+    private static Optional<String> replacedFile(RunManifest base, RunManifest other) {
+        boolean haveSamePaths = inputs(base).equals(inputs(other))
+                && base.source().equals(other.source())
+                && nodeOptions(base).equals(nodeOptions(other));
+        return base.provenance().entrySet().stream()
+                .filter(fact -> fact.getKey().contains(HASH))
+                .filter(fact ->
+                        !fact.getValue().equals(other.provenance().getOrDefault(fact.getKey(), fact.getValue())))
+                .map(Map.Entry::getKey)
+                .filter(fact -> fact.endsWith("-jar" + HASH)
+                        || haveSamePaths && !base.argv().contains("--revision"))
+                .map(fact -> fact.substring(0, fact.indexOf(HASH)))
+                .findFirst();
+    }
+
+    private static Optional<List<Object>> inputs(RunManifest run) {
+        return RunInputs.in(run.provenance()).map(inputs -> List.of(inputs.experiment(), inputs.paths()));
+    }
+
+    private static List<String> nodeOptions(RunManifest run) {
+        List<String> argv = run.argv();
+        List<String> words = new ArrayList<>();
+        for (int i = 1; i < argv.size(); i++) {
+            if (argv.get(i).startsWith("--node=") || argv.get(i - 1).equals("--node")) {
+                words.add(argv.get(i));
+            }
+        }
+        return words;
+    }
+
+    private static String afterReplacement(RunManifest base, String program) {
+        String commit = base.provenance().getOrDefault(program + "-commit", "");
+        String revision = commit.matches("[0-9a-f]{40}")
+                ? " With --revision " + commit.substring(0, 12) + ", glomers run takes the base's version from git."
+                : "";
+        String what = program.endsWith("-jar") ? "Glomers itself" : "the " + program;
+        return "Seeds can't be added to both runs, because " + what + " was replaced between them." + RUN_AGAIN
+                + revision;
+    }
+
+    private static String percent(double share) {
+        return new BigDecimal(100 * share, MathContext.DECIMAL32)
+                        .stripTrailingZeros()
+                        .toPlainString() + "%";
+    }
+}

@@ -1,0 +1,83 @@
+package dev.glomers.runner.report.effects;
+
+import dev.glomers.runner.archive.CsvText;
+import dev.glomers.runner.archive.RunManifest;
+import dev.glomers.runner.report.effects.Effect.Evidence;
+import dev.glomers.runner.report.effects.Effect.Interaction;
+import dev.glomers.runner.report.effects.Effect.Part;
+import dev.glomers.runner.support.statistics.Estimate;
+import dev.glomers.runner.support.statistics.Interval;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code effects.csv}: a row for each effect, found or not, followed by two rows for the parts of its interaction, if
+ * it has one.
+ */
+public final class EffectTable {
+    public static final String FILE = "effects.csv";
+
+    /** The last digits of a calculated number can differ between machines. */
+    private static final MathContext DIGITS = new MathContext(5);
+
+    private EffectTable() {}
+
+    /** Empty if no effect could be measured. */
+    public static String csv(RunManifest manifest, List<VariantEffects> all) {
+        List<Map<String, @Nullable Object>> rows = new ArrayList<>();
+        for (VariantEffects ofVariant : all) {
+            Variant variant = ofVariant.variant();
+            for (Effect effect : ofVariant.effects()) {
+                rows.add(row(manifest, variant, effect, "", effect.change(), effect.evidence()));
+                if (effect.interaction().isPresent()) {
+                    Interaction interaction = effect.interaction().get();
+                    for (Part part : List.of(interaction.stronger(), interaction.weaker())) {
+                        String where = interaction.with().name() + "=" + part.value();
+                        rows.add(row(manifest, variant, effect, where, part.change(), part.evidence()));
+                    }
+                }
+            }
+        }
+        return CsvText.table(rows);
+    }
+
+    private static Map<String, @Nullable Object> row(
+            RunManifest manifest, Variant variant, Effect effect, String where, Change change, Evidence evidence) {
+        Map<String, @Nullable Object> row = new LinkedHashMap<>();
+        row.put("experiment", manifest.experiment());
+        row.put("run-id", manifest.runId());
+        row.put("variant", variant.label());
+        row.put("metric", effect.metric().label());
+        row.put("condition", effect.condition().name());
+        row.put("from", effect.from());
+        row.put("to", effect.to());
+        row.put("where", where);
+        row.put("settings", change.settings());
+        row.put("before", rounded(change.before()));
+        row.put("after", rounded(change.after()));
+        row.put("ratio", rounded(change.ratio()));
+        Optional<Interval> interval = change.ratioInterval();
+        row.put("ratio:low", rounded(interval.map(Interval::low).orElse(Double.NaN)));
+        row.put("ratio:high", rounded(interval.map(Interval::high).orElse(Double.NaN)));
+        row.put("p-value", rounded(change.estimate().map(EffectTable::pValue).orElse(Double.NaN)));
+        row.put("evidence", evidence.label());
+        return row;
+    }
+
+    /** With at most six decimals, because a CSV number has no exponent. */
+    private static double pValue(Estimate estimate) {
+        return Math.rint(estimate.pValue() * 1e6) / 1e6;
+    }
+
+    private static @Nullable Double rounded(double measurement) {
+        return Double.isFinite(measurement)
+                ? Double.valueOf(BigDecimal.valueOf(measurement).round(DIGITS).doubleValue())
+                : null;
+    }
+}

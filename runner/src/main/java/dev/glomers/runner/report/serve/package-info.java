@@ -1,0 +1,8 @@
+/**
+ * The HTTP server of {@code glomers serve}, which shows the archive's reports, histories and logs, and the progress of
+ * running experiments.
+ */
+@NullMarked
+package dev.glomers.runner.report.serve;
+
+import org.jspecify.annotations.NullMarked;

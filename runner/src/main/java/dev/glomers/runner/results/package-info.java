@@ -1,5 +1,0 @@
-/** Turns the result of a test into what the archive records for a cell: its metrics, texts and details. */
-@NullMarked
-package dev.glomers.runner.results;
-
-import org.jspecify.annotations.NullMarked;

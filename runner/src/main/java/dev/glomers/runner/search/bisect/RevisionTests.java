@@ -1,0 +1,94 @@
+package dev.glomers.runner.search.bisect;
+
+import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.FileToRead;
+import dev.glomers.runner.archive.HuntFailure;
+import dev.glomers.runner.archive.HuntManifest;
+import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.run.CellTask;
+import dev.glomers.runner.run.NodeBuilds;
+import dev.glomers.runner.run.TestPool;
+import dev.glomers.runner.search.hunt.HuntTestRunner;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** The nodes of a revision, built for many tests with many seeds, until this is closed. */
+public final class RevisionTests implements AutoCloseable {
+    private final TestPool pool;
+    private final NodeBuilds builds;
+    private final Map<String, Cell> cells = new LinkedHashMap<>();
+    private final Map<Trial, Result> known = new ConcurrentHashMap<>();
+
+    /** @param planned cells with nodes that need a build */
+    public RevisionTests(TestPool pool, List<Cell> planned) throws InterruptedException {
+        this.pool = pool;
+        this.builds = pool.newBuilds();
+        try {
+            builds.ready(planned).forEach(cell -> cells.put(cell.id(), cell));
+        } catch (InterruptedException | RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    /** A test that {@code run --cell ID --seed N} repeats. */
+    public record Trial(String cell, long seed) {}
+
+    public record Result(Trial trial, boolean hasPassed, CellStatus status, String explanation) {}
+
+    /**
+     * Runs tests in this order, each only once, or only up to the first that fails. The results are in the same order.
+     */
+    public List<Result> test(List<Trial> trials, boolean untilFailure) throws InterruptedException {
+        AtomicInteger end = new AtomicInteger(trials.size());
+        List<Callable<Optional<Result>>> tests = new ArrayList<>();
+        for (Trial trial : trials) {
+            int place = tests.size() + 1;
+            tests.add(() -> {
+                if (place > end.get()) {
+                    return Optional.empty();
+                }
+                Result before = known.get(trial);
+                Result result = before == null ? play(trial) : before;
+                known.put(trial, result);
+                if (untilFailure && !result.hasPassed()) {
+                    end.accumulateAndGet(place, Math::min);
+                }
+                return Optional.of(result);
+            });
+        }
+        return pool.all(tests).stream()
+                .limit(end.get())
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Result play(Trial trial) throws InterruptedException {
+        Cell cell = cells.get(trial.cell());
+        if (cell == null) {
+            throw new IllegalArgumentException("the cell " + trial.cell() + " was not built");
+        }
+        if (cell.node() instanceof NodeSpec.Missing missing) {
+            return new Result(trial, false, missing.status(), FileToRead.withoutLogs(missing.why()));
+        }
+        long seed = CellTask.seedOf(cell, trial.seed());
+        Optional<HuntFailure> find = pool.inDirectory(directory -> new HuntTestRunner(pool)
+                .run(cell, seed, HuntManifest.SEEDS, directory)
+                .find());
+        return find.isEmpty()
+                ? new Result(trial, true, CellStatus.VALID, "")
+                : new Result(trial, false, find.get().status(), find.get().explanation());
+    }
+
+    @Override
+    public void close() {
+        builds.close();
+    }
+}

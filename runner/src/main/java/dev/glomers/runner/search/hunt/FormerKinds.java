@@ -1,0 +1,57 @@
+package dev.glomers.runner.search.hunt;
+
+import dev.glomers.checkers.AnomalyKind;
+import dev.glomers.checkers.stored.AnomalyKinds;
+import java.util.List;
+
+/**
+ * Matches the names that earlier releases gave to failures, which files of known failures and archives still contain.
+ * Those releases used a kind's {@linkplain AnomalyKind#storedName stored name}, or one of three general names. The
+ * lists record which stored names each general name stood for. They are complete: a kind that is added later does not
+ * belong here, since no such file can mean it.
+ */
+final class FormerKinds {
+    private static final List<String> WORKLOAD = List.of(
+            "repeated",
+            "unwanted",
+            "lost",
+            "unexpected",
+            "duplicated",
+            "disordered",
+            "long-fork",
+            "impossible-read",
+            "unexpected-key",
+            "nil-balance",
+            "wrong-total",
+            "negative-value",
+            "empty-read",
+            "missed-own-write",
+            "nonmonotonic-read",
+            "invalid-history");
+    private static final List<String> ERRORS = List.of(
+            "too-low", "too-high", "wrong-sum", "wrong-echo", "two-leaders", "causal-reverse", "invalid-history");
+    /** The other kinds that had the name {@code failures}, as every failure of a workload with keys did. */
+    private static final List<String> OTHERS = List.of("not-linearizable", "missing", "returned", "disputed", "forked");
+
+    private FormerKinds() {}
+
+    /**
+     * Whether an entry with the kind {@code known} is about a failure with the name {@code found}. Either may be old.
+     */
+    static boolean matches(String known, String found) {
+        String former = storedName(found);
+        if (known.equals(found) || known.equals(former) || storedName(known).equals(found)) {
+            return true;
+        }
+        return switch (known) {
+            case "workload" -> WORKLOAD.contains(former);
+            case "errors" -> ERRORS.contains(former);
+            case "failures" -> WORKLOAD.contains(former) || ERRORS.contains(former) || OTHERS.contains(former);
+            default -> false;
+        };
+    }
+
+    private static String storedName(String name) {
+        return AnomalyKinds.named(name).map(AnomalyKind::storedName).orElse(name);
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * The HTTP server of {@code glomers serve}, which shows the archive's reports, histories and logs, and the progress of
- * running experiments.
- */
-@NullMarked
-package dev.glomers.runner.serve;
-
-import org.jspecify.annotations.NullMarked;

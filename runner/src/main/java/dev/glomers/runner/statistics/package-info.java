@@ -1,8 +1,0 @@
-/**
- * The statistics of reports and comparisons: confidence intervals, pass rates, differences of medians, and steps in a
- * series. The results are deterministic.
- */
-@NullMarked
-package dev.glomers.runner.statistics;
-
-import org.jspecify.annotations.NullMarked;

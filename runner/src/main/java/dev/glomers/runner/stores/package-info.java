@@ -1,7 +1,0 @@
-/**
- * Imports the stores of tests that ran without Glomers, for example with Maelstrom, into the archive.
- */
-@NullMarked
-package dev.glomers.runner.stores;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Searches for the parameters of a node that minimize a metric while the node stays within the experiment's limits.
- */
-@NullMarked
-package dev.glomers.runner.tune;
-
-import org.jspecify.annotations.NullMarked;

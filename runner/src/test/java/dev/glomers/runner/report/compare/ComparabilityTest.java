@@ -1,0 +1,156 @@
+package dev.glomers.runner.report.compare;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.Run;
+import dev.glomers.runner.archive.RunManifest;
+import dev.glomers.runner.archive.SampleCells;
+import dev.glomers.runner.archive.SampleRuns;
+import dev.glomers.runner.report.compare.ComparisonReport.Format;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class ComparabilityTest {
+    private static final String MAELSTROM = "maelstrom 0.2.4";
+    private static final String BENCH = "bench 1.1.0";
+    private static final String VIRTUAL = "asked for, in virtual time";
+    private static final String REAL = "asked for, on the real clock";
+
+    private static Run run(String harness, String reason, String nemesis, Map<Metric, Double> figures) {
+        SampleCells cell = SampleCells.cell("a").with(Map.of("nemesis", nemesis));
+        figures.forEach(cell::with);
+        RunManifest sample = SampleRuns.manifest("trial", "Do both engines agree?", List.of(cell.planned()));
+        RunManifest manifest = new RunManifest(
+                sample.experiment(),
+                sample.runId(),
+                sample.question(),
+                sample.source(),
+                harness.equals(BENCH) ? "embedded" : "docker",
+                reason,
+                harness,
+                sample.provenance(),
+                sample.seed(),
+                sample.argv(),
+                sample.plan(),
+                null,
+                sample.start(),
+                sample.start(),
+                List.of());
+        return new Run(Path.of("trial"), manifest, List.of(cell.record()));
+    }
+
+    private static ComparisonReport compare(Run base, Run other, OptionalDouble threshold) {
+        return ComparisonReport.of(base, "base", List.of(other), ComparisonReport.USUAL_METRICS, threshold);
+    }
+
+    @Test
+    void maelstromInVirtualTimeIsNeitherUnseededNorSlowedByTheMachine() {
+        Run maelstrom = run(MAELSTROM, VIRTUAL, "partition", Map.of(Metric.OP_P50, 0.064, Metric.STABLE_MAX, 2e3));
+        Run bench = run(BENCH, VIRTUAL, "partition", Map.of(Metric.OP_P50, 0.389, Metric.STABLE_MAX, 3e3));
+        ComparisonReport report = compare(maelstrom, bench, OptionalDouble.of(0.05));
+
+        assertEquals(0, report.regressions());
+        for (String text : List.of(
+                report.as(Format.TEXT), FidelityReport.of(maelstrom, bench).markdown())) {
+            assertTrue(text.contains("each harness chooses different faults from the same seed"), text);
+            assertTrue(text.contains("adds its own small delay to a message"), text);
+            for (String untrue : List.of("machine", "processor", "no seed", "not seeded", "✗")) {
+                assertFalse(text.contains(untrue), text);
+            }
+        }
+    }
+
+    @Test
+    void onTheRealClockTheMachineAndTheMissingSeedAreNamed() {
+        Run maelstrom = run(MAELSTROM, REAL, "partition", Map.of(Metric.OP_P50, 4.0, Metric.STABLE_MAX, 2e3));
+        Run bench = run(BENCH, VIRTUAL, "partition", Map.of(Metric.OP_P50, 0.4, Metric.STABLE_MAX, 3e3));
+        String text = compare(maelstrom, bench, OptionalDouble.empty()).as(Format.TEXT);
+        assertTrue(text.contains("on the real clock they depend on the machine"), text);
+        assertTrue(text.contains("Maelstrom has no seed on the real clock"), text);
+    }
+
+    @Test
+    void incomparableFiguresComeLastAndHideNoRegression() {
+        Run maelstrom = run(MAELSTROM, VIRTUAL, "none", Map.of(Metric.OP_P50, 0.064, Metric.MSGS_PER_OP, 1.0));
+        Run bench = run(BENCH, VIRTUAL, "none", Map.of(Metric.OP_P50, 0.389, Metric.MSGS_PER_OP, 2.0));
+        List<String> rows = compare(maelstrom, bench, OptionalDouble.of(0.05)).runs().get(0).changedFigures().stream()
+                .map(row -> row.figure() + ": " + row.judgement())
+                .toList();
+        assertEquals(
+                List.of("messages per operation: REGRESSION", "median operation latency (ms): NOT_COMPARABLE"), rows);
+    }
+
+    @Test
+    void enginesAgreeOrDifferAndNeitherIsARegression() {
+        Run maelstrom = run(
+                MAELSTROM,
+                VIRTUAL,
+                "none",
+                Map.of(Metric.OK_FRACTION, 1.0, Metric.MSGS_PER_OP, 1.0, Metric.OP_P95, 60.0));
+        Run bench = run(
+                BENCH, VIRTUAL, "none", Map.of(Metric.OK_FRACTION, 1.0, Metric.MSGS_PER_OP, 2.0, Metric.OP_P95, 66.0));
+        ComparisonReport report = compare(maelstrom, bench, OptionalDouble.empty());
+        String headline = "The simulator and Maelstrom give the same verdict in 1 of 1 cell, and are close in 1 of 3"
+                + " measurements. Of the others, 1 differs by more than chance.";
+        assertTrue(report.as(Format.TEXT).startsWith(headline + "\n- Messages per operation"), report.as(Format.TEXT));
+        String flowed = report.as(Format.TEXT).replaceAll("\\s+", " ");
+        assertTrue(flowed.matches(".*difference \\(\\+100 %, in [^)]*\\) is more than chance.*"), flowed);
+        assertTrue(flowed.matches(".*difference \\(\\+10 %, in [^)]*\\) may be chance.*"), flowed);
+        for (Format format : List.of(Format.TEXT, Format.MARKDOWN, Format.HTML)) {
+            String text = report.as(format);
+            assertTrue(text.contains(headline) && text.indexOf(headline) < text.indexOf("trial/2026"), text);
+            assertFalse(text.contains("✗"), text);
+        }
+    }
+
+    @Test
+    void manyCellsTogetherShowABiasOfAnEngine() {
+        List<Run> runs = new ArrayList<>();
+        for (String harness : List.of(MAELSTROM, BENCH)) {
+            double messages = harness.equals(BENCH) ? 1.1 : 1;
+            List<CellRecord> cells = IntStream.range(0, 12)
+                    .mapToObj(rate -> SampleCells.at(Map.of("rate", "" + rate))
+                            .with(Metric.MSGS_PER_OP, messages)
+                            .record())
+                    .toList();
+            runs.add(new Run(
+                    Path.of("trial"), run(harness, VIRTUAL, "none", Map.of()).manifest(), cells));
+        }
+        String text = compare(runs.get(0), runs.get(1), OptionalDouble.empty()).as(Format.TEXT);
+        assertTrue(
+                text.contains("higher on the simulator in 12 of them, which is more than chance (median +10 %)"), text);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, STABLE_MAX, 3038, 3039, UNDECIDED",
+        "true, OP_P50, 0.39, 0.52, NEGLIGIBLE",
+        "true, STABLE_MAX, 3038, 4000, UNDECIDED",
+        "true, STABLE_MAX, 4000, 3038, UNDECIDED",
+        "true, OK_FRACTION, 1, 0.5, UNDECIDED",
+        "true, DOWNTIME, 0, 9000, UNDECIDED",
+        "true, DOWNTIME, 400, 450, UNDECIDED",
+        "false, STABLE_MAX, 3038, 4000, UNDECIDED"
+    })
+    void oneTestWithFaultsShowsNoRegressionEvenWithTheSameSeed(
+            boolean isVirtual, Metric metric, double before, double after, Judgement judgement) {
+        String reason = isVirtual ? VIRTUAL : REAL;
+        ComparisonReport report = compare(
+                run(BENCH, reason, "partition", Map.of(metric, before)),
+                run(BENCH, reason, "partition", Map.of(metric, after)),
+                OptionalDouble.empty());
+        assertEquals(judgement, report.runs().get(0).changedFigures().get(0).judgement());
+        assertFalse(report.as(Format.TEXT).contains("interval"), "an empty column is left out");
+    }
+}

@@ -1,0 +1,140 @@
+package dev.glomers.runner.report.compare;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.Run;
+import dev.glomers.runner.archive.RunManifest;
+import dev.glomers.runner.archive.SampleCells;
+import dev.glomers.runner.archive.SampleRuns;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class FidelityReportTest {
+    @TempDir
+    private Path folder = Path.of("");
+
+    private Run run(String harness, SampleCells... cells) {
+        Run run = Archive.read(
+                SampleRuns.write(Archive.open(folder), "trial", "Is it near?", List.of(cells), cells.length));
+        RunManifest made = run.manifest();
+        RunManifest manifest = new RunManifest(
+                made.experiment(),
+                made.runId(),
+                made.question(),
+                made.source(),
+                made.engine(),
+                made.engineReason(),
+                harness,
+                made.provenance(),
+                made.seed(),
+                made.argv(),
+                made.plan(),
+                made.shard(),
+                made.start(),
+                made.end(),
+                List.of());
+        return new Run(run.directory(), manifest, run.cells());
+    }
+
+    private static SampleCells cell(String nemesis, Map<Metric, Double> figures) {
+        SampleCells cell = SampleCells.cell("3d").named("3d").with(Map.of("nemesis", nemesis));
+        figures.forEach(cell::with);
+        return cell;
+    }
+
+    /** The line of the report on this metric. */
+    private static String line(String markdown, Metric metric) {
+        return markdown.substring(markdown.indexOf("### " + metric.label()))
+                .lines()
+                .filter(line -> line.startsWith("| 3d"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "none, SERVER_MESSAGES, 1000, 1040, +4 %, ''",
+        "none, SERVER_MESSAGES, 1000, 1200, +20 %, may be chance: too few runs",
+        "partition, SERVER_MESSAGES, 1000, 1200, +20 %, different faults: Maelstrom has no seed on the real clock",
+        "none, OPS, 1900, 2050, +7.9 %, 'the machine: on the real clock, nodes and clients wait for a processor'",
+        "none, OPS, 59, 44, −25.4 %, chance: the pauses between ops are random",
+        "none, OP_P50, 4, 0.9, −77.5 %, 'the machine: on the real clock, nodes and clients wait for a processor'"
+    })
+    void whatIsMoreThanFivePercentApartHasItsReason(
+            String nemesis, Metric metric, double maelstrom, double bench, String difference, String why) {
+        String report = FidelityReport.of(
+                        run("maelstrom 0.2.4", cell(nemesis, Map.of(metric, maelstrom))),
+                        run("bench 1.0.0", cell(nemesis, Map.of(metric, bench))))
+                .markdown();
+        assertTrue(line(report, metric).endsWith("| " + difference + " | " + why + " |"), report);
+        assertTrue(report.contains("the same in 1 of 1 cell."), report);
+    }
+
+    @Test
+    void fewerOpsExplainMoreMessagesForEachOp() {
+        String report = FidelityReport.of(
+                        run(
+                                "maelstrom 0.2.4",
+                                cell("none", Map.of(Metric.SERVER_MESSAGES, 2000.0, Metric.MSGS_PER_OP, 1.05))),
+                        run(
+                                "bench 1.0.0",
+                                cell("none", Map.of(Metric.SERVER_MESSAGES, 1960.0, Metric.MSGS_PER_OP, 0.95))))
+                .markdown();
+        assertTrue(
+                line(report, Metric.MSGS_PER_OP).contains("the same number of messages for a different number of ops"),
+                report);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"104, within the range of the simulator's seeds", "300, outside the range of the simulator's seeds"})
+    void manySeedsShowWhetherMaelstromsFigureIsAmongTheirs(double maelstrom, String why) {
+        List<SampleCells> seeds = new ArrayList<>();
+        IntStream.rangeClosed(1, 10)
+                .forEach(seed -> seeds.add(SampleCells.cell("3d,seed=" + seed)
+                        .named("3d")
+                        .with(Map.of("nemesis", "none", "seed", Integer.toString(seed)))
+                        .with(Metric.STABLE_P50, 100 + 10 * seed - 6)));
+        String report = FidelityReport.of(
+                        run("maelstrom 0.2.4", cell("none", Map.of(Metric.STABLE_P50, maelstrom))),
+                        run("bench 1.0.0", seeds.toArray(new SampleCells[0])))
+                .markdown();
+        assertTrue(line(report, Metric.STABLE_P50).contains("149 (104–194)"), report);
+        assertTrue(line(report, Metric.STABLE_P50).contains(why), report);
+    }
+
+    @Test
+    void thePictureHasTheCellsWithoutFaults() {
+        Map<Metric, Double> figures = Map.of(Metric.SERVER_MESSAGES, 100.0);
+        SampleCells faulty = SampleCells.cell("3c")
+                .named("3c")
+                .with(Map.of("nemesis", "partition"))
+                .with(Metric.SERVER_MESSAGES, 100);
+        String picture = FidelityReport.of(
+                        run("maelstrom 0.2.4", cell("none", figures), faulty),
+                        run("bench 1.0.0", cell("none", figures), faulty))
+                .picture();
+        assertTrue(picture.contains("3d, server-messages: Maelstrom 100, simulator 100"), picture);
+        assertFalse(picture.contains("3c"), picture);
+    }
+
+    @Test
+    void twoRunsOfOneHarnessAreRefused() {
+        Run bench = run("bench 1.0.0", cell("none", Map.of()));
+        assertEquals(
+                "found bench 1.0.0 and then bench 1.0.0; expected a run of Maelstrom and then one of the simulator",
+                assertThrows(IllegalArgumentException.class, () -> FidelityReport.of(bench, bench))
+                        .getMessage());
+    }
+}

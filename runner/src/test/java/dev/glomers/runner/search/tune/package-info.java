@@ -1,0 +1,4 @@
+@NullMarked
+package dev.glomers.runner.search.tune;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Claims about text in columns. */
+@NullMarked
+package dev.glomers.runner.support;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.glomers.runner.tune;
-
-import org.jspecify.annotations.NullMarked;
