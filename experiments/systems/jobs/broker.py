@@ -11,12 +11,11 @@ available_at: dict[int, float] = {}
 results: set[int] = set()
 
 
-def take() -> int | None:
+def take() -> list[int]:
     now = time.monotonic()
-    job = next((job for job, due in available_at.items() if due <= now), None)
-    if job is not None:
-        available_at[job] = now + LEASE_SECONDS
-    return job
+    jobs = [job for job, due in available_at.items() if due <= now]
+    available_at.update((job, now + LEASE_SECONDS) for job in jobs)
+    return jobs
 
 
 class Handler(BaseHTTPRequestHandler):
@@ -26,17 +25,18 @@ class Handler(BaseHTTPRequestHandler):
         self.respond(finished)
 
     def do_POST(self) -> None:
-        job = json.loads(self.rfile.read(int(self.headers["Content-Length"])))["id"]
+        jobs = json.loads(self.rfile.read(int(self.headers["Content-Length"])))["ids"]
         with lock:
             if self.path == "/jobs":
-                available_at[job] = 0
+                available_at.update((job, 0) for job in jobs)
             elif self.path == "/take":
-                job = take()
+                jobs = take()
             elif self.path == "/results":
-                results.add(job)
+                results.update(jobs)
             elif self.path == "/ack":
-                available_at.pop(job, None)
-        self.respond({"id": job})
+                for job in jobs:
+                    available_at.pop(job, None)
+        self.respond({"ids": jobs})
 
     def respond(self, value: object) -> None:
         body = json.dumps(value).encode()

@@ -9,7 +9,7 @@ faults: {rolling-restart: worker}
 
 workload:
   requests:
-    submit: {value: $unique, http: POST /jobs, send: {id: $value}}
+    submit: {value: $unique, http: POST /jobs, send: {ids: [$value]}}
     results: {read-only: true, at-end: only, http: GET /results, reply: [int]}
   check: {set: {add: submit, read: results}}
 

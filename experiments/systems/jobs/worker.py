@@ -8,13 +8,13 @@ from http.client import HTTPConnection, HTTPException
 is_stopping = False
 
 
-def call(path: str, job: int | None = None) -> int | None:
+def call(path: str, jobs: list[int]) -> list[int]:
     """Repeats a request until the broker has answered it."""
     while True:
         connection = HTTPConnection("broker", 8080, timeout=1)
         try:
-            connection.request("POST", path, json.dumps({"id": job}))
-            answer: int | None = json.load(connection.getresponse())["id"]
+            connection.request("POST", path, json.dumps({"ids": jobs}))
+            answer: list[int] = json.load(connection.getresponse())["ids"]
             return answer
         except (OSError, HTTPException):
             time.sleep(0.1)
@@ -27,14 +27,14 @@ def on_sigterm(number: int, frame: object) -> None:
     if "--fixed" in sys.argv:
         is_stopping = True
     else:
-        # The bug: this raises SystemExit in the middle of a job, and the finally below still acknowledges that job.
+        # The bug: this raises SystemExit in the middle of the work, and the finally below still acknowledges the jobs.
         sys.exit(0)
 
 
 signal.signal(signal.SIGTERM, on_sigterm)
 while not is_stopping:
-    taken = call("/take")
-    if taken is None:
+    taken = call("/take", [])
+    if not taken:
         time.sleep(0.1)
         continue
     try:

@@ -29,7 +29,7 @@ class RollingRestartIT {
 
     private static final InlineWorkload JOBS = InlineWorkload.of("jobs", """
             requests:
-              submit: {value: $unique, http: POST /jobs, send: {id: $value}}
+              submit: {value: $unique, http: POST /jobs, send: {ids: [$value]}}
               results: {read-only: true, at-end: only, http: GET /results, reply: [int]}
             check: {set: {add: submit, read: results}}
             """);
