@@ -43,8 +43,7 @@ public interface Hunt {
     }
 
     /**
-     * Draws the options of each test. It changes times, latencies and rates, and adds no nodes, no clients, and no faults
-     * but the rolling restarts of a system.
+     * Draws the options of each test. It never adds faults, nodes or clients, but changes times, latencies and rates.
      * The first test and every fourth after it keep the options of the test. All of these but the first preempt the
      * threads of processes, so that a request without a response can be blamed on a deadlock, and not on the options.
      *

@@ -1,7 +1,6 @@
 package dev.glomers.bench.hunt;
 
 import dev.glomers.bench.nemesis.Fault;
-import dev.glomers.bench.nemesis.FaultScopes;
 import dev.glomers.bench.nemesis.FaultTiming;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
@@ -56,26 +55,12 @@ enum HuntTechnique implements Hunt {
     PIECES((usual, random) -> usual.hasProcesses() ? usual.with(TestOption.SPLIT_TCP, true) : usual),
     /** Preempts the threads of processes. Tests of servers are expensive, so fewer of them do: see {@link Swarm}. */
     PREEMPTIONS((usual, random) ->
-            usual.hasProcesses() && !usual.hasServers() ? usual.with(TestOption.PREEMPT, true) : usual),
-
-    /** Deploys the services that may be killed, since those must survive a graceful stop all the more. */
-    DEPLOYMENTS((usual, random) -> random.nextBoolean() ? withRollingRestarts(usual) : usual);
+            usual.hasProcesses() && !usual.hasServers() ? usual.with(TestOption.PREEMPT, true) : usual);
 
     private final BiFunction<TestPlan, RandomGenerator, TestPlan> variation;
 
     HuntTechnique(BiFunction<TestPlan, RandomGenerator, TestPlan> variation) {
         this.variation = variation;
-    }
-
-    private static TestPlan withRollingRestarts(TestPlan plan) {
-        List<Fault> kinds = new ArrayList<>(plan.faults().kinds());
-        boolean isSystem = plan.nodeRoles().size() > 1 && plan.hasServers() && plan.clock() == TestPlan.Clock.VIRTUAL;
-        if (!isSystem || !kinds.contains(Fault.KILL) || kinds.contains(Fault.ROLLING_RESTART)) {
-            return plan;
-        }
-        kinds.add(Fault.ROLLING_RESTART);
-        FaultScopes scopes = plan.faults().scopes().withScopeOf(Fault.KILL, Fault.ROLLING_RESTART);
-        return plan.withFaults(plan.faults().withKinds(kinds)).with(TestOption.NEMESIS_TARGETS, scopes.toString());
     }
 
     /** Draws a number that is equally likely to be below and above the geometric mean. */

@@ -106,14 +106,6 @@ public record FaultScopes(Map<Fault, List<Scope>> scopes) {
         return new FaultScopes(all);
     }
 
-    /** Keeps a fault that has no scope to that of another one. */
-    public FaultScopes withScopeOf(Fault model, Fault fault) {
-        Map<Fault, List<Scope>> all = new EnumMap<>(Fault.class);
-        all.putAll(scopes);
-        all.computeIfAbsent(fault, absent -> scopes.get(model));
-        return new FaultScopes(all);
-    }
-
     /** Turns around the links that begin with {@link #CLIENTS}, because faults draw their targets among nodes. */
     public FaultScopes withClientsAsPeers() {
         Map<Fault, List<Scope>> turned = new EnumMap<>(Fault.class);

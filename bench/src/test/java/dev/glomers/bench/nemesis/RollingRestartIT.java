@@ -4,9 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.hunt.Hunt;
 import dev.glomers.bench.nodes.ShippedNodes;
-import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.simulation.InlineWorkload;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.SimulatedService;
@@ -17,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Deployments of the example in experiments/systems/jobs, of processes that resist them, and of Java protocols. */
@@ -160,22 +157,5 @@ class RollingRestartIT {
             assertTrue(restarts(outcome).stream()
                     .allMatch(each -> each.exitStatus().isEmpty() && each.isReady()));
         }
-    }
-
-    @Test
-    void aHuntDeploysOnlyTheServicesThatMayBeKilled() {
-        TestPlan usual = jobs("").nemesisOn(Fault.KILL, "worker")
-                .timeLimit(Duration.ofSeconds(1))
-                .run()
-                .plan();
-
-        List<TestPlan> deploying = LongStream.rangeClosed(1, 40)
-                .mapToObj(seed -> Hunt.AIMED.play(usual, seed))
-                .filter(plan -> plan.faults().kinds().contains(Fault.ROLLING_RESTART))
-                .toList();
-
-        assertFalse(deploying.isEmpty());
-        deploying.forEach(plan ->
-                assertEquals(List.of("worker-1", "worker-2"), plan.victims().of(Fault.ROLLING_RESTART)));
     }
 }
