@@ -300,7 +300,11 @@ public final class Spacetime {
             if (stories.isEmpty()) {
                 DiskEvidence.aimedKills(scene.history()).ifPresent(all::add);
             }
-            RestartStory.of(scene.history(), findings.get(0)).ifPresent(all::add);
+            // A screen shows only the first story.
+            Optional<String> restarts = RestartStory.of(scene.history(), findings.get(0));
+            if (restarts.isPresent()) {
+                all.add(0, all.isEmpty() ? restarts.get() : all.remove(0) + " " + restarts.get());
+            }
         }
         return all;
     }
