@@ -64,11 +64,6 @@ public record FailureKind(String part, Map<AnomalyKind, Set<String>> anomalies, 
         return ofAnomalies(StoredResults.anomalies(verdict, NO_HISTORY));
     }
 
-    /** The failure in the results.edn of a stored test. */
-    public static FailureKind ofResults(Map<?, ?> results) {
-        return ofAnomalies(StoredResults.anomalies(results, Map.of(), NO_HISTORY));
-    }
-
     /** The failure of a run in which a node crashed, so that nothing was checked. */
     public static FailureKind ofCrash() {
         return missed("crash");

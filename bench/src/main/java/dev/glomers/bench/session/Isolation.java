@@ -90,7 +90,7 @@ public final class Isolation {
      * The warning to show before this attempt starts, if it leaves isolation although the user did not ask for that.
      */
     public Optional<Advice> departure() {
-        return stage == Stage.CLIENT ? Optional.of(IsolationAdvice.left(wanted)) : Optional.empty();
+        return stage == Stage.CLIENT ? Optional.of(IsolationWarnings.left(wanted)) : Optional.empty();
     }
 
     /** Whether the test may fall back to the wall clock by itself, where nothing isolates its nodes. */
@@ -114,7 +114,7 @@ public final class Isolation {
         }
         Optional<Endpoint> listener = sockets.firstListener()
                 .filter(each -> each.kind() == Kind.LOOPBACK && namespace == Namespace.FORBIDDEN);
-        throw new TracerFailure(IsolationAdvice.withoutNamespace(listener, support.problem()));
+        throw new TracerFailure(IsolationWarnings.withoutNamespace(listener, support.problem()));
     }
 
     /**
@@ -153,18 +153,18 @@ public final class Isolation {
                             isReachable(each) && sockets.nodeListeningAt(each).isEmpty())
                     .toList();
             return !reached.isEmpty() || sockets.isInRealTime()
-                    ? Optional.of(IsolationAdvice.onHost(reached))
+                    ? Optional.of(IsolationWarnings.onHost(reached))
                     : Optional.empty();
         }
         if (stage == Stage.RETURNED) {
-            return Optional.of(IsolationAdvice.returned(wanted));
+            return Optional.of(IsolationWarnings.returned(wanted));
         }
         return namespace == Namespace.NONE ? departure() : missingNamespaces();
     }
 
     private static Optional<Advice> missingNamespaces() {
         NamespaceSupport support = NamespaceSupport.ofThisMachine();
-        return support.problem().isEmpty() ? Optional.empty() : Optional.of(IsolationAdvice.notSealed(support));
+        return support.problem().isEmpty() ? Optional.empty() : Optional.of(IsolationWarnings.notSealed(support));
     }
 
     /**
@@ -177,16 +177,16 @@ public final class Isolation {
     List<Advice> refusals(SocketUse sockets, boolean hasFailed, boolean isExpected) {
         if (stage == Stage.CONNECTS_EARLY) {
             // The advice to use this machine's network would send the node to the developer's server.
-            return List.of(IsolationAdvice.connectedEarly(wanted));
+            return List.of(IsolationWarnings.connectedEarly(wanted));
         }
         List<Advice> all = new ArrayList<>();
         List<Endpoint> refused =
                 sockets.outside().stream().filter(each -> !isReachable(each)).toList();
         if (!refused.isEmpty() && (hasFailed || !isExpected)) {
-            all.add(IsolationAdvice.refused(refused, sockets));
+            all.add(IsolationWarnings.refused(refused, sockets));
         }
         if (hasFailed && refused.isEmpty() && !isOnHostNetwork()) {
-            sockets.firstNodeWithLookup().map(IsolationAdvice::failedLookup).ifPresent(all::add);
+            sockets.firstNodeWithLookup().map(IsolationWarnings::failedLookup).ifPresent(all::add);
         }
         return all;
     }

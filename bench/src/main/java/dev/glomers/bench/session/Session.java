@@ -148,7 +148,7 @@ public final class Session {
 
     private TestResult runToResult() throws IOException, InterruptedException {
         if (plan.clock() == Clock.REAL && TracerProgram.ourProblem().isPresent()) {
-            printOnce("Virtual time is not possible here. " + IsolationAdvice.REAL_CLOCK);
+            printOnce("Virtual time is not possible here. " + IsolationWarnings.REAL_CLOCK);
         }
         isolation.departure().map(Advice::text).ifPresent(this::printOnce);
         try (recorder) {

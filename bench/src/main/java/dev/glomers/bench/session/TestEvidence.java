@@ -8,7 +8,6 @@ import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.picture.Scene;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,37 +78,5 @@ public record TestEvidence(List<EvidenceGap> gaps, List<String> muted, boolean a
         boolean isUnknown = gaps.stream()
                 .anyMatch(gap -> areServers || !isWorkloadOfMaelstrom || gap.kind() == EvidenceGap.Kind.ABSENT_NODES);
         return verdict.with(isUnknown ? verdict.validity().and(Validity.UNKNOWN) : verdict.validity(), results);
-    }
-
-    /** Reads what {@link #addTo} wrote. Empty for the results of Maelstrom and of earlier versions of the bench. */
-    public static Optional<TestEvidence> in(Map<?, ?> results) {
-        if (!(Edn.at(results, BENCH.name(), KEY) instanceof Map<?, ?> evidence)) {
-            return Optional.empty();
-        }
-        List<EvidenceGap> gaps = new ArrayList<>();
-        for (Object gap : items(Edn.at(evidence, "missing"))) {
-            for (EvidenceGap.Kind kind : EvidenceGap.Kind.values()) {
-                if (Keyword.of(kind.label()).equals(Edn.at(gap, "kind"))) {
-                    gaps.add(new EvidenceGap(kind, String.valueOf(Edn.at(gap, "explanation"))));
-                }
-            }
-        }
-        List<String> muted =
-                items(Edn.at(evidence, "muted")).stream().map(String::valueOf).toList();
-        return Optional.of(new TestEvidence(gaps, muted, Boolean.TRUE.equals(Edn.at(evidence, "servers?")), List.of()));
-    }
-
-    /**
-     * The gaps in the results of the bench, if these are the only reason to doubt the test: no checker has found
-     * anything.
-     */
-    public static List<EvidenceGap> decisiveGaps(Map<?, ?> results) {
-        boolean areAllValid = results.values().stream()
-                .allMatch(part -> !(part instanceof Map<?, ?>) || Boolean.TRUE.equals(Edn.at(part, "valid?")));
-        return areAllValid ? in(results).orElse(NONE).gaps() : List.of();
-    }
-
-    private static Collection<?> items(@Nullable Object value) {
-        return value instanceof Collection<?> items ? items : List.of();
     }
 }

@@ -1,5 +1,6 @@
 package dev.glomers.runner.engine;
 
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.session.output.TestStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -18,7 +20,7 @@ import java.util.stream.Stream;
  * @param directory an empty directory, in which the harness creates {@code store/}
  * @param console the file for the harness's output
  * @param ended lets the next harness start while the store is copied. An engine may call it several times, or never
- * @param isForFailures whether only a failed test has to leave a store
+ * @param hasPassed present if only a test that fails this check has to leave a store
  * @param isReplay whether the store is only compared with that of an earlier run, so that it needs no pictures
  * @param recordsSyscalls whether the store gets records of the nodes' syscalls, if the engine can record them
  * @param onStatus is told about once a second how far the test has come, if the engine knows that
@@ -30,20 +32,13 @@ public record Attempt(
         Path console,
         Duration limit,
         Runnable ended,
-        boolean isForFailures,
+        Optional<Predicate<TestResult>> hasPassed,
         boolean isReplay,
         boolean recordsSyscalls,
         Consumer<TestStatus> onStatus) {
     /** A first run that records no syscalls, and whose progress nobody watches. */
-    public Attempt(
-            String label,
-            String runId,
-            Path directory,
-            Path console,
-            Duration limit,
-            Runnable ended,
-            boolean isForFailures) {
-        this(label, runId, directory, console, limit, ended, isForFailures, false, false, status -> {});
+    public Attempt(String label, String runId, Path directory, Path console, Duration limit, Runnable ended) {
+        this(label, runId, directory, console, limit, ended, Optional.empty(), false, false, status -> {});
     }
 
     /**
@@ -51,30 +46,39 @@ public record Attempt(
      */
     public static Attempt in(Path work, String label, String runId, Duration limit) throws IOException {
         Path harness = Files.createDirectories(work.resolve("harness"));
-        return new Attempt(label, runId, harness, work.resolve("console.txt"), limit, () -> {}, false);
+        return new Attempt(label, runId, harness, work.resolve("console.txt"), limit, () -> {});
     }
 
     public Attempt whenEnded(Runnable action) {
         return new Attempt(
-                label, runId, directory, console, limit, action, isForFailures, isReplay, recordsSyscalls, onStatus);
+                label, runId, directory, console, limit, action, hasPassed, isReplay, recordsSyscalls, onStatus);
     }
 
-    public Attempt onlyForFailures() {
-        return new Attempt(label, runId, directory, console, limit, ended, true, isReplay, recordsSyscalls, onStatus);
+    public Attempt onlyForFailures(Predicate<TestResult> passes) {
+        return new Attempt(
+                label,
+                runId,
+                directory,
+                console,
+                limit,
+                ended,
+                Optional.of(passes),
+                isReplay,
+                recordsSyscalls,
+                onStatus);
     }
 
     public Attempt asReplay() {
-        return new Attempt(
-                label, runId, directory, console, limit, ended, isForFailures, true, recordsSyscalls, onStatus);
+        return new Attempt(label, runId, directory, console, limit, ended, hasPassed, true, recordsSyscalls, onStatus);
     }
 
     public Attempt withSyscallRecords(boolean records) {
-        return new Attempt(label, runId, directory, console, limit, ended, isForFailures, isReplay, records, onStatus);
+        return new Attempt(label, runId, directory, console, limit, ended, hasPassed, isReplay, records, onStatus);
     }
 
     public Attempt withStatusListener(Consumer<TestStatus> listener) {
         return new Attempt(
-                label, runId, directory, console, limit, ended, isForFailures, isReplay, recordsSyscalls, listener);
+                label, runId, directory, console, limit, ended, hasPassed, isReplay, recordsSyscalls, listener);
     }
 
     /** The store of the newest test: {@code store/<workload>/<timestamp>/}. Ignores links such as {@code latest}. */

@@ -85,7 +85,7 @@ public final class EmbeddedEngine implements Engine {
     @Override
     public HarnessOutcome run(PreparedTest test, Attempt attempt) throws InterruptedException {
         StoreDetail stored = attempt.isReplay() ? StoreDetail.FOR_HUNT : detail;
-        StoreDetail kept = attempt.isForFailures() ? StoreDetail.ONLY_FAILURES : stored;
-        return new EmbeddedTest(() -> adapt(test).onThisMachine(), kept, attempt).run();
+
+        return new EmbeddedTest(() -> adapt(test).onThisMachine(), stored, attempt).run();
     }
 }

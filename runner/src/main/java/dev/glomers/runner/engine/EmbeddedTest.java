@@ -93,8 +93,11 @@ final class EmbeddedTest {
         TestScreen own = new TestScreen(directory, detail, out);
         screen = own;
         try {
-            PreparedTest test = planned.get();
-            return new HarnessOutcome.Completed(own.run(attempt.recordsSyscalls() ? test.withSyscallRecords() : test));
+            PreparedTest test = attempt.recordsSyscalls() ? planned.get().withSyscallRecords() : planned.get();
+            return new HarnessOutcome.Completed(
+                    attempt.hasPassed().isPresent()
+                            ? own.runForFailure(test, attempt.hasPassed().get())
+                            : own.run(test));
         } catch (IOException | InterruptedException | RuntimeException | Error e) {
             Optional<Abort> abort = Abort.of(e, directory);
             if (abort.isEmpty()) {

@@ -76,7 +76,7 @@ final class HeapIndependenceIT {
 
         HarnessOutcome outcome = engine.run(
                 Cells.of("echo", "echo", Map.of()).test(seed),
-                new Attempt("echo", "run", directory, console, Duration.ofMinutes(3), () -> {}, false));
+                new Attempt("echo", "run", directory, console, Duration.ofMinutes(3), () -> {}));
 
         String printed = Files.readString(console);
         assertEquals(0, assertInstanceOf(HarnessOutcome.Ended.class, outcome).exitCode(), printed);

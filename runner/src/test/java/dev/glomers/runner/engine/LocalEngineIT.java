@@ -70,7 +70,7 @@ final class LocalEngineIT {
 
     private Attempt attempt(Duration limit) throws IOException {
         Path work = Files.createDirectories(folder.resolve("work"));
-        return new Attempt("cell", "run", work, folder.resolve("console.txt"), limit, () -> {}, false);
+        return new Attempt("cell", "run", work, folder.resolve("console.txt"), limit, () -> {});
     }
 
     @Test

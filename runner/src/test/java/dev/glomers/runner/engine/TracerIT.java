@@ -64,7 +64,7 @@ final class TracerIT {
     }
 
     private static Attempt attempt(Path directory, Duration limit) {
-        return new Attempt("echo", "run", directory, directory.resolve("console.txt"), limit, () -> {}, false);
+        return new Attempt("echo", "run", directory, directory.resolve("console.txt"), limit, () -> {});
     }
 
     private String console(Engine engine, long seed) throws IOException, InterruptedException {

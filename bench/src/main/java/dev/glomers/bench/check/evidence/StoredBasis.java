@@ -112,7 +112,7 @@ public final class StoredBasis {
         TestChecks checks = new TestChecks(
                 List.of(scope.get()), names(at(test, "consistency-models")), availability(at(test, "availability")));
         int nodes = items(at(test, "nodes")).size();
-        return history.map(ops -> new TestEvidence(ops, nodes, Optional.empty()).basis(checks));
+        return history.map(ops -> new BasisFacts(ops, nodes, Optional.empty()).basis(checks));
     }
 
     private static Optional<History> readHistory(Path file) throws IOException {

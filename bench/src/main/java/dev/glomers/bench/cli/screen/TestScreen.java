@@ -7,8 +7,9 @@ import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.plan.NetworkMode;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
+import dev.glomers.bench.regression.Regression;
 import dev.glomers.bench.session.AssertionCoverage;
-import dev.glomers.bench.session.IsolationAdvice;
+import dev.glomers.bench.session.IsolationWarnings;
 import dev.glomers.bench.session.Session;
 import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.TestResult;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Prints one test as {@code bench test} does: its progress while it runs, and then its result. */
 public final class TestScreen implements TestProgress {
@@ -60,9 +62,18 @@ public final class TestScreen implements TestProgress {
         return new TestScreen(workingDirectory, detail, out).run(request);
     }
 
-    /** Runs a test with a {@link TestRunner}, and prints it. */
+    /** Runs a test, and prints it. */
     public FinishedTest run(PreparedTest request) throws IOException, InterruptedException {
-        FinishedTest test = runner.run(request);
+        return print(Regression.run(request, runner));
+    }
+
+    /** See {@link TestRunner#runForFailure}. */
+    public FinishedTest runForFailure(PreparedTest request, Predicate<TestResult> hasPassed)
+            throws IOException, InterruptedException {
+        return print(runner.runForFailure(request, hasPassed));
+    }
+
+    private FinishedTest print(FinishedTest test) {
         test.store().ifPresent(store -> print(test.result(), store));
         return test;
     }
@@ -87,7 +98,7 @@ public final class TestScreen implements TestProgress {
                 + Plural.of(plan.nodes().size(), "node") + ", "
                 + plan.clock().name().toLowerCase(Locale.ROOT) + " clock, seed " + plan.seed());
         if (request.isClockAutomatic() && plan.clock() == Clock.REAL && plan.network() == NetworkMode.AUTO) {
-            out.println(IsolationAdvice.REAL_CLOCK);
+            out.println(IsolationWarnings.REAL_CLOCK);
         }
     }
 

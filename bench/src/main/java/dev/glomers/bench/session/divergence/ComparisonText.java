@@ -1,5 +1,6 @@
 package dev.glomers.bench.session.divergence;
 
+import dev.glomers.bench.session.Status;
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.history.Op;
@@ -29,15 +30,15 @@ public record ComparisonText(ReplayComparison comparison) {
     /** One sentence that says whether the second run reproduced the first. */
     public String conclusion() {
         String second = "A second run with the same seed ";
-        if (comparison.firstEnding() != comparison.secondEnding()) {
-            return second + comparison.secondEnding().predicate() + ", whereas the first "
-                    + comparison.firstEnding().predicate() + ".";
+        if (comparison.firstStatus() != comparison.secondStatus()) {
+            return second + predicate(comparison.secondStatus()) + ", whereas the first "
+                    + predicate(comparison.firstStatus()) + ".";
         }
         if (comparison.history().isPresent()) {
             return second + "had another history, from index "
                     + comparison.history().get().index() + " on.";
         }
-        String same = second + (comparison.firstEnding() == RunEnding.CRASHED ? "crashed too, after" : "had")
+        String same = second + (comparison.firstStatus() == Status.CRASHED ? "crashed too, after" : "had")
                 + " the same history";
         if (comparison.behavior().isPresent()) {
             return same + ", but node " + comparison.behavior().get().life().node() + " behaved differently.";
@@ -176,5 +177,14 @@ public record ComparisonText(ReplayComparison comparison) {
                 ? text.substring(0, LENGTH_OF_HEAD) + "..." + text.substring(from)
                 : text;
         return shown.length() > MAX_LENGTH ? shown.substring(0, MAX_LENGTH) + "..." : shown;
+    }
+
+    /** The words that complete the sentence "The run ...". */
+    private static String predicate(Status status) {
+        return switch (status) {
+            case VALID, INVALID -> "was " + status.label();
+            case UNKNOWN -> "had no verdict";
+            case HUNG, CRASHED -> status.label();
+        };
     }
 }

@@ -2,8 +2,10 @@ package dev.glomers.bench.session.divergence;
 
 import dev.glomers.bench.input.StoredPlan;
 import dev.glomers.bench.process.os.TemporaryDirectory;
+import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.support.store.SyscallRecords;
+import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnException;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.HistoryFile;
@@ -21,8 +23,8 @@ import java.util.Optional;
  * @param syscalls empty if the records are identical, or if there are none
  */
 public record ReplayComparison(
-        RunEnding firstEnding,
-        RunEnding secondEnding,
+        Status firstStatus,
+        Status secondStatus,
         Optional<HistoryDifference> history,
         boolean hasSyscallRecords,
         Optional<SyscallDivergence> syscalls) {
@@ -32,22 +34,42 @@ public record ReplayComparison(
     /** Compares two runs whose syscalls were not recorded. */
     public static ReplayComparison of(TestResult first, TestResult second) {
         return new ReplayComparison(
-                RunEnding.of(first),
-                RunEnding.of(second),
+                first.status(),
+                second.status(),
                 HistoryDifference.between(first.historyOrEmpty(), second.historyOrEmpty()),
                 false,
                 Optional.empty());
+    }
+
+    /** Merges two stores whose status is only known from their results.edn. */
+    public static ReplayComparison merge(Path first, Path second) throws IOException {
+        return merge(first, statusOf(first), second, statusOf(second));
+    }
+
+    private static Status statusOf(Path store) throws IOException {
+        Path results = store.resolve("results.edn");
+        if (!Files.exists(results)) {
+            return Status.CRASHED;
+        }
+        try {
+            Object valid = Edn.at(Edn.read(results), "valid?");
+            return valid instanceof Boolean isValid ? (isValid ? Status.VALID : Status.INVALID) : Status.UNKNOWN;
+        } catch (EdnException e) {
+            // The harness was killed while it wrote the file.
+            return Status.CRASHED;
+        }
     }
 
     /**
      * Compares the stores of two runs. If they differ in any way, the second store is moved into the first one, as
      * {@link #SECOND_RUN}. Otherwise the second store and the records of syscalls are deleted.
      */
-    public static ReplayComparison merge(Path first, Path second) throws IOException {
+    public static ReplayComparison merge(Path first, Status firstStatus, Path second, Status secondStatus)
+            throws IOException {
         SyscallRecords records = new SyscallRecords(first);
         ReplayComparison comparison = new ReplayComparison(
-                RunEnding.ofStore(first),
-                RunEnding.ofStore(second),
+                firstStatus,
+                secondStatus,
                 historyDifference(first.resolve("history.edn"), second.resolve("history.edn")),
                 !records.lives().isEmpty(),
                 SyscallDivergence.between(records, new SyscallRecords(second)));
@@ -81,7 +103,7 @@ public record ReplayComparison(
 
     /** Whether both runs had the same history and ended in the same way. Their syscalls may still differ. */
     public boolean isReproduced() {
-        return history.isEmpty() && firstEnding == secondEnding;
+        return history.isEmpty() && firstStatus == secondStatus;
     }
 
     /** Whether the runs agree in everything that was compared. */

@@ -7,10 +7,5 @@ public enum StoreDetail {
     /** Only spacetime.html for a valid test, and all files for any other test. */
     FEW_IF_VALID,
     /** No pictures in virtual time, where the seed repeats the test. */
-    FOR_HUNT,
-    /**
-     * Like {@link #FOR_HUNT}, but a test in virtual time that finds nothing has no store. For thousands of tests,
-     * this takes half as long.
-     */
-    ONLY_FAILURES
+    FOR_HUNT
 }

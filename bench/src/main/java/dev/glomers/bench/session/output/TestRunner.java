@@ -5,9 +5,9 @@ import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.bench.session.Session;
+import dev.glomers.bench.session.SessionObserver;
 import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.session.divergence.ReplayComparison;
-import dev.glomers.bench.session.regression.Regression;
 import dev.glomers.bench.support.store.Store;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -18,6 +18,8 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,13 +48,19 @@ public final class TestRunner {
      * @throws IOException if the store cannot be written
      * @throws ScenarioException if the scenario does not fit the test
      */
-    public FinishedTest run(PreparedTest given) throws IOException, InterruptedException {
-        PreparedTest request = Regression.decidingTest(given);
-        if (detail != StoreDetail.ONLY_FAILURES) {
-            return runWithStore(request, detail, progress);
-        }
+    public FinishedTest run(PreparedTest request, SessionObserver... observers)
+            throws IOException, InterruptedException {
+        return runWithStore(request, detail, progress, observers);
+    }
+
+    /**
+     * Runs a test of a hunt, which needs no store if it passes. For thousands of tests, that takes half as long. On the
+     * wall clock, where a failure need not happen again, every test has a store.
+     */
+    public FinishedTest runForFailure(PreparedTest request, Predicate<TestResult> hasPassed)
+            throws IOException, InterruptedException {
         Optional<TestResult> first = request.plan().clock() == Clock.VIRTUAL ? runInMemory(request) : Optional.empty();
-        if (first.isPresent() && (first.get().hasFoundNothing() || !first.get().hasGrounds())) {
+        if (first.filter(hasPassed).isPresent()) {
             progress.operationsCompleted(first.get().coverage());
             return new FinishedTest(request, first.get(), Optional.empty(), Optional.empty());
         }
@@ -74,14 +82,17 @@ public final class TestRunner {
         }
     }
 
-    private FinishedTest runWithStore(PreparedTest request, StoreDetail stored, TestProgress shown)
+    private FinishedTest runWithStore(
+            PreparedTest request, StoreDetail stored, TestProgress shown, SessionObserver... others)
             throws IOException, InterruptedException {
         // Nodes may see the path of their store, so the names of all stores are equally long.
         StoreWriter writer =
                 new StoreWriter(request, workingDirectory, STORE_TIME.format(Instant.now()), stored, shown);
         latest = writer;
+        SessionObserver[] observers =
+                Stream.concat(Stream.of(writer), Stream.of(others)).toArray(SessionObserver[]::new);
         try (writer) {
-            return writer.finish(Session.run(request.plan(), request.scenario(), writer));
+            return writer.finish(Session.run(request.plan(), request.scenario(), observers));
         } catch (UncheckedIOException e) {
             writer.abort(e);
             if (e.getCause() instanceof InterruptedIOException && Thread.interrupted()) {
@@ -106,7 +117,10 @@ public final class TestRunner {
         try {
             FinishedTest second = runWithStore(request, StoreDetail.FOR_HUNT, TestProgress.NONE);
             return ReplayComparison.merge(
-                    store.directory(), second.store().orElseThrow().directory());
+                    store.directory(),
+                    first.result().status(),
+                    second.store().orElseThrow().directory(),
+                    second.result().status());
         } finally {
             // Only an interrupted second run still has its store here.
             unfinished()

@@ -1,7 +1,7 @@
 package dev.glomers.bench.session.output;
 
+import dev.glomers.bench.basis.BasisFacts;
 import dev.glomers.bench.check.evidence.TestChecks;
-import dev.glomers.bench.check.evidence.TestEvidence;
 import dev.glomers.bench.check.evidence.VerdictBasis;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
@@ -21,7 +21,7 @@ record ValidTest(TestPlan plan, TestResult result, Preemptions preemptions) {
     VerdictBasis basis() {
         TestChecks checks = new TestChecks(
                 scopes(), TestOption.names(plan.value(TestOption.CONSISTENCY_MODELS)), plan.availability());
-        VerdictBasis basis = new TestEvidence(
+        VerdictBasis basis = new BasisFacts(
                         result.historyOrEmpty(),
                         plan.nodes().size(),
                         Optional.of(result.metrics().messages()))

@@ -1,9 +1,14 @@
 package dev.glomers.bench.session.regression;
 
 import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.process.os.TemporaryDirectory;
+import dev.glomers.bench.recording.Recording;
+import dev.glomers.bench.run.FinishedTest;
+import dev.glomers.bench.run.TestRunner;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.TestResult;
 import dev.glomers.checkers.advice.Plural;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,16 +43,32 @@ public final class Regression {
 
     /** Runs a regression test. Empty, without running anything, for any other test. */
     public static Optional<Decision> decide(PreparedTest test) {
-        return test.scenario().flatMap(RegressionFile::of).map(file -> new Regression(test, file).decide());
+        return test.scenario()
+                .flatMap(RegressionFile::of)
+                .map(file -> new Regression(test, file)
+                        .decide(Trial.of(
+                                Variation.none(test.plan(), test.scenario().get()))));
     }
 
-    /** The test whose verdict is that of a regression test, for a caller that wants a store. Any other test stays. */
-    public static PreparedTest decidingTest(PreparedTest test) {
-        return decide(test).map(Decision::test).orElse(test);
+    /** Runs any test with a store. For a regression test, the store is that of the run that decides it. */
+    public static FinishedTest run(PreparedTest test, TestRunner runner) throws IOException, InterruptedException {
+        Optional<RegressionFile> file = test.scenario().flatMap(RegressionFile::of);
+        if (file.isEmpty()) {
+            return runner.run(test);
+        }
+        Recording recording = new Recording();
+        FinishedTest exact = runner.run(test, recording);
+        Regression regression = new Regression(test, file.get());
+        Decision decision = regression.decide(
+                Trial.of(Variation.none(test.plan(), regression.scenario), exact.result(), recording));
+        if (decision.outcome().equals(exact.result())) {
+            return exact.withNotes(regression.warnings);
+        }
+        TemporaryDirectory.delete(exact.store().orElseThrow().directory());
+        return runner.run(decision.test());
     }
 
-    private Decision decide() {
-        Trial exact = Trial.of(Variation.none(test.plan(), scenario));
+    private Decision decide(Trial exact) {
         if (exact.shows(file.bug()) || exact.hasFailed()) {
             return decision(exact);
         }

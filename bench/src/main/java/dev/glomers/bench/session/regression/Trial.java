@@ -29,7 +29,10 @@ import java.util.TreeSet;
 record Trial(Variation test, TestResult outcome, Optional<Scenario> effective) {
     static Trial of(Variation test) {
         Recording recording = new Recording().withAllWarnings();
-        TestResult outcome = Session.run(test.plan(), test.scenario(), recording);
+        return of(test, Session.run(test.plan(), test.scenario(), recording), recording);
+    }
+
+    static Trial of(Variation test, TestResult outcome, Recording recording) {
         return new Trial(test, outcome, test.scenario().map(given -> recording.effectiveScenario()));
     }
 

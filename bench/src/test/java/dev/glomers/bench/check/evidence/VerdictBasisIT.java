@@ -43,7 +43,7 @@ final class VerdictBasisIT {
         Path file = Files.writeString(folder.resolve("history.edn"), history);
         History ops = HistoryFile.read(file, "history.edn");
         TestChecks checks = new TestChecks(List.of(scope), List.of(), new Availability.Any());
-        return BasisText.of(new TestEvidence(ops, 3, Optional.empty()).basis(checks));
+        return BasisText.of(new BasisFacts(ops, 3, Optional.empty()).basis(checks));
     }
 
     @Test

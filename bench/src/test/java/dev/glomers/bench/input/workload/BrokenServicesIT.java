@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.glomers.bench.BenchRun;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.session.FailureKind;
+import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.stored.StoredResults;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +47,10 @@ final class BrokenServicesIT {
 
         assertEquals(exitCode, run.exitCode(), run::toString);
         assertTrue(run.console().contains(sentence), run::toString);
-        assertEquals(kind, FailureKind.ofResults(run.results()).toString());
+        assertEquals(
+                kind,
+                FailureKind.of(StoredResults.verdict(run.results(), new History(List.of())))
+                        .toString());
     }
 
     @Test

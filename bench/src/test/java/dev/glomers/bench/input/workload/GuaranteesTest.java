@@ -14,8 +14,8 @@ import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.Explained;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
-import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.stored.StoredResults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,7 +103,9 @@ final class GuaranteesTest {
                 FailureKind.of(Verdict.compose(Map.of("workload", verdict))).toString();
         assertEquals(
                 kind,
-                FailureKind.ofResults(Edn.map("workload", verdict.toEdn())).toString(),
+                FailureKind.of(StoredResults.verdict(
+                                Verdict.compose(Map.of("workload", verdict)).toEdn(), new History(List.of())))
+                        .toString(),
                 "in results.edn");
         for (Anomaly anomaly : verdict.anomalies()) {
 

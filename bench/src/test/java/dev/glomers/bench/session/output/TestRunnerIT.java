@@ -84,8 +84,8 @@ final class TestRunnerIT {
                 .with(TestOption.NEMESIS, "partition")
                 .with(TestOption.NEMESIS_INTERVAL, "0.2");
 
-        FinishedTest test =
-                new TestRunner(directory, StoreDetail.ONLY_FAILURES, TestProgress.NONE).run(PreparedTest.of(plan));
+        FinishedTest test = new TestRunner(directory, StoreDetail.FOR_HUNT, TestProgress.NONE)
+                .runForFailure(PreparedTest.of(plan), result -> !result.hasGrounds());
 
         assertFalse(test.result().hasGrounds());
         assertEquals(Optional.empty(), test.store());

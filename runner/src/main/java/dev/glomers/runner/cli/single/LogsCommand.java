@@ -8,6 +8,7 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.TestThreads;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.process.tracer.TracerFailure;
+import dev.glomers.bench.regression.Regression;
 import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.bench.session.output.FinishedTest;
 import dev.glomers.bench.session.output.StoreDetail;
@@ -171,7 +172,8 @@ public final class LogsCommand extends ArchiveCommand {
             test = test.withPlan(test.plan().with(TestOption.LOG_NET_SEND, true).with(TestOption.LOG_NET_RECV, true));
         }
         // The store goes elsewhere, so that the link to the user's latest test stays as it is.
-        FinishedTest result = new TestRunner(scratch.path(), StoreDetail.FOR_HUNT, TestProgress.NONE).run(test);
+        FinishedTest result =
+                Regression.run(test, new TestRunner(scratch.path(), StoreDetail.FOR_HUNT, TestProgress.NONE));
         Optional<Reproduction> failed = loaded.earlier()
                 .map(earlier -> Reproduction.of(earlier, result))
                 .filter(reproduction -> reproduction.answer() == Reproduction.Answer.NO);

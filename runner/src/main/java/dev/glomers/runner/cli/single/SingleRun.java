@@ -2,6 +2,7 @@ package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.regression.Regression;
 import dev.glomers.bench.session.FailureKind;
 import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.TestResult;
@@ -97,7 +98,7 @@ record SingleRun(
         TestRunner runner = new TestRunner(directory, StoreDetail.ALL, summary);
         FinishedTest result;
         try (progress) {
-            result = progress.during("Running", runner::status, () -> runner.run(test));
+            result = progress.during("Running", runner::status, () -> Regression.run(test, runner));
         }
         Grading grading = Grading.of(loaded.expectations(), CellResult.of(result.result()));
         Path store = testsDirectory.resolve(

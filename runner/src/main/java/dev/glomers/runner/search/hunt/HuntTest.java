@@ -5,6 +5,7 @@ import dev.glomers.bench.input.PlanFlags;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.shrink.FailureKind;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
@@ -47,9 +48,7 @@ record HuntTest(PreparedTest test, SortedMap<String, String> conditions, Cell ex
 
     /** A hunt reports only what it can blame on the nodes, and not on the machine or on its own conditions. */
     boolean isFailure(Grading grading) {
-        return !grading.hasPassed()
-                && !grading.isInconclusive()
-                && !(mayTimeOut && grading.failure().isOnlyMissingReplies());
+        return !grading.hasPassed() && !grading.isInconclusive() && !excuses(grading.failure());
     }
 
     boolean isVaried() {
@@ -64,5 +63,10 @@ record HuntTest(PreparedTest test, SortedMap<String, String> conditions, Cell ex
                 && ours.nodes().equals(theirs.nodes())
                 && ours.concurrency() == theirs.concurrency()
                 && expected.expectations().equals(other.expected.expectations());
+    }
+
+    /** Whether the changed conditions explain this failure. */
+    boolean excuses(FailureKind failure) {
+        return mayTimeOut && failure.isOnlyMissingReplies();
     }
 }

@@ -1,5 +1,6 @@
 package dev.glomers.runner.search.hunt;
 
+import dev.glomers.bench.shrink.FailureKind;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.FileToRead;
 import dev.glomers.runner.archive.HuntFailure;
@@ -36,7 +37,8 @@ public record HuntTestRunner(TestPool pool) {
         HuntTest planned = HuntTest.of(cell, seed, method);
         Attempt attempt = Attempt.in(directory, cell.id() + ",seed=" + seed, "hunt", Timing.limit(cell, engine));
         if (CellTask.isVirtual(cell, engine) && isSettledByTheVerdict(planned.expected())) {
-            attempt = attempt.onlyForFailures();
+            attempt = attempt.onlyForFailures(result ->
+                    result.hasFoundNothing() || !result.hasGrounds() || planned.excuses(FailureKind.of(result)));
         }
         WatchedTest test = pool.run(cell, planned.test(), attempt);
         CellResult result = test.result(cell, attempt);

@@ -100,7 +100,7 @@ final class ResultAgreementIT {
 
     @Test
     void aValidTestOfAHuntHasItsCoverageWithoutAStore() throws Exception {
-        Attempt attempt = Attempt.in(directory, "cell", "hunt", LIMIT).onlyForFailures();
+        Attempt attempt = Attempt.in(directory, "cell", "hunt", LIMIT).onlyForFailures(TestResult::isValid);
         HarnessOutcome outcome = run(task("echo", "asserting.py", ""), attempt);
 
         TestResult result =

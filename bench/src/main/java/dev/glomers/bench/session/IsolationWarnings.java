@@ -14,7 +14,7 @@ import java.util.Optional;
  * The messages about the {@link Isolation} of a test. Each names the address, and the option that changes what
  * happened.
  */
-public final class IsolationAdvice {
+public final class IsolationWarnings {
     public static final String REAL_CLOCK =
             "On the real clock, nodes are not isolated from this machine's network; network: isolated forbids that.";
 
@@ -22,7 +22,7 @@ public final class IsolationAdvice {
     private static final String HOST = "network: host (--network host)";
     private static final String REAL_TIME = "The test runs in real time, so another run with the same seed may differ.";
 
-    private IsolationAdvice() {}
+    private IsolationWarnings() {}
 
     static Advice left(List<Endpoint> wanted) {
         return new Advice(

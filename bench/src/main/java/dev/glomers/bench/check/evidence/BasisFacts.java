@@ -26,7 +26,7 @@ import java.util.function.Predicate;
  * @param nodes the number of nodes, or 0 if it is unknown
  * @param network empty if the harness did not count what faults did to messages
  */
-public record TestEvidence(History history, int nodes, Optional<NetworkStats> network) {
+public record BasisFacts(History history, int nodes, Optional<NetworkStats> network) {
     /** The basis of a valid verdict of these checks. */
     public VerdictBasis basis(TestChecks checks) {
         List<Op> invocations =
