@@ -200,8 +200,8 @@ public final class Session {
             case LATE_START -> Explanation.Kind.LATE_START;
             default -> Explanation.Kind.CRASH;
         };
-        String output =
-                String.valueOf(failure.getMessage()).substring(cause.text().length());
+        String message = String.valueOf(failure.getMessage());
+        String output = message.startsWith(cause.text()) ? message.substring(cause.text().length()) : "";
         observed.add(0, new Explanation(kind, cause.node(), cause.text(), output, "", List.of()));
         List<Warning> all = new ArrayList<>(warnings.beside(cause));
         all.addAll(LoggedErrors.of(recorder.panics(), blamedNodes(all), plan.hasServers()));
@@ -391,6 +391,12 @@ public final class Session {
         nodes.checkPlan();
         if (conditions.hasLeftVirtualTime()) {
             warnings.accept(conditions.endless().orElseThrow().whyReal(recorder));
+        } else if (conditions.endless().isPresent()) {
+            String node = conditions.endless().get().node();
+            warnings.accept(
+                    node,
+                    "Node " + node
+                            + " did not answer on the real clock either, so the test runs in virtual time again");
         }
         if (setup.wantsAllWarnings && !schedule.isScripted()) {
             for (Advice weakness : plan.workload().selfTest().apply(plan.forWorkload(new Seed(plan.seed())))) {

@@ -1,10 +1,8 @@
 package dev.glomers.bench.simulation;
 
-import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.Session;
-import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.session.divergence.ReplayComparison;
 import dev.glomers.bench.session.recording.RaceExplanation;
@@ -18,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 abstract class BaseOutcome {
     final RunOrigin origin;
     final TestResult result;
-    private final List<String> lastEvents;
+    final List<String> lastEvents;
     private @Nullable ReplayComparison comparison;
     private @Nullable List<String> race;
 
@@ -37,17 +35,7 @@ abstract class BaseOutcome {
         return new dev.glomers.bench.session.TestOptions(plan());
     }
 
-    public Status status() {
-        return result.status();
-    }
-
-    public List<String> explanations() {
-        return result.explanations().stream().map(Explanation::fullText).toList();
-    }
-
-    public List<String> lastEvents() {
-        return lastEvents;
-    }
+    
 
     public Scenario scenario() {
         return origin.scenario();

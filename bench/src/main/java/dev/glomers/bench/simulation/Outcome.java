@@ -1,5 +1,6 @@
 package dev.glomers.bench.simulation;
 
+import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.input.BenchHints;
 import dev.glomers.bench.input.ScenarioFile;
 import dev.glomers.bench.plan.TestPlan;
@@ -39,10 +40,15 @@ public sealed interface Outcome extends FormerOutcome {
     Verdict verdict();
 
     /** How the run ended. {@code glomers test} reports the same status for the same test. */
-    Status status();
+    default Status status() {
+        return ((BaseOutcome) this).result.status();
+    }
 
     /** Why the run is not valid, in sentences, the most important reason first. Empty for a valid run. */
-    List<String> explanations();
+    default List<String> explanations() {
+        return ((BaseOutcome) this)
+                .result.explanations().stream().map(Explanation::fullText).toList();
+    }
 
     /** Valid if the {@link #status} is, invalid if the checkers found an anomaly, and unknown otherwise. */
     default Validity validity() {
@@ -134,9 +140,10 @@ public sealed interface Outcome extends FormerOutcome {
         }
 
         @Override
-        public History history() {
-            return result.historyOrEmpty();
-        }
+public History history() { return result.historyOrEmpty(); }
+
+@Override
+public List<String> lastEvents() { return lastEvents; }
 
         @Override
         public Verdict verdict() {
@@ -181,9 +188,10 @@ public sealed interface Outcome extends FormerOutcome {
         }
 
         @Override
-        public History history() {
-            return result.historyOrEmpty();
-        }
+public History history() { return result.historyOrEmpty(); }
+
+@Override
+public List<String> lastEvents() { return lastEvents; }
 
         @Override
         public Verdict verdict() {

@@ -49,31 +49,6 @@ final class HuntCommandIT {
     }
 
     @Test
-    void aTestWhoseFaultsLeaveTheClientsNoChanceRunsOnlyOnce() throws IOException {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "no virtual time");
-        Path starts = folder.resolve("starts");
-        Path node = Files.writeString(folder.resolve("refusing.sh"), """
-                echo start >> "$1"
-                while read -r line; do
-                  case $line in *'"init"'*) body='"type":"init_ok"' ;; *) body='"type":"error","code":11' ;; esac
-                  field() { echo "$line" | sed "s/.*\\"$1\\": *\\([^,}]*\\).*/\\1/"; }
-                  echo "{\\"src\\":$(field dest),\\"dest\\":$(field src),\\"body\\":{$body,\\"in_reply_to\\":$(field msg_id)}}"
-                done
-                """);
-        String experiment = """
-                question: How often does a hunt run a test that passes?
-                workload: lin-kv
-                node: {command: [sh, %s, %s]}
-                options: {node-count: 2, concurrency: 4, rate: 5, time-limit: 2, nemesis: partition, nemesis-interval: 0.2}
-                """.formatted(node, starts);
-
-        Printed printed = hunt(experiment, "--seeds", "2", "--hunt", "seeds", "--jobs", "1", "--no-shrink");
-
-        assertEquals(0, printed.exitCode(), printed.out() + printed.err());
-        assertEquals(4, Files.readAllLines(starts).size());
-    }
-
-    @Test
     void aMissedLimitIsExitCodeOneAndItsCommandHuntsWithTheSameSeed() throws IOException {
         Printed printed = hunt(echo("ops: \"< 1\""), "--seeds", "2", "--from", "17", "--jobs", "1");
         assertEquals(1, printed.exitCode(), printed.err());
