@@ -50,7 +50,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 
 /**
  * Runs a {@link TestPlan} to its {@link TestResult}. An instance is one attempt, in which the nodes, the network and
@@ -201,7 +200,9 @@ public final class Session {
             default -> Explanation.Kind.CRASH;
         };
         String message = String.valueOf(failure.getMessage());
-        String output = message.startsWith(cause.text()) ? message.substring(cause.text().length()) : "";
+        String output = message.startsWith(cause.text())
+                ? message.substring(cause.text().length())
+                : "";
         observed.add(0, new Explanation(kind, cause.node(), cause.text(), output, "", List.of()));
         List<Warning> all = new ArrayList<>(warnings.beside(cause));
         all.addAll(LoggedErrors.of(recorder.panics(), blamedNodes(all), plan.hasServers()));
@@ -355,12 +356,11 @@ public final class Session {
             throw new Restart(new Conditions(true, Isolation.of(plan.onRealClock()), Optional.of(endless)));
         } catch (NodeFailure e) {
             restartIfNeeded();
-            returnIfStillEndless(node -> e.warning().kind() == Warning.Kind.LATE_START);
+
             throw e;
         }
         restartIfNeeded();
-        returnIfStillEndless(node -> UnansweredRequests.in(scene.orElseThrow()).stream()
-                .anyMatch(silence -> silence.node().equals(node)));
+        returnIfStillEndless();
         return history;
     }
 
@@ -368,9 +368,11 @@ public final class Session {
      * A node that computed without end in virtual time, and does not answer on the wall clock either, hangs. The test
      * then returns to virtual time, where the hang can be debugged and shrunk.
      */
-    private void returnIfStillEndless(Predicate<String> isSilent) {
+    private void returnIfStillEndless() {
         String node = conditions.endless().map(EndlessNodes::node).orElse("");
-        if (conditions.hasLeftVirtualTime() && !node.isEmpty() && isSilent.test(node)) {
+        if (conditions.hasLeftVirtualTime()
+                && UnansweredRequests.in(scene.orElseThrow()).stream()
+                        .anyMatch(silence -> silence.node().equals(node))) {
             throw new Restart(new Conditions(false, Isolation.of(givenPlan), conditions.endless()));
         }
     }

@@ -35,8 +35,6 @@ abstract class BaseOutcome {
         return new dev.glomers.bench.session.TestOptions(plan());
     }
 
-    
-
     public Scenario scenario() {
         return origin.scenario();
     }

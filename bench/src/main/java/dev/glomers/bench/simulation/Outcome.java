@@ -140,10 +140,14 @@ public sealed interface Outcome extends FormerOutcome {
         }
 
         @Override
-public History history() { return result.historyOrEmpty(); }
+        public History history() {
+            return result.historyOrEmpty();
+        }
 
-@Override
-public List<String> lastEvents() { return lastEvents; }
+        @Override
+        public List<String> lastEvents() {
+            return lastEvents;
+        }
 
         @Override
         public Verdict verdict() {
@@ -188,10 +192,14 @@ public List<String> lastEvents() { return lastEvents; }
         }
 
         @Override
-public History history() { return result.historyOrEmpty(); }
+        public History history() {
+            return result.historyOrEmpty();
+        }
 
-@Override
-public List<String> lastEvents() { return lastEvents; }
+        @Override
+        public List<String> lastEvents() {
+            return lastEvents;
+        }
 
         @Override
         public Verdict verdict() {

@@ -1,6 +1,6 @@
 package dev.glomers.bench.session.output;
 
-import dev.glomers.bench.basis.BasisFacts;
+import dev.glomers.bench.check.evidence.BasisFacts;
 import dev.glomers.bench.check.evidence.TestChecks;
 import dev.glomers.bench.check.evidence.VerdictBasis;
 import dev.glomers.bench.plan.TestOption;

@@ -2,11 +2,11 @@ package dev.glomers.bench.session.regression;
 
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.process.os.TemporaryDirectory;
-import dev.glomers.bench.recording.Recording;
-import dev.glomers.bench.run.FinishedTest;
-import dev.glomers.bench.run.TestRunner;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.session.output.FinishedTest;
+import dev.glomers.bench.session.output.TestRunner;
+import dev.glomers.bench.session.recording.Recording;
 import dev.glomers.checkers.advice.Plural;
 import java.io.IOException;
 import java.util.ArrayList;

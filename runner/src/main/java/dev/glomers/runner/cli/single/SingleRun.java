@@ -2,7 +2,6 @@ package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.regression.Regression;
 import dev.glomers.bench.session.FailureKind;
 import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.TestResult;
@@ -11,6 +10,7 @@ import dev.glomers.bench.session.divergence.ReplayComparison;
 import dev.glomers.bench.session.output.FinishedTest;
 import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.bench.session.output.TestRunner;
+import dev.glomers.bench.session.regression.Regression;
 import dev.glomers.runner.archive.CellDirectory;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.cli.common.ExitCode;

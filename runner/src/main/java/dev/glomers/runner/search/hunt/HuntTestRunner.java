@@ -1,6 +1,6 @@
 package dev.glomers.runner.search.hunt;
 
-import dev.glomers.bench.shrink.FailureKind;
+import dev.glomers.bench.session.FailureKind;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.FileToRead;
 import dev.glomers.runner.archive.HuntFailure;
