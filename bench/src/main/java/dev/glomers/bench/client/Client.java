@@ -45,6 +45,11 @@ public final class Client {
         return test.seed.fork(id);
     }
 
+    /** Writes a line to the log of the test, which {@code glomers logs} shows. */
+    public void log(String line) {
+        test.log.accept(line);
+    }
+
     /** Sends Maelstrom's messages. */
     public RpcClient messages() {
         if (messages == null) {

@@ -3,6 +3,7 @@ package dev.glomers.bench.client;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.support.Seed;
+import java.util.function.Consumer;
 
 /** Creates the clients of a test. They get the ids {@code c0}, {@code c1} and so on, whatever they speak. */
 public final class Clients {
@@ -10,14 +11,19 @@ public final class Clients {
     final Network network;
     final ServiceNodes services;
     final Seed seed;
+    final Consumer<String> log;
     private int nextNumber;
 
-    /** @param seed that of the test */
-    public Clients(EventLoop loop, Network network, ServiceNodes services, Seed seed) {
+    /**
+     * @param seed that of the test
+     * @param log takes the lines for the log of the test
+     */
+    public Clients(EventLoop loop, Network network, ServiceNodes services, Seed seed, Consumer<String> log) {
         this.loop = loop;
         this.network = network;
         this.services = services;
         this.seed = seed.fork("database clients");
+        this.log = log;
     }
 
     public Client open() {

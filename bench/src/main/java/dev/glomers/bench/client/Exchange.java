@@ -155,6 +155,11 @@ public final class Exchange {
         end(Completion.error(OpType.FAIL, value, reason));
     }
 
+    /** Ends an op that has certainly had no effect. */
+    public void fail(Cause cause) {
+        end(new ErrorCompletions(value, onError).of(cause, true));
+    }
+
     /** Ends an op whose response does not show its result. The op is indeterminate, unless it only reads. */
     public void unusableReply(String reason) {
         end(new ErrorCompletions(value, onError).error(false, reason));

@@ -19,4 +19,14 @@ public record RequestSource(
         Yaml.Mapping workload,
         TemplateReader templates,
         boolean isReadOnly,
-        Duration timeout) {}
+        Purpose purpose,
+        Duration timeout) {
+    public enum Purpose {
+        /** It is below {@code requests}. */
+        OP,
+        /** It belongs to the login, or to a setup that runs once. */
+        PREPARATION,
+        /** It is the setup that each node gets. */
+        NODE_SETUP
+    }
+}

@@ -3,14 +3,21 @@ package dev.glomers.bench.client;
 import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.client.template.ValuePath;
 import dev.glomers.bench.support.yaml.Yaml;
+import dev.glomers.wire.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** What a workload needs to know about a request that a {@link ClientProtocol} has read. */
 public interface RequestSpec {
     /** The parts of the request that can have variables. */
     Template template();
+
+    /** A short text for logs, such as {@code GET /login}, given the filled-in template. */
+    default String summary(JsonNode values) {
+        return Json.text(values);
+    }
 
     /** The fields that a successful response must have. */
     default Map<String, Schema> responseFields() {

@@ -410,7 +410,8 @@ public final class Session {
         network.startMocks(wire, workload);
 
         created = nodes.create(wire, recorder, warnings);
-        Cluster cluster = new Cluster(plan, loop, network.clients(wire), created, schedule.initialMembers(), warnings);
+        Cluster cluster =
+                new Cluster(plan, loop, network.clients(wire, recorder), created, schedule.initialMembers(), warnings);
         WorkloadRun run = new WorkloadRun(workload, schedule, cluster, wire, recorder, nodes.mayRunAhead());
         if (!(loop instanceof RealTimeEventLoop realTime)) {
             return runInVirtualTime(run);

@@ -57,9 +57,10 @@ record TestNetwork(TestPlan plan, EventLoop loop, Schedule schedule) {
         }
     }
 
-    Clients clients(Network network) {
+    Clients clients(Network network, SessionRecorder recorder) {
         Map<String, List<String>> nodes = new LinkedHashMap<>();
         plan.nodeRoles().forEach(role -> nodes.put(role.name(), plan.nodesOf(role)));
-        return new Clients(loop, network, new ServiceNodes(nodes, plan.clients().nodes()), new Seed(plan.seed()));
+        return new Clients(
+                loop, network, new ServiceNodes(nodes, plan.clients().nodes()), new Seed(plan.seed()), recorder::info);
     }
 }

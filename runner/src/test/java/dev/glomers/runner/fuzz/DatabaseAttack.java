@@ -125,7 +125,7 @@ final class DatabaseAttack implements Connector, ClientSockets.Socket {
                 DeliveryPolicy.drawn(new Seed(1).stream()),
                 NetworkLog.NONE);
         ServiceNodes services = new ServiceNodes(Map.of("db", List.of("db")), List.of("db"));
-        Client client = new Clients(loop, unused, services, new Seed(1)).open();
+        Client client = new Clients(loop, unused, services, new Seed(1), line -> {}).open();
         Database database = new Database("db", 1, "app", "secret", "");
         var request = new DatabaseRequest<>(
                 "request", database, Optional.empty(), Duration.ofSeconds(1), operation, names -> null);

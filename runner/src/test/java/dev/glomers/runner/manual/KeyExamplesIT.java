@@ -57,7 +57,7 @@ final class KeyExamplesIT {
             workload:
               ready: {http: GET /}
               setup: {http: POST /start}
-              login: {http: POST /login, reply: {token: text}}
+              login: {http: POST /login, reply: {token: text}, capture: {nonce: {regex: a}}}
               requests:
                 add: {value: $unique, http: POST /items, reply: any, refused: {status: 422}}
                 read: {read-only: true, http: GET /items, reply: [int]}
@@ -106,6 +106,7 @@ final class KeyExamplesIT {
             Map.entry("pattern", new Site(HTTP, "/workload/requests/add/refused")),
             Map.entry("ready", new Site(HTTP, "/workload/ready")),
             Map.entry("login", new Site(HTTP, "/workload/login")),
+            Map.entry("capture", new Site(HTTP, "/workload/login/capture/nonce")),
             Map.entry("http-setup", new Site(HTTP, "/workload/setup")),
             Map.entry(
                     "mock",

@@ -105,8 +105,10 @@ final class YamlSchemas {
                 anyOf(ClientProtocols.OF_SERVERS.stream()
                         .map(protocol -> having(protocol.key()))
                         .toList()));
-        definitions.put("server-request", byProtocol("http-request"));
-        definitions.put("server-setup", byProtocol("http-setup"));
+        definitions.put("server-request", byProtocol("http-request", false));
+        definitions.put("server-setup", byProtocol("http-setup", true));
+        definitions.put("server-login", byProtocol("login", true));
+        definitions.put("captured", parse("string | capture"));
         definitions.put("isolation", enumOf(List.of("read-committed", "repeatable-read", "serializable")));
         definitions.put("no-rows", enumOf(List.of("no-rows")));
         definitions.put("sql-protocol", enumOf(List.of("postgres", "mysql")));
@@ -144,13 +146,18 @@ final class YamlSchemas {
     }
 
     /** A request to a database if it names one, and otherwise this kind of HTTP request. */
-    private static ObjectNode byProtocol(String ofHttp) {
+    private ObjectNode byProtocol(String ofHttp, boolean canCapture) {
         ObjectNode schema = parse(ofHttp);
         for (ClientProtocol<?> protocol : ClientProtocols.OF_SERVERS) {
             if (!(protocol instanceof HttpProtocol)) {
+                ObjectNode request = parse(protocol.keys().name());
+                if (canCapture) {
+                    request = of(protocol.keys());
+                    request.withObjectProperty("properties").set("capture", parse("{captured}"));
+                }
                 schema = Json.object()
                         .set("if", having(protocol.key()))
-                        .set("then", parse(protocol.keys().name()))
+                        .set("then", request)
                         .set("else", schema);
             }
         }

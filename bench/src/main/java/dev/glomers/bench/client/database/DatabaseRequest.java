@@ -6,6 +6,7 @@ import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.support.yaml.Yaml;
 import java.time.Duration;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A request to a database.
@@ -17,6 +18,11 @@ import java.util.Optional;
 public record DatabaseRequest<O>(
         String name, Database database, Optional<Yaml.Scalar> service, Duration timeout, O operation, Template template)
         implements RequestSpec {
+
+    @Override
+    public String summary(JsonNode values) {
+        return "the request to " + database.service();
+    }
 
     /**
      * Returns empty if the request names no service, which it has reported.

@@ -50,6 +50,17 @@ public final class CookieJar {
                 .collect(Collectors.joining("; "));
     }
 
+    /** The value of each cookie by its name, whatever its path is. */
+    Map<String, String> byName(long nowNanos) {
+        Map<String, String> values = new LinkedHashMap<>();
+        for (Cookie cookie : cookies.values()) {
+            if (cookie.expiryNanos > nowNanos) {
+                values.put(cookie.name, cookie.value);
+            }
+        }
+        return values;
+    }
+
     /** Stores the cookies that the response to a request for this path sets. */
     public void store(String requestPath, HttpMessage response, long nowNanos) {
         for (String line : response.header("set-cookie").lines().toList()) {

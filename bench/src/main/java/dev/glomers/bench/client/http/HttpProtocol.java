@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -29,9 +30,6 @@ public final class HttpProtocol implements ClientProtocol<HttpRequestSpec> {
     public static final String KEY = "http";
     public static final String EXAMPLE = "GET /items/$key";
     public static final String EXPECTED = "a method and a path, such as " + EXAMPLE;
-
-    /** A successful request of this name does not show that the workload's other requests are right. */
-    public static final String LOGIN = "login";
 
     private static final String KEEP_ALIVE = "keep-alive";
     private static final Pattern REQUEST = Pattern.compile("(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) (/\\S*)");
@@ -92,28 +90,30 @@ public final class HttpProtocol implements ClientProtocol<HttpRequestSpec> {
                 new Yaml.Scalar(place, request.get().group(2), Yaml.Kind.TEXT),
                 UrlEncoding::ofLiteral,
                 UrlEncoding::ofValue);
-        Optional<Template> headers = map.get("headers")
-                .flatMap(value -> value.asMap("a map of headers"))
-                .map(reader::read);
+        Template headers = headers(source);
         Optional<Template> body = map.get("send").map(reader::read);
         Optional<Yaml> reply = map.get("reply");
-        if (source.isReadOnly() && reply.isEmpty() && !map.has("result")) {
+        if (source.isReadOnly() && reply.isEmpty() && !map.has("result") && !map.has("capture")) {
             map.refuse("no reply", "what the request reads", "write, for example, reply: {value: any}");
         }
         Optional<Yaml.Mapping> object =
                 reply.filter(Yaml.Mapping.class::isInstance).map(Yaml.Mapping.class::cast);
+        boolean isPreparation = source.purpose() == RequestSource.Purpose.PREPARATION;
         String method = request.get().group(1);
         Template message = values -> {
             Map<Keyword, @Nullable Object> all = new LinkedHashMap<>();
             all.put(Keyword.of(HttpRequest.METHOD), method);
             all.put(Keyword.of(HttpRequest.PATH), url.fill(values));
-            headers.ifPresent(each -> all.put(Keyword.of(HttpRequest.HEADERS), each.fill(values)));
+            all.put(Keyword.of(HttpRequest.HEADERS), headers.fill(values));
             body.ifPresent(each -> all.put(Keyword.of(HttpRequest.BODY), each.fill(values)));
             return all;
         };
         return Optional.of(new HttpRequestSpec(
                 source.name(),
                 source.isReadOnly(),
+                isPreparation,
+                // A login begins by fetching its form.
+                isPreparation && method.equals("GET"),
                 message,
                 pathVariables(url),
                 port(source.workload()),
@@ -122,6 +122,35 @@ public final class HttpProtocol implements ClientProtocol<HttpRequestSpec> {
                 ResponsePatternReader.readAll(map),
                 object.map(SchemaReader::fields).orElse(Map.of()),
                 object.isPresent() ? Optional.empty() : reply.map(SchemaReader::read)));
+    }
+
+    /** The headers of the workload, and over them those of the request. */
+    private static Template headers(RequestSource source) {
+        Map<String, Yaml.Entry> own =
+                new LinkedHashMap<>(source.keys().entries(HttpRequest.HEADERS, "a map of headers"));
+        Map<String, Yaml.Entry> all = new LinkedHashMap<>();
+        source.workload().entries(HttpRequest.HEADERS, "a map of headers").forEach((name, shared) -> {
+            String replacing = own.keySet().stream()
+                    .filter(name::equalsIgnoreCase)
+                    .findFirst()
+                    .orElse(null);
+            if (replacing != null) {
+                if (Objects.requireNonNull(own.get(replacing)).value() instanceof Yaml.Scalar value
+                        && value.kind() == Yaml.Kind.NULL) {
+                    own.remove(replacing);
+                }
+                return;
+            }
+            // The requests that lead to a token cannot have the header with that token.
+            boolean isTooEarly = source.purpose() != RequestSource.Purpose.OP
+                    && shared.value() instanceof Yaml.Scalar value
+                    && !source.templates().knowsVariablesOf(value.text());
+            if (!isTooEarly) {
+                all.put(name, shared);
+            }
+        });
+        all.putAll(own);
+        return source.templates().read(new Yaml.Mapping(source.keys().place(), all));
     }
 
     /** The names of the variables before the query. */

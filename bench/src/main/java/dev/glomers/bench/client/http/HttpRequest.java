@@ -18,6 +18,11 @@ record HttpRequest(JsonNode fields) {
     static final String HEADERS = "headers";
     static final String BODY = "body";
 
+    /** The method and the path. */
+    String start() {
+        return fields.path(METHOD).stringValue() + " " + fields.path(PATH).stringValue();
+    }
+
     /** The message to send, with the cookies that the client has for its path. */
     HttpMessage message(CookieJar cookies, long nowNanos) {
         Map<String, String> headers = new LinkedHashMap<>();
@@ -28,8 +33,7 @@ record HttpRequest(JsonNode fields) {
         }
         fields.path(HEADERS)
                 .forEachEntry((header, value) -> headers.put(header.toLowerCase(Locale.ROOT), value.asString("")));
-        String start =
-                fields.path(METHOD).stringValue() + " " + fields.path(PATH).stringValue();
+        String start = start();
         HttpMessage head = new HttpMessage(start, headers, "");
         String stored = cookies.header(head.path(), nowNanos);
         if (!stored.isEmpty()) {

@@ -18,6 +18,8 @@ import tools.jackson.databind.JsonNode;
  *
  * @param name the name of the request in the workload, for messages to the user
  * @param isReadOnly whether the request has no effect, so that a client may repeat it
+ * @param isPreparation whether it belongs to the login, or to a setup that runs once
+ * @param acceptsHtml whether an HTML page acknowledges it
  * @param template has the fields of an {@link HttpRequest}
  * @param pathVariables the names of the variables in the path, without those in the query
  * @param patterns the entries of {@code ok}, {@code refused} and {@code absent}, in the order in which they are tried
@@ -27,6 +29,8 @@ import tools.jackson.databind.JsonNode;
 record HttpRequestSpec(
         String name,
         boolean isReadOnly,
+        boolean isPreparation,
+        boolean acceptsHtml,
         Template template,
         List<String> pathVariables,
         int port,
@@ -36,6 +40,11 @@ record HttpRequestSpec(
         Map<String, Schema> responseFields,
         Optional<Schema> whole)
         implements RequestSpec {
+
+    @Override
+    public String summary(JsonNode values) {
+        return new HttpRequest(values).start();
+    }
 
     @Override
     public boolean hasResult() {
@@ -48,6 +57,8 @@ record HttpRequestSpec(
         examples.put(Template.REPLY, ValuePath.Placeholder.UNKNOWN);
         examples.put(HttpResponse.STATUS, TemplateReader.NUMBER);
         examples.put(Template.HEADERS, ValuePath.Placeholder.UNKNOWN);
+        examples.put(HttpResponse.COOKIES, ValuePath.Placeholder.UNKNOWN);
+        examples.put(HttpResponse.HTML, ValuePath.Placeholder.UNKNOWN);
         return examples;
     }
 
@@ -70,7 +81,10 @@ record HttpRequestSpec(
                 return new Outcome.Unmatched();
             }
             // Flask and PHP send this content type with every body by default, so the body must look like HTML too.
-            if (!isText && response.hasType("html") && response.body().strip().startsWith("<")) {
+            if (!isText
+                    && !acceptsHtml
+                    && response.hasType("html")
+                    && response.body().strip().startsWith("<")) {
                 return new Outcome.Page();
             }
         }

@@ -17,9 +17,13 @@ import tools.jackson.databind.node.ObjectNode;
  * A response that acknowledges its request.
  *
  * @param body empty if the response matches {@code absent}, and so says that there is no value
+ * @param cookies those that the client has after this response
  */
-record HttpResponse(HttpRequestSpec spec, HttpMessage message, Optional<ResponseBody> body) implements Response {
+record HttpResponse(HttpRequestSpec spec, HttpMessage message, Optional<ResponseBody> body, Map<String, String> cookies)
+        implements Response {
     static final String STATUS = "status";
+    static final String COOKIES = "cookies";
+    static final String HTML = "html";
 
     @Override
     public @Nullable Object defaultResult(@Nullable Object sent, boolean isOneValue) {
@@ -36,6 +40,8 @@ record HttpResponse(HttpRequestSpec spec, HttpMessage message, Optional<Response
         message.headers().forEach(headers::put);
         variables.put(STATUS, (long) message.status());
         variables.put(Template.HEADERS, JsonEdn.value(headers));
+        variables.put(COOKIES, cookies);
+        variables.put(HTML, json().isString() ? HtmlFields.of(message.body()) : Map.of());
         boolean isEmpty = body.filter(ResponseBody::isEmpty).isPresent();
         variables.put(Template.REPLY, isEmpty ? ValuePath.Placeholder.NOTHING : JsonEdn.value(json()));
     }

@@ -60,17 +60,17 @@ final class HttpTransport implements Transport<HttpRequestSpec> {
         if (mistake.isPresent()) {
             Advice advice = HttpAdvice.protocolMismatch(request.port(), reply).orElse(mistake.get());
             mistakes.count(advice.cause(), advice);
-        } else if (!request.name().equals(HttpProtocol.LOGIN)) {
+        } else if (!request.isPreparation()) {
+            // A successful login does not show that the workload's other requests are right.
+
             mistakes.recordValidResponse();
         }
     }
 
-    private static Reply<Response> reply(HttpRequestSpec request, HttpMessage response, Outcome outcome) {
-        if (outcome instanceof Outcome.Ok ok) {
-            return new Reply.Succeeded<>(new HttpResponse(request, response, Optional.of(ok.body())));
-        }
-        if (outcome instanceof Outcome.Absent) {
-            return new Reply.Succeeded<>(new HttpResponse(request, response, Optional.empty()));
+    private Reply<Response> reply(HttpRequestSpec request, HttpMessage response, Outcome outcome) {
+        if (outcome instanceof Outcome.Ok || outcome instanceof Outcome.Absent) {
+            Optional<ResponseBody> body = outcome instanceof Outcome.Ok ok ? Optional.of(ok.body()) : Optional.empty();
+            return new Reply.Succeeded<>(new HttpResponse(request, response, body, cookies.byName(loop.nowNanos())));
         }
         if (outcome instanceof Outcome.Refused) {
             ErrorCode code = UNAVAILABLE.contains(response.status())

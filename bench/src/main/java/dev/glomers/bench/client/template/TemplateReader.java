@@ -69,6 +69,19 @@ public record TemplateReader(Collection<String> names, Map<String, @Nullable Obj
         return joined(parts(text, ofLiteral, variable -> values -> ofValue.apply(asText(variable.fill(values)))));
     }
 
+    /** Whether all variables in a text exist here. Reports nothing. */
+    public boolean knowsVariablesOf(String text) {
+        Matcher match = REFERENCE.matcher(text);
+        while (match.find()) {
+            String written = match.group("braced") != null ? match.group("braced") : match.group("plain");
+            String name = written == null ? null : written.split("\\.", 2)[0];
+            if (name != null && (!names.contains(name) || examples.get(name) == Placeholder.NOTHING)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** The value of a scalar in which a dollar sign has no meaning. */
     public static @Nullable Object constant(Yaml.Scalar scalar) {
         return switch (scalar.kind()) {
@@ -84,7 +97,8 @@ public record TemplateReader(Collection<String> names, Map<String, @Nullable Obj
         return values -> parts.stream().map(part -> asText(part.fill(values))).collect(Collectors.joining());
     }
 
-    private static String asText(@Nullable Object value) {
+    /** A value as it stands within a string. */
+    public static String asText(@Nullable Object value) {
         return value instanceof Map || value instanceof List ? Json.text(EdnJson.of(value)) : String.valueOf(value);
     }
 

@@ -4,6 +4,7 @@ import dev.glomers.bench.sim.QuotedOutput;
 import dev.glomers.bench.support.EdnJson;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.wire.Json;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -21,6 +22,7 @@ public final class ValuePath {
 
     private static final String TO_BASE64 = "to-base64";
     private static final String FROM_BASE64 = "from-base64";
+    private static final String FROM_URL = "from-url";
 
     /** Stands in the place of a value that JSON cannot express. */
     public enum Placeholder {
@@ -70,7 +72,7 @@ public final class ValuePath {
     private ValuePath() {}
 
     public static boolean isConversion(String step) {
-        return step.equals(TO_BASE64) || step.equals(FROM_BASE64);
+        return step.equals(TO_BASE64) || step.equals(FROM_BASE64) || step.equals(FROM_URL);
     }
 
     private static boolean selectsElements(String step) {
@@ -132,6 +134,10 @@ public final class ValuePath {
             return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
         }
         try {
+            if (conversion.equals(FROM_URL)) {
+                // Outside of forms, a plus sign stands for itself.
+                return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
+            }
             return Template.value(new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8));
         } catch (IllegalArgumentException e) {
             return text;

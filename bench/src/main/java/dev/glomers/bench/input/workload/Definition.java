@@ -28,7 +28,7 @@ import java.util.function.Predicate;
  * A workload that a YAML file defines.
  *
  * @param keys how many keys are in use at a time; empty if requests have no key
- * @param setUp what each node gets before the first op
+ * @param setUp what the nodes get before the first op
  * @param login what each client sends first
  * @param requests by name, in the order of the file
  * @param protocols how the requests are sent, by the keys of their protocols
@@ -36,8 +36,8 @@ import java.util.function.Predicate;
  */
 record Definition(
         Optional<Integer> keys,
-        Optional<Request> setUp,
-        Optional<Request> login,
+        Preparation setUp,
+        Preparation login,
         Map<String, Request> requests,
         WorkloadChecks checks,
         Map<String, ProtocolRequests<?>> protocols,
@@ -65,6 +65,7 @@ record Definition(
         protocols.forEach((key, each) -> transports.put(key, each.start(mistakes)));
         DefinedClient.Shared shared = new DefinedClient.Shared(
                 constants,
+                new TreeMap<>(),
                 options.clients(),
                 transports,
                 names(this::readsOneValue),

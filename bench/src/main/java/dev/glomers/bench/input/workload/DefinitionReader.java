@@ -1,6 +1,6 @@
 package dev.glomers.bench.input.workload;
 
-import dev.glomers.bench.client.ClientProtocol;
+import dev.glomers.bench.client.RequestSource;
 import dev.glomers.bench.client.WorkloadKeys;
 import dev.glomers.bench.client.database.Database;
 import dev.glomers.bench.client.http.HttpProtocol;
@@ -52,17 +52,19 @@ record DefinitionReader(Path directory) {
                 WorkloadKeys.table(hasServers ? "http-workload" : "workload").names());
         RequestReader reader = new RequestReader(workload, hasServers);
 
-        Optional<Request> login = readLogin(workload, reader);
+        PreparationReader preparations = new PreparationReader(workload, reader);
+        Preparation setUp = preparations.readSetUp();
+        Preparation login = preparations.readLogin();
         if (written.isPresent() && written.get().entries().size() > MAX_REQUESTS) {
             return written.get().refuse(written.get().entries().size() + " requests", "at most " + MAX_REQUESTS, "");
         }
         Optional<Integer> keys = workload.get("keys")
                 .flatMap(count -> count.asNumber(1, MAX_KEYS))
                 .map(Long::intValue);
-        Optional<Request> setUp = readSetUp(workload, reader);
+
         Map<String, Request> requests = new LinkedHashMap<>();
         if (written.isPresent()) {
-            requests.putAll(readRequests(workload, written.get(), reader));
+            requests.putAll(readRequests(workload, written.get(), reader, preparations.captured()));
             checkOrder(written.get(), requests);
         }
         List<Mock> mocks = hasServers ? MockReader.read(workload) : List.of();
@@ -123,48 +125,21 @@ record DefinitionReader(Path directory) {
                 .anyMatch(entry -> entry.value() instanceof Yaml.Mapping map && RequestReader.isForServer(map));
     }
 
-    private static Optional<Request> readLogin(Yaml.Mapping workload, RequestReader reader) {
-        Optional<Yaml.Mapping> login =
-                workload.get(HttpProtocol.LOGIN).flatMap(value -> value.asMap("a map of http, send and reply"));
-        if (login.isEmpty()) {
-            return Optional.empty();
-        }
-        warnOfIgnoredKeys(login.get(), WorkloadKeys.table("login"));
-        return reader.read(HttpProtocol.LOGIN, login.get(), variablesFor(Set.of(), false), Map.of());
-    }
-
-    private static Optional<Request> readSetUp(Yaml.Mapping workload, RequestReader reader) {
-        Optional<Yaml.Mapping> setUp = workload.get("setup").flatMap(value -> value.asMap("a map of send and reply"));
-        if (setUp.isEmpty()) {
-            return Optional.empty();
-        }
-        ClientProtocol<?> protocol = reader.protocolOf(setUp.get());
-        KeyTable keys = protocol == ClientProtocols.MESSAGES ? WorkloadKeys.table("setup") : protocol.keys();
-        setUp.get().allowOnly(keys.names());
-        if (protocol instanceof HttpProtocol) {
-            warnOfIgnoredKeys(setUp.get().only(keys::has), WorkloadKeys.table("http-setup"));
-        }
-        return reader.read("setup", setUp.get(), RequestReader.CONSTANTS, Map.of());
-    }
-
-    /** Such a key is no mistake, because workloads that have one must keep working. */
-    private static void warnOfIgnoredKeys(Yaml.Mapping request, KeyTable table) {
-        request.entries().forEach((key, entry) -> {
-            if (!table.has(key)) {
-                String hint = Nearest.hint(key, table.names());
-                entry.key().warn("a key that has no effect here", hint.isEmpty() ? "remove it" : hint);
-            }
-        });
-    }
-
     /** Leaves out the requests that have mistakes. */
     private static Map<String, Request> readRequests(
-            Yaml.Mapping workload, Yaml.Mapping written, RequestReader reader) {
+            Yaml.Mapping workload, Yaml.Mapping written, RequestReader reader, Set<String> captured) {
         List<String> usualKeys = reader.usualProtocol().keys().names();
         Map<String, Yaml> withResults = new LinkedHashMap<>();
         written.entries().forEach((name, entry) -> withResults.put(name, entry.value()));
-        workload.get(HttpProtocol.LOGIN).ifPresent(login -> withResults.put(HttpProtocol.LOGIN, login));
+        // The result of a login is that of its last request.
+        workload.get(Preparation.LOGIN)
+                .ifPresent(login -> withResults.put(
+                        Preparation.LOGIN,
+                        login instanceof Yaml.Sequence list && !list.items().isEmpty()
+                                ? list.items().get(list.items().size() - 1)
+                                : login));
         Set<String> variables = variablesFor(withResults.keySet(), workload.has("keys"));
+        variables.addAll(captured);
 
         Map<String, Request> requests = new LinkedHashMap<>();
         written.entries().forEach((name, entry) -> {
@@ -172,7 +147,8 @@ record DefinitionReader(Path directory) {
             if (map.isPresent()) {
                 KeyTable keys = reader.protocolOf(map.get()).keys();
                 map.get().allowOnly(keys.names(), key -> keys.has("send") ? otherKey(key) : "");
-                reader.read(name, map.get(), variables, withResults).ifPresent(request -> requests.put(name, request));
+                reader.read(name, RequestSource.Purpose.OP, map.get(), variables, withResults)
+                        .ifPresent(request -> requests.put(name, request));
             }
         });
         return requests;
@@ -183,13 +159,16 @@ record DefinitionReader(Path directory) {
         if (key.equals("definite-errors")) {
             return "write refused, with the statuses after which the request had no effect";
         }
+        if (key.equals(Capture.KEY)) {
+            return "write result, which other requests can use by the name of this one";
+        }
         if (List.of("body", "data", "json").contains(key)) {
             return "write send instead of " + key;
         }
         return key.matches("(?i)get|head|post|put|patch|delete|url|path") ? "write http: " + HttpProtocol.EXAMPLE : "";
     }
 
-    private static Set<String> variablesFor(Set<String> requests, boolean isKeyed) {
+    static Set<String> variablesFor(Set<String> requests, boolean isKeyed) {
         Set<String> names = new LinkedHashSet<>(List.of(Template.VALUE));
         if (isKeyed) {
             names.add(Template.KEY);

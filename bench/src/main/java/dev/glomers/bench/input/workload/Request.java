@@ -2,6 +2,7 @@ package dev.glomers.bench.input.workload;
 
 import dev.glomers.bench.client.http.mock.Mock;
 import dev.glomers.bench.client.template.Template;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,8 +11,15 @@ import java.util.Optional;
  * @param name the function of its ops
  * @param value draws the value of an op
  * @param result the value of an op that succeeded; if it is empty, the value follows from the form of the response
+ * @param captures only requests of the login and the setup have any
  */
-record Request(String name, Template value, RequestForm form, Optional<Template> result, Usage usage) {
+record Request(
+        String name, Template value, RequestForm form, Optional<Template> result, Usage usage, List<Capture> captures) {
+
+    Request(String name, Template value, RequestForm form, Optional<Template> result, Usage usage) {
+        this(name, value, form, result, usage, List.of());
+    }
+
     /** Whether each client sends the request after the last fault. */
     enum AtEnd {
         NO,

@@ -75,7 +75,12 @@ final class RequestReader {
      * @param variables the names of the variables that the request may use
      * @param requests the requests whose results are among these variables, as they are written
      */
-    Optional<Request> read(String name, Yaml.Mapping map, Collection<String> variables, Map<String, Yaml> requests) {
+    Optional<Request> read(
+            String name,
+            RequestSource.Purpose purpose,
+            Yaml.Mapping map,
+            Collection<String> variables,
+            Map<String, Yaml> requests) {
         Template value = map.get("value")
                 .map(new TemplateReader(Template.OF_OP, Map.of(), true)::read)
                 .orElse(values -> null);
@@ -90,7 +95,7 @@ final class RequestReader {
         Duration timeout = protocol.keys().has(TIMEOUT) ? timeout(map).orElse(usualTimeout) : usualTimeout;
         Optional<RequestForm.Sent> sent = protocols
                 .computeIfAbsent(protocol.key(), key -> new ProtocolRequests<>(protocol))
-                .read(new RequestSource(name, map, workload, reader, isReadOnly, timeout));
+                .read(new RequestSource(name, map, workload, reader, isReadOnly, purpose, timeout));
         if (sent.isEmpty()) {
             return Optional.empty();
         }
@@ -98,8 +103,14 @@ final class RequestReader {
         spec.service()
                 .ifPresent(service -> databases.add(new Servers.DatabaseName(
                         service.text(), service.at(), service.place().path())));
-        Optional<Template> result = map.get("result").map(resultReader(reader, spec)::read);
-        return Optional.of(new Request(name, value, sent.get(), result, usage(map, isReadOnly)));
+        TemplateReader ofResponse = resultReader(reader, spec);
+        Optional<Template> result = map.get("result").map(ofResponse::read);
+        List<Capture> captures = new ArrayList<>();
+        if (purpose == RequestSource.Purpose.PREPARATION) {
+            map.entries(Capture.KEY, "a map from names to parts of the response, such as {id: $reply.id}")
+                    .forEach((variable, entry) -> captures.add(Capture.read(variable, entry.value(), ofResponse)));
+        }
+        return Optional.of(new Request(name, value, sent.get(), result, usage(map, isReadOnly), List.copyOf(captures)));
     }
 
     private static Optional<Duration> timeout(Yaml.Mapping map) {
