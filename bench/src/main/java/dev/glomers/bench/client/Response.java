@@ -1,7 +1,9 @@
 package dev.glomers.bench.client;
 
 import dev.glomers.bench.client.template.Template;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -23,6 +25,22 @@ public interface Response {
     default boolean isAbsent() {
         return false;
     }
+
+    /**
+     * The request for the rest of a list that this response has only a page of.
+     *
+     * @param page the result of this response
+     * @param total the number of items on this page and the earlier ones
+     */
+    default Optional<NextPage> nextPage(List<?> page, int total) {
+        return Optional.empty();
+    }
+
+    /**
+     * @param values as in {@link Transport#send}
+     * @param isGuess whether the server has not said that there is such a page
+     */
+    record NextPage(JsonNode values, boolean isGuess) {}
 
     /** A response that is a single value, which is both {@code $reply} and the default result. */
     record Value(JsonNode reply) implements Response {

@@ -107,6 +107,9 @@ final class KeyExamplesIT {
             Map.entry("ready", new Site(HTTP, "/workload/ready")),
             Map.entry("login", new Site(HTTP, "/workload/login")),
             Map.entry("capture", new Site(HTTP, "/workload/login/capture/nonce")),
+            Map.entry(
+                    "pages",
+                    new Site(HTTP.replace("reply: [int]", "reply: [int], pages: {}"), "/workload/requests/read/pages")),
             Map.entry("http-setup", new Site(HTTP, "/workload/setup")),
             Map.entry(
                     "mock",
@@ -183,6 +186,14 @@ final class KeyExamplesIT {
         }
         if (experiment.has("compose")) {
             experiment.set("services", YamlJson.parse("{app: {serves-clients: true}}"));
+        }
+        // Only a read has pages, and a cursor and its parameter need each other.
+        if (entries.has("pages")) {
+            map.put("read-only", true);
+        }
+        if (table.equals("pages") && (entries.has("cursor") || entries.has("parameter"))) {
+            map.putIfAbsent("cursor", Json.parse("\"$reply.next\""));
+            map.putIfAbsent("parameter", Json.parse("\"after\""));
         }
         if (entries.has("program")) {
             map.remove("command");

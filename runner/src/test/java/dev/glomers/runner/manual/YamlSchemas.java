@@ -110,6 +110,7 @@ final class YamlSchemas {
         definitions.put("server-login", byProtocol("login", true));
         definitions.put("captured", parse("string | capture"));
         definitions.put("isolation", enumOf(List.of("read-committed", "repeatable-read", "serializable")));
+        definitions.put("page-kind", enumOf(List.of("link", "none")));
         definitions.put("no-rows", enumOf(List.of("no-rows")));
         definitions.put("sql-protocol", enumOf(List.of("postgres", "mysql")));
         definitions.put("checks", parse("check | [check]"));

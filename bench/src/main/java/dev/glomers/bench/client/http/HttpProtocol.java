@@ -121,7 +121,8 @@ public final class HttpProtocol implements ClientProtocol<HttpRequestSpec> {
                 source.timeout(),
                 ResponsePatternReader.readAll(map),
                 object.map(SchemaReader::fields).orElse(Map.of()),
-                object.isPresent() ? Optional.empty() : reply.map(SchemaReader::read)));
+                object.isPresent() ? Optional.empty() : reply.map(SchemaReader::read),
+                Pages.read(source)));
     }
 
     /** The headers of the workload, and over them those of the request. */

@@ -38,7 +38,8 @@ record HttpRequestSpec(
         Duration timeout,
         List<ResponsePattern> patterns,
         Map<String, Schema> responseFields,
-        Optional<Schema> whole)
+        Optional<Schema> whole,
+        Pages pages)
         implements RequestSpec {
 
     @Override

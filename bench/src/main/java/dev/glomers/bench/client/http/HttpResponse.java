@@ -1,13 +1,17 @@
 package dev.glomers.bench.client.http;
 
 import dev.glomers.bench.client.JsonEdn;
+import dev.glomers.bench.client.Mistakes;
 import dev.glomers.bench.client.Response;
 import dev.glomers.bench.client.Schema;
 import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.client.template.ValuePath;
+import dev.glomers.checkers.advice.Advice;
 import dev.glomers.wire.Json;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -16,10 +20,17 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * A response that acknowledges its request.
  *
+ * @param request the fields of the {@link HttpRequest}
  * @param body empty if the response matches {@code absent}, and so says that there is no value
  * @param cookies those that the client has after this response
  */
-record HttpResponse(HttpRequestSpec spec, HttpMessage message, Optional<ResponseBody> body, Map<String, String> cookies)
+record HttpResponse(
+        HttpRequestSpec spec,
+        JsonNode request,
+        HttpMessage message,
+        Optional<ResponseBody> body,
+        Map<String, String> cookies,
+        Mistakes mistakes)
         implements Response {
     static final String STATUS = "status";
     static final String COOKIES = "cookies";
@@ -49,6 +60,31 @@ record HttpResponse(HttpRequestSpec spec, HttpMessage message, Optional<Response
     @Override
     public boolean isAbsent() {
         return body.isEmpty();
+    }
+
+    @Override
+    public Optional<NextPage> nextPage(List<?> page, int total) {
+        String target = request.path(HttpRequest.PATH).stringValue();
+        Optional<String> next = spec.pages().after(target, this, page.size());
+        if (next.isEmpty()) {
+            String cause =
+                    "The list that " + spec.name() + " reads seems to have a next page, which the client has not read";
+            OptionalInt onOnePage = total == page.size() ? OptionalInt.of(total) : OptionalInt.empty();
+            spec.pages()
+                    .signOfMore(message, json(), onOnePage)
+                    .ifPresent(sign -> mistakes.count(
+                            cause,
+                            new Advice(
+                                    cause,
+                                    "write pages: below " + spec.name()
+                                            + " with the url, cursor, number or offset of the next page, or else pages: none",
+                                    "The first time, " + sign)));
+        }
+        // Some services end a list by repeating the cursor.
+        return next.filter(other -> !other.equals(target))
+                .map(other -> new NextPage(
+                        request.asObject().deepCopy().put(HttpRequest.PATH, other),
+                        spec.pages().guesses()));
     }
 
     private JsonNode json() {

@@ -45,7 +45,7 @@ final class HttpTransport implements Transport<HttpRequestSpec> {
                 cookies.store(message.path(), reply.message(), loop.nowNanos());
                 Outcome outcome = request.outcome(reply.message());
                 recordResponse(request, reply, outcome);
-                done.accept(reply(request, reply.message(), outcome));
+                done.accept(reply(request, fields, reply.message(), outcome));
             } else {
                 HttpAdvice.protocolMismatch(request.port(), answer)
                         .or(() -> HttpAdvice.onFailure(request, node, answer))
@@ -67,10 +67,11 @@ final class HttpTransport implements Transport<HttpRequestSpec> {
         }
     }
 
-    private Reply<Response> reply(HttpRequestSpec request, HttpMessage response, Outcome outcome) {
+    private Reply<Response> reply(HttpRequestSpec request, JsonNode fields, HttpMessage response, Outcome outcome) {
         if (outcome instanceof Outcome.Ok || outcome instanceof Outcome.Absent) {
             Optional<ResponseBody> body = outcome instanceof Outcome.Ok ok ? Optional.of(ok.body()) : Optional.empty();
-            return new Reply.Succeeded<>(new HttpResponse(request, response, body, cookies.byName(loop.nowNanos())));
+            return new Reply.Succeeded<>(
+                    new HttpResponse(request, fields, response, body, cookies.byName(loop.nowNanos()), mistakes));
         }
         if (outcome instanceof Outcome.Refused) {
             ErrorCode code = UNAVAILABLE.contains(response.status())

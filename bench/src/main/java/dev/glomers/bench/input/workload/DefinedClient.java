@@ -14,6 +14,7 @@ import dev.glomers.bench.client.template.UnresolvedVariables.Filled;
 import dev.glomers.bench.support.EdnJson;
 import dev.glomers.checkers.OnceChecker;
 import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.ClientAssignment;
 import dev.glomers.checkers.history.Op;
 import java.util.ArrayList;
@@ -123,16 +124,11 @@ final class DefinedClient implements WorkloadClient {
         Object key = isKeyed ? RequestOrder.key(op.value()) : null;
         Object value = isKeyed ? Template.part(op.value(), List.of("1")) : op.value();
         Map<String, @Nullable Object> variables = variables(op, key, value);
-        Consumer<Response> next = response -> {
-            Filled filled = sender.result(request, variables, response);
-            if (filled.problem().isPresent()) {
-                exchange.unusableReply(filled.problem().get());
-                return;
-            }
+        Consumer<@Nullable Object> succeed = result -> {
             if (!request.isReadOnly()) {
                 shared.variables.sawWrite(key);
             }
-            Object result = filled.value();
+
             results.put(request.name(), result);
             if (definition.checks().recordsSentValue(request)) {
                 exchange.ok(op.value());
@@ -140,6 +136,10 @@ final class DefinedClient implements WorkloadClient {
                 exchange.ok(isKeyed ? Ops.withKey(key, result) : result);
             }
         };
+        boolean isFinal =
+                request.atEnd() == Request.AtEnd.ONLY || op.extra().containsKey(Keyword.of(RequestOrder.FINAL));
+        Consumer<Response> next = response ->
+                new PagedRead(request, variables, sender, shared.mistakes, exchange, isFinal).begin(response, succeed);
         shared.mocks.recordSentValue(value);
         Filled fields = fill(request, variables);
         if (fields.problem().isPresent()) {
