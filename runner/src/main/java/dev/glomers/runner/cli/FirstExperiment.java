@@ -1,16 +1,15 @@
 package dev.glomers.runner.cli;
 
 import dev.glomers.bench.input.compose.ComposeSystem;
-import dev.glomers.bench.input.compose.PublishedPort;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.support.yaml.Problems;
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.support.yaml.YamlReader;
-import dev.glomers.runner.support.UserError;
+import dev.glomers.bench.yaml.Problem;
+import dev.glomers.runner.cli.common.Terminal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,10 +22,6 @@ import java.util.stream.Collectors;
  * @param directory the absolute directory of the new file. The user's paths are relative to the current one
  */
 record FirstExperiment(Path directory) {
-    /** The ports of well-known servers that do not speak HTTP. */
-    private static final List<Integer> NOT_HTTP =
-            List.of(22, 25, 443, 1025, 1433, 2181, 3306, 4222, 5432, 5672, 6379, 9042, 9092, 9229, 11211, 27017);
-
     private static final String HTTP_WORKLOAD = """
             # This workload only shows that the service starts and responds. To find bugs, replace it with requests that
             # write and read your data, and with a check of what must hold: see docs/guides/http-service.md.
@@ -60,37 +55,51 @@ record FirstExperiment(Path directory) {
                 """.formatted(command(command), port) + HTTP_WORKLOAD.formatted(port) + faults("app");
     }
 
-    /** @param problems gets the mistakes of the Compose files */
-    String ofCompose(List<Path> files, Optional<Integer> port, Problems problems) {
+    /** Reads the Compose files as they are. Their problems show when the finished text is {@link #check checked}. */
+    ComposeChoices choose(List<Path> files, Optional<Integer> port) {
+        return ComposeChoices.of(read("compose: " + paths(files), new Problems("")), port);
+    }
+
+    /** Reads only the Compose part of an experiment, since all of it would build, pull and unpack the images. */
+    List<Problem> check(String experiment, String fileName) {
+        Problems problems = new Problems(fileName);
+        read(experiment, problems);
+        return problems.inOrder();
+    }
+
+    private ComposeSystem read(String experiment, Problems problems) {
+        Yaml.Mapping root =
+                (Yaml.Mapping) new YamlReader(problems).read(experiment).orElseThrow();
+        return ComposeSystem.read(
+                root.get("compose").orElseThrow(), root.get("services"), directory, Map.of(), keys -> List.of());
+    }
+
+    private String paths(List<Path> files) {
         List<String> paths = files.stream().map(this::relative).toList();
-        String compose = paths.size() == 1 ? scalar(paths.get(0)) : list(paths);
-        ComposeSystem system = ComposeSystem.read(
-                new YamlReader(problems).read(compose).orElseThrow(), Optional.empty(), directory, Map.of());
-        List<String> names = List.copyOf(system.services().entries().keySet());
-        // The user's own application is more likely to be built than pulled.
-        Comparator<String> builtFirst = Comparator.comparing(
-                name -> !(system.services().get(name).orElse(null) instanceof Yaml.Mapping keys && keys.has("build")));
-        Optional<PublishedPort> published = system.ports().stream()
-                .filter(each -> port.map(wanted -> wanted == each.target()).orElse(!NOT_HTTP.contains(each.target())))
-                .min(Comparator.comparing(PublishedPort::service, builtFirst));
-        if (published.isEmpty() && port.isEmpty() && problems.isEmpty()) {
-            throw new UserError(
-                    "glomers init: found no service that publishes an HTTP port; name the port with --port");
+        return paths.size() == 1 ? scalar(paths.get(0)) : list(paths);
+    }
+
+    String ofCompose(List<Path> files, ComposeChoices choices) {
+        List<String> lines = new ArrayList<>(List.of("question: Does the system respond to requests?"));
+        if (choices.ignored().isEmpty()) {
+            lines.add("compose: " + paths(files));
+        } else {
+            lines.add("compose:");
+            lines.add("  files: " + paths(files));
+            lines.add("  # A test cannot simulate these keys, and runs without them.");
+            lines.add("  ignore: " + list(choices.ignored()));
         }
-        String server = published
-                .map(PublishedPort::service)
-                .or(() -> names.stream().min(builtFirst))
-                .orElse("app");
-        return """
-                question: Does the system respond to requests?
-                compose: %s
-                services:
-                  # Clients send their requests to this service. Keys here go over those of the Compose file.
-                  %s: {serves-clients: true}
-                """.formatted(compose, scalar(server))
-                + HTTP_WORKLOAD.formatted(
-                        published.map(PublishedPort::target).or(() -> port).orElse(InitCommand.DEFAULT_PORT))
-                + faults(scalar(server));
+        lines.add("services:");
+        lines.add("  # Clients send their requests to this service. Keys here go over those of the Compose file.");
+        String server = scalar(choices.server().orElse("app"));
+        lines.add("  " + server + ": {serves-clients: true}");
+        choices.leftOut().forEach((service, reason) -> {
+            lines.add("  # A test cannot simulate " + Terminal.printable(reason) + ".");
+            lines.add("  " + scalar(service) + ": none");
+        });
+        return String.join("\n", lines) + "\n"
+                + HTTP_WORKLOAD.formatted(choices.port().orElse(InitCommand.DEFAULT_PORT))
+                + faults(server);
     }
 
     private static String faults(String service) {

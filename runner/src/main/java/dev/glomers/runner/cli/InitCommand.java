@@ -1,8 +1,10 @@
 package dev.glomers.runner.cli;
 
+import dev.glomers.bench.compose.DefaultFiles;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.support.yaml.Problem;
-import dev.glomers.bench.support.yaml.Problems;
+import dev.glomers.bench.yaml.YamlReader;
+import dev.glomers.checkers.history.TextFile;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.cli.common.Home;
@@ -19,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -28,10 +29,11 @@ import picocli.CommandLine.Parameters;
 @Command(name = "init", description = """
         Write a first experiment for a Compose file, a service or a node.
 
-        Without an option, the experiment is for the Compose file of the current directory. An existing file is never
-        overwritten.
+        Without an argument, the experiment is for the Compose files that `docker compose` takes in this directory. It
+        leaves out the services that cannot be simulated, and says which. An existing file is never overwritten.
         """, footer = """
         glomers init
+        glomers init compose.yaml
         glomers init --service "python3 shop.py" --port 8000
         glomers init --node ./my-node --workload broadcast
         """)
@@ -39,7 +41,13 @@ final class InitCommand extends GlomersCommand {
     private static final int MAX_PORT = 65_535;
     static final int DEFAULT_PORT = 8080;
 
-    @Parameters(paramLabel = "FILE", arity = "0..1", description = "Write the experiment to FILE." + DEFAULT)
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "0..*",
+            description = "Test the services of these Compose files, or of this directory. Another name is that of the"
+                    + " experiment to write. Default: experiment.yaml.")
+    private List<Path> paths = new ArrayList<>();
+
     private Path file = Path.of("experiment.yaml");
 
     @Option(
@@ -72,6 +80,7 @@ final class InitCommand extends GlomersCommand {
 
     @Override
     protected ExitCode run() {
+        sortPaths();
         checkOptions();
         FirstExperiment experiment =
                 new FirstExperiment(file.toAbsolutePath().normalize().resolveSibling(""));
@@ -83,13 +92,7 @@ final class InitCommand extends GlomersCommand {
             write(experiment.ofService(words("--service", service), Objects.requireNonNullElse(port, DEFAULT_PORT)));
             problems = problemsOfFile();
         } else {
-            // Reading the whole experiment would build and unpack its images.
-            Problems ofCompose = new Problems(file.toString());
-            write(experiment.ofCompose(
-                    composeFiles.isEmpty() ? defaultComposeFiles() : composeFiles,
-                    Optional.ofNullable(port),
-                    ofCompose));
-            problems = ofCompose.inOrder();
+            problems = writeForCompose(experiment);
         }
         String command = "glomers run " + ShellWords.quoted(file);
         if (!problems.isEmpty()) {
@@ -99,6 +102,54 @@ final class InitCommand extends GlomersCommand {
         }
         out().println("Wrote " + file + ". Run it with: " + command);
         return ExitCode.MET;
+    }
+
+    /** Tells the Compose files among the arguments from the file to write. */
+    private void sortPaths() {
+        List<Path> others = new ArrayList<>();
+        for (Path path : paths) {
+            if (Files.isDirectory(path)) {
+                composeFiles.addAll(defaultComposeFiles(path));
+            } else if (node == null && service == null && isComposeFile(path)) {
+                composeFiles.add(path);
+            } else {
+                others.add(path);
+            }
+        }
+        if (others.size() > 1) {
+            throw new UserError("glomers init: found " + others.get(0) + " and " + others.get(1)
+                    + ", of which neither is a Compose file; expected one name for the experiment");
+        }
+        others.forEach(path -> file = path);
+    }
+
+    /** A missing file with one of Compose's names is a mistake, and not the name for an experiment. */
+    private boolean isComposeFile(Path path) {
+        if (!Files.isRegularFile(path)) {
+            return composeFiles.isEmpty()
+                    && String.valueOf(path.getFileName()).matches("(docker-)?compose(\\..+)?\\.ya?ml");
+        }
+        try {
+            List<String> lines =
+                    TextFile.read(path, YamlReader.MAX_CHARACTERS).lines().toList();
+            return lines.stream().noneMatch(line -> line.matches("(question|workload|compose) *:.*"));
+        } catch (IOException e) {
+            return true;
+        }
+    }
+
+    private List<Problem> writeForCompose(FirstExperiment experiment) {
+        List<Path> files = composeFiles.isEmpty() ? defaultComposeFiles(Path.of("")) : composeFiles;
+        ComposeChoices choices = experiment.choose(files, Optional.ofNullable(port));
+        if (choices.server().isEmpty() && !choices.leftOut().isEmpty()) {
+            choices.sentences().forEach(sentence -> err().println(Terminal.printable(sentence)));
+            throw new UserError(
+                    "glomers init: found no service that can be simulated; docs/reference/compose.md says how to keep one");
+        }
+        String text = experiment.ofCompose(files, choices);
+        write(text);
+        choices.sentences().forEach(sentence -> out().println(Terminal.printable(sentence)));
+        return experiment.check(text, file.toString());
     }
 
     private List<Problem> problemsOfFile() {
@@ -117,7 +168,7 @@ final class InitCommand extends GlomersCommand {
         UserError.require(workload == null || node != null, "--workload", workload, "a workload only beside --node");
         UserError.require(file.toString().matches(".*\\.ya?ml"), "FILE", file, "a name that ends with .yaml");
         composeFiles.forEach(
-                each -> UserError.require(Files.isRegularFile(each), "--compose", "no file " + each, "a Compose file"));
+                each -> UserError.require(Files.isRegularFile(each), "FILE", "no file " + each, "a Compose file"));
     }
 
     private static List<String> words(String flag, String command) {
@@ -126,20 +177,14 @@ final class InitCommand extends GlomersCommand {
                 .orElseThrow(() -> UserError.badValue(flag, ShellWords.quoted(command), "a command line"));
     }
 
-    /** The files that Compose itself would take. */
-    private static List<Path> defaultComposeFiles() {
-        Path main = existing("")
-                .orElseThrow(() -> new UserError("glomers init: found no compose.yaml in this directory;"
-                        + " name what to test with --compose FILE, --service COMMAND or --node COMMAND"));
-        return Stream.concat(Stream.of(main), existing(".override").stream()).toList();
-    }
-
-    private static Optional<Path> existing(String infix) {
-        return Stream.of("compose", "docker-compose")
-                .flatMap(name -> Stream.of(name + infix + ".yaml", name + infix + ".yml"))
-                .map(Path::of)
-                .filter(Files::isRegularFile)
-                .findFirst();
+    private static List<Path> defaultComposeFiles(Path directory) {
+        List<Path> files = DefaultFiles.in(directory);
+        if (files.isEmpty()) {
+            throw new UserError("glomers init: found no compose.yaml in "
+                    + (directory.toString().isEmpty() ? "this directory" : directory)
+                    + "; name what to test with --compose FILE, --service COMMAND or --node COMMAND");
+        }
+        return files;
     }
 
     private void write(String text) {

@@ -3,14 +3,12 @@ package dev.glomers.runner.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.support.yaml.Problems;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,12 +42,62 @@ final class InitCommandTest {
                   adminer: {image: adminer, ports: ["8080:8080"]}
                   shop: {build: ., ports: ["80:3000"]}
                 """);
-        String text = new FirstExperiment(directory)
-                .ofCompose(List.of(compose), Optional.empty(), new Problems("first.yaml"));
+        String text = init(directory, compose.toString());
         assertTrue(
                 text.contains("compose: compose.yaml\n")
                         && text.contains("shop: {serves-clients: true}")
                         && text.contains("port: 3000\n"),
                 text);
+    }
+
+    private String init(Path directory, String project) throws IOException {
+        Path file = directory.resolve("first.yaml");
+        assertEquals(0, glomers("init", project, file.toString()), output::toString);
+        return Files.readString(file);
+    }
+
+    @Test
+    void whatCannotBeSimulatedIsLeftOutAndNamed(@TempDir Path directory) throws IOException {
+        Path compose = Files.writeString(directory.resolve("stack.yaml"), """
+                services:
+                  proxy: {image: traefik, ports: ["80:80"], volumes: ["/var/run/docker.sock:/var/run/docker.sock"]}
+                  shop.test:
+                    image: shop
+                    cap_add: [NET_ADMIN]
+                    depends_on: [proxy]
+                    labels: [traefik.http.services.shop.loadbalancer.server.port=8000]
+                """);
+        String text = init(directory, compose.toString());
+
+        for (String line : List.of("proxy: none", "ignore: [shop.test.cap_add]", "shop.test: {serves", "port: 8000")) {
+            assertTrue(text.contains("  " + line), text);
+        }
+        assertTrue(
+                output.toString().matches("(?s).*leaves out proxy.*docker.sock.*shop.test.cap_add.*"),
+                output::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "A=1, '[compose.yaml, compose.override.yml]'",
+        "COMPOSE_FILE=compose.yaml:b.yaml, '[compose.yaml, b.yaml]'"
+    })
+    void aDirectoryStandsForTheFilesThatComposeTakesThere(String dotEnv, String files, @TempDir Path directory)
+            throws IOException {
+        Files.writeString(directory.resolve(".env"), dotEnv);
+        for (String name : List.of("compose.yaml", "compose.override.yml", "b.yaml")) {
+            Files.writeString(directory.resolve(name), "services: {app: {image: app}}");
+        }
+
+        assertTrue(init(directory, directory.toString()).contains("compose: " + files));
+        assertTrue(output.toString().contains("is a guess"), output::toString);
+    }
+
+    @Test
+    void aMissingComposeFileIsNotTakenForTheNameOfTheExperiment(@TempDir Path directory) {
+        Path missing = directory.resolve("compose.yaml");
+
+        assertEquals(2, glomers("init", missing.toString()));
+        assertTrue(output.toString().contains("no file") && Files.notExists(missing), output::toString);
     }
 }

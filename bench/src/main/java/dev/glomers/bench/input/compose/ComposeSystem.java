@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -21,11 +22,16 @@ import java.util.stream.Stream;
  *
  * @param services a map from names to our keys of a service
  * @param ports the ports that these services publish
+ * @param otherPorts those that they only expose or mention
  * @param sources what the archive keeps of each file that was read, by its path from the experiment
- * @param added the services that only the experiment has
+ * @param unsupported what has been reported as not supported
  */
 public record ComposeSystem(
-        Yaml.Mapping services, List<PublishedPort> ports, Map<String, String> sources, Set<String> added) {
+        Yaml.Mapping services,
+        List<PublishedPort> ports,
+        List<PublishedPort> otherPorts,
+        Map<String, String> sources,
+        List<Unsupported> unsupported) {
     public static final String KEY = "compose";
 
     /** The keys of the long form of {@link #KEY}. */
@@ -41,21 +47,31 @@ public record ComposeSystem(
      * @param changes the experiment's {@code services}, which change, remove and add services
      * @param directory the absolute directory of the experiment
      * @param shell the user's environment variables, which only cause warnings
+     * @param volumesOfImage returns the volumes that the image of a service with our keys declares. Only {@code volumes_from} needs them
      */
-    public static ComposeSystem read(Yaml compose, Optional<Yaml> changes, Path directory, Map<String, String> shell) {
+    public static ComposeSystem read(
+            Yaml compose,
+            Optional<Yaml> changes,
+            Path directory,
+            Map<String, String> shell,
+            Function<Yaml.Mapping, List<String>> volumesOfImage) {
         try {
-            return translate(compose, changes, directory, shell);
+            return translate(compose, changes, directory, shell, volumesOfImage);
         } catch (Expansion.LimitExceeded e) {
             return none(compose);
         }
     }
 
     private static ComposeSystem none(Yaml compose) {
-        return new ComposeSystem(Trees.emptyMap(compose.place()), List.of(), Map.of(), Set.of());
+        return new ComposeSystem(Trees.emptyMap(compose.place()), List.of(), List.of(), Map.of(), List.of());
     }
 
     private static ComposeSystem translate(
-            Yaml compose, Optional<Yaml> changes, Path directory, Map<String, String> shell) {
+            Yaml compose,
+            Optional<Yaml> changes,
+            Path directory,
+            Map<String, String> shell,
+            Function<Yaml.Mapping, List<String>> volumesOfImage) {
         Yaml.Mapping options = compose instanceof Yaml.Mapping map ? map : Trees.map(FILES, compose);
         options.allowOnly(KEYS.names());
         List<ProjectLoader.Named> files = ProjectLoader.Named.all(Trees.itemsAt(options, FILES), directory);
@@ -70,42 +86,55 @@ public record ComposeSystem(
         Sources sources = new Sources(compose.place().problems(), directory, expansion);
         Support support = new Support(notices, Trees.valuesAt(options, "ignore"));
         Project project = new ProjectLoader(sources, support, expansion)
-                .load(files, variables(options, shell, notices, expansion), List.of());
+                .load(
+                        files,
+                        files.get(0).directory(),
+                        ProjectLoader.Named.all(Trees.itemsAt(options, "env-files"), directory),
+                        variables(options, shell, notices, expansion),
+                        List.of());
+        if (project.services().isEmpty()) {
+            compose.place().refuseAsConsequence("no service in the Compose files", "a map with the key services", "");
+        }
 
         Set<String> leftOut = new TreeSet<>();
-        Map<String, Yaml.Mapping> chosen = choose(project, profiles(options, project), own, leftOut);
+        Map<String, Project.Service> chosen = choose(project, profiles(options, project), own, leftOut);
         if (!isFewEnough(chosen.size(), compose)) {
             return none(compose);
         }
-        chosen.replaceAll(support::withoutIgnored);
-        Yaml.Mapping added = own.only(name -> !project.services().containsKey(name) && !leftOut.contains(name));
+        chosen.replaceAll((name, service) -> service.with(support.withoutIgnored(name, service.keys())));
+        Relations relations = new Relations(chosen, own, leftOut, support, notices);
+        ImageChoice images = new ImageChoice(project, support, notices);
+        Function<String, List<String>> declaredVolumes = name -> Optional.ofNullable(chosen.get(name))
+                .map(service -> ServiceTranslator.withImage(images, name, service, Trees.mapAt(own, name)))
+                .map(volumesOfImage)
+                .orElse(List.of());
         ServiceTranslator translator = new ServiceTranslator(
                 sources,
                 support,
                 notices,
-                new Relations(chosen, added.entries().keySet(), leftOut, support, notices),
-                new Mounts(project.definitions(), support, notices));
+                relations,
+                images,
+                new Mounts(project, chosen, declaredVolumes, support, notices));
         Map<String, Yaml.Entry> services = new LinkedHashMap<>();
         List<PublishedPort> ports = new ArrayList<>();
-        chosen.forEach((name, keys) -> {
-            Project.Service service = Objects.requireNonNull(project.services().get(name));
+        List<PublishedPort> otherPorts = new ArrayList<>();
+        for (String name : relations.inStartOrder()) {
+            Project.Service service = Objects.requireNonNull(chosen.get(name));
             services.put(
-                    name,
-                    new Yaml.Entry(service.name(), translator.translate(name, service, keys, Trees.mapAt(own, name))));
-            ports.addAll(PublishedPort.of(name, keys));
-            if (keys.has("ports")) {
+                    name, new Yaml.Entry(service.name(), translator.translate(name, service, Trees.mapAt(own, name))));
+            ports.addAll(PublishedPort.of(name, service.keys()));
+            otherPorts.addAll(PublishedPort.unpublished(name, service.keys()));
+            if (service.keys().has("ports")) {
                 notices.add(Notices.Reason.NO_EFFECT, "ports");
             }
-        });
+        }
+        Yaml.Mapping added = own.only(name -> !project.services().containsKey(name) && !leftOut.contains(name));
         checkAdded(added, project);
         services.putAll(added.entries());
         notices.warnAt(compose.place());
         support.warnOfUnused();
         return new ComposeSystem(
-                new Yaml.Mapping(own.place(), services),
-                ports,
-                sources.records(),
-                added.entries().keySet());
+                new Yaml.Mapping(own.place(), services), ports, otherPorts, sources.records(), support.unsupported());
     }
 
     /** Reports a system with too many services. Comparing all pairs of them would take minutes. */
@@ -157,10 +186,10 @@ public record ComposeSystem(
                 .toList();
     }
 
-    /** Returns the Compose keys of the services that take part, and collects those that are left out on purpose. */
-    private static Map<String, Yaml.Mapping> choose(
+    /** Returns the services that take part, and collects those that are left out on purpose. */
+    private static Map<String, Project.Service> choose(
             Project project, List<String> active, Yaml.Mapping own, Set<String> leftOut) {
-        Map<String, Yaml.Mapping> chosen = new LinkedHashMap<>();
+        Map<String, Project.Service> chosen = new LinkedHashMap<>();
         project.services().forEach((name, service) -> {
             List<String> profiles = profilesOf(service);
             boolean hasNoReplicas = ServiceTranslator.replicas(service.keys())
@@ -173,7 +202,7 @@ public record ComposeSystem(
                     || own.has(name)
                     || active.contains("*")
                     || !Collections.disjoint(profiles, active)) {
-                chosen.put(name, service.keys());
+                chosen.put(name, service);
             }
         });
         return chosen;

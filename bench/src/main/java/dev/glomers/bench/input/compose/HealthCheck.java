@@ -4,13 +4,9 @@ import dev.glomers.bench.support.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** Translates {@code healthcheck} into our key {@code ready}. */
 final class HealthCheck {
-    private static final Pattern PART = Pattern.compile("(\\d{1,6}(?:\\.\\d{1,9})?)(ns|us|ms|s|m|h)");
-    private static final Pattern DURATION = Pattern.compile("0|(?:" + PART.pattern() + "){1,6}");
-
     // These are Docker's defaults.
     private static final double INTERVAL_SECONDS = 30;
     private static final double TIMEOUT_SECONDS = 30;
@@ -21,10 +17,14 @@ final class HealthCheck {
 
     private HealthCheck() {}
 
-    /** Empty if there is no test, or if it is disabled. */
+    /** Empty if there is no test, so that the image's check applies. */
     static Optional<Yaml> ready(Yaml.Mapping check) {
-        if (Trees.booleanAt(check, "disable").orElse(false)) {
-            return Optional.empty();
+        boolean isDisabled = Trees.booleanAt(check, "disable").orElse(false)
+                || check.get("test").orElse(null) instanceof Yaml.Sequence test
+                        && !test.items().isEmpty()
+                        && Trees.is(test.items().get(0), "NONE");
+        if (isDisabled) {
+            return Optional.of(Trees.text(check.place(), "none"));
         }
         return Trees.get(check, "test")
                 .flatMap(HealthCheck::command)
@@ -39,7 +39,7 @@ final class HealthCheck {
             return Optional.of(test);
         }
         List<Yaml> items = list.items();
-        if (items.isEmpty() || Trees.is(items.get(0), "NONE")) {
+        if (items.isEmpty()) {
             return Optional.empty();
         }
         if (items.size() > 1 && Trees.is(items.get(0), "CMD")) {
@@ -68,24 +68,8 @@ final class HealthCheck {
         return Math.max(MIN_SECONDS, Math.min(MAX_SECONDS, (long) Math.ceil(total)));
     }
 
+    /** In Docker, a time of 0 stands for the default. */
     private static Optional<Double> seconds(Yaml.Mapping check, String key) {
-        return Trees.get(check, key)
-                .flatMap(value -> value.asParsed(
-                        "a duration such as 1m30s", text -> Optional.of(text).filter(DURATION.asMatchPredicate())))
-                .map(text -> PART.matcher(text)
-                        .results()
-                        .mapToDouble(part -> Double.parseDouble(part.group(1)) * secondsOf(part.group(2)))
-                        .sum());
-    }
-
-    private static double secondsOf(String unit) {
-        return switch (unit) {
-            case "h" -> 3_600;
-            case "m" -> 60;
-            case "s" -> 1;
-            case "ms" -> 1e-3;
-            case "us" -> 1e-6;
-            default -> 1e-9;
-        };
+        return GoDuration.at(check, key).filter(time -> !time.isZero()).map(time -> time.toMillis() / 1000.0);
     }
 }

@@ -2,6 +2,7 @@ package dev.glomers.bench.input.compose;
 
 import dev.glomers.bench.support.yaml.Yaml;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,12 +20,11 @@ record LongForms(Path directory) {
     static final String TYPE = "type";
     static final String BIND = "bind";
 
-    private static final List<String> MOUNT_OPTIONS =
-            List.of("ro", "rw", "z", "Z", "cached", "delegated", "consistent", "rprivate", "private");
-
     Yaml.Mapping ofService(Yaml.Mapping service) {
         Yaml.Mapping result = change(service, "environment", LongForms::assignments);
-        result = change(result, "depends_on", value -> byName(value, Trees::emptyMap));
+        result = change(result, "depends_on", value -> byName(value, LongForms::plainDependency));
+        result = change(result, "extra_hosts", LongForms::asAssignments);
+        result = change(result, "sysctls", LongForms::asAssignments);
         result = change(result, "networks", value -> byName(value, Trees::emptyMap));
         result = change(result, "build", this::build);
         result = change(result, "tmpfs", value -> each(value, UnaryOperator.identity()));
@@ -84,6 +84,24 @@ record LongForms(Path directory) {
         return new Yaml.Mapping(value.place(), entries);
     }
 
+    /** Turns a map into a list of {@code NAME=value}. */
+    private static Yaml asAssignments(Yaml value) {
+        if (!(value instanceof Yaml.Mapping map)) {
+            return value;
+        }
+        List<Yaml> items = new ArrayList<>();
+        for (String name : map.entries().keySet()) {
+            Trees.valuesAt(map, name).forEach(each -> items.add(Trees.text(each.place(), name + "=" + each.text())));
+        }
+        return new Yaml.Sequence(value.place(), items);
+    }
+
+    /** The short form also replaces what an earlier file says about the dependency. */
+    private static Yaml plainDependency(Yaml.Place place) {
+        return Trees.with(
+                Trees.map("condition", Trees.text(place, Relations.STARTED)), "required", Trees.text(place, "true"));
+    }
+
     private static Yaml byName(Yaml value, Function<Yaml.Place, Yaml> settings) {
         if (!(value instanceof Yaml.Sequence list)) {
             return value;
@@ -124,11 +142,12 @@ record LongForms(Path directory) {
         if (parts.size() > 1) {
             volume = Trees.with(volume, SOURCE, Trees.text(place, parts.get(0).equals("~") ? "~/" : parts.get(0)));
         }
+        // Compose passes over unknown options, and the others concern the host.
         for (String option : parts.size() == 3 ? parts.get(2).split(",", -1) : new String[0]) {
-            if (option.equals("ro")) {
-                volume = Trees.with(volume, "read_only", Trees.text(place, "true"));
-            } else if (!MOUNT_OPTIONS.contains(option)) {
-                volume = Trees.with(volume, option, line);
+            if (option.equals("ro") || option.equals("rw")) {
+                volume = Trees.with(volume, "read_only", Trees.text(place, String.valueOf(option.equals("ro"))));
+            } else if (option.equals("nocopy")) {
+                volume = Trees.with(volume, "volume", Trees.map(option, Trees.text(place, "true")));
             }
         }
         return volume;

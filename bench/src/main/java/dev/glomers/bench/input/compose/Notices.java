@@ -17,6 +17,7 @@ final class Notices {
                 "to use them, set them in .env or below compose.variables"),
         REPLACED("keys that only apply to the image that the experiment replaces", ""),
         MISSING("bind mounts whose source does not exist", "they are empty directories, as in Compose"),
+        EXTERNAL("volumes whose files Docker would get from elsewhere", "they start as new volumes"),
         NO_HEALTH_CHECK(
                 "services whose health check has no test here",
                 "a test waits for that of the image, if it has one, unless you set ready"),

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Loads Compose files: interpolates each, follows {@code extends} and {@code include}, and merges them. */
@@ -18,7 +19,6 @@ record ProjectLoader(Sources sources, Support support, Expansion expansion) {
     private static final String SERVICES = "services";
     private static final String EXTENDS = "extends";
     private static final String INCLUDE = "include";
-    private static final String PROJECT_NAME = "COMPOSE_PROJECT_NAME";
     private static final int MAX_DEPTH = 20;
 
     /** A file, with the value that names it. */
@@ -35,57 +35,66 @@ record ProjectLoader(Sources sources, Support support, Expansion expansion) {
     }
 
     /**
-     * Loads at least one file. The directory of the first one is the base of the paths in all of them.
+     * Loads at least one file.
      *
+     * @param directory the base of the paths in all files
+     * @param envFiles the files of variables. Without any, the directory's {@code .env} is read if it exists
      * @param including the files that include these
      */
-    Project load(List<Named> files, Variables given, List<Path> including) {
+    Project load(List<Named> files, Path directory, List<Named> envFiles, Variables given, List<Path> including) {
         files.forEach(each -> expansion.addFile(each.name().place()));
-        Named first = files.get(0);
-        Path directory = first.directory();
+        Yaml first = files.get(0).name();
         List<Yaml.Mapping> written = files.stream()
                 .flatMap(each -> sources.composeFile(each.file(), each.name()).stream())
                 .toList();
-        Variables variables = variables(first, given, written);
-        Yaml.Mapping merged = written.stream()
-                .map(root -> resolved(root, directory, variables))
-                .reduce(Merge::of)
-                .map(Merge::finished)
-                .orElse(Trees.emptyMap(first.name().place()));
-        Map<String, Project.Service> services = new LinkedHashMap<>();
-        Yaml.Mapping definitions = merged.without(SERVICES);
+        Path dotEnv = directory.resolve(".env");
+        boolean usesDotEnv = envFiles.isEmpty() && Files.isRegularFile(dotEnv);
+        Variables variables =
+                variables(directory, usesDotEnv ? List.of(new Named(dotEnv, first)) : envFiles, given, written);
         List<Path> chain = Stream.concat(including.stream(), files.stream().map(Named::file))
                 .toList();
-        for (Yaml include : Trees.itemsAt(merged, INCLUDE)) {
-            Optional<Project> other = included(include, directory, variables, chain);
-            if (other.isPresent()) {
-                other.get().services().forEach((name, service) -> add(services, name, service));
-                definitions = Merge.of(other.get().definitions(), definitions);
+        Map<String, Project.Service> includedServices = new LinkedHashMap<>();
+        Yaml.Mapping merged = Trees.emptyMap(first.place());
+        for (Yaml.Mapping file : written) {
+            Yaml.Mapping root = (Yaml.Mapping) variables.interpolate(file.only(key -> !Support.isExtension(key)));
+            support.check("file", root);
+            Yaml.Mapping included = Trees.emptyMap(root.place());
+            for (Yaml include : Trees.itemsAt(root, INCLUDE)) {
+                Optional<Project> other = included(include, directory, variables, chain);
+                if (other.isPresent()) {
+                    other.get().services().forEach(includedServices::putIfAbsent);
+                    // Of two included files that have the same service, the first one has precedence.
+                    included = Merge.of(other.get().root(), included);
+                }
             }
+            merged = Merge.of(merged, Merge.of(included, resolved(root, included, directory, variables)));
         }
-        Trees.mapAt(merged, SERVICES)
-                .entries()
-                .forEach((name, entry) -> entry.value()
-                        .asMap("a map of image, environment and so on")
-                        .ifPresent(keys ->
-                                add(services, name, new Project.Service(entry.key(), keys, directory, variables))));
-        return new Project(services, definitions, variables);
+        Yaml.Mapping root = Merge.finished(merged);
+        return new Project(services(root, includedServices, directory, variables), root, directory, variables);
     }
 
-    private static void add(Map<String, Project.Service> services, String name, Project.Service service) {
-        Project.Service earlier = services.putIfAbsent(name, service);
-        if (earlier != null && !earlier.name().equals(service.name())) {
-            service.name().refuse("a service that an included file also has", "a name of its own", "");
-        }
+    /** An included service comes first, and keeps the directory and the variables of its own project. */
+    private static Map<String, Project.Service> services(
+            Yaml.Mapping root, Map<String, Project.Service> included, Path directory, Variables variables) {
+        Yaml.Mapping all = Trees.mapAt(root, SERVICES);
+        Map<String, Project.Service> services = new LinkedHashMap<>(included);
+        services.keySet().retainAll(all.entries().keySet());
+        all.entries().forEach((name, entry) -> {
+            Yaml.Mapping keys = entry.value()
+                    .asMap("a map of image, environment and so on")
+                    .orElse(Trees.emptyMap(entry.value().place()));
+            Project.Service origin = included.get(name);
+            services.put(
+                    name,
+                    origin == null ? new Project.Service(entry.key(), keys, directory, variables) : origin.with(keys));
+        });
+        return services;
     }
 
     private Optional<Project> included(Yaml include, Path directory, Variables variables, List<Path> chain) {
-        List<Yaml> names = List.of(include);
-        if (include instanceof Yaml.Mapping map) {
-            support.check(INCLUDE, map);
-            names = Trees.itemsAt(map, "path");
-        }
-        List<Named> files = Named.all(names, directory);
+        Yaml.Mapping keys = include instanceof Yaml.Mapping map ? map : Trees.map("path", include);
+        support.check(INCLUDE, keys);
+        List<Named> files = Named.all(Trees.itemsAt(keys, "path"), directory);
         if (files.isEmpty()) {
             return include.refuse("the path of a Compose file", "");
         }
@@ -96,18 +105,20 @@ record ProjectLoader(Sources sources, Support support, Expansion expansion) {
             return include.refuse(
                     "more than " + MAX_DEPTH + " files that include each other", "at most " + MAX_DEPTH, "");
         }
-        return Optional.of(load(files, variables, chain));
+        Path base = Trees.get(keys, "project_directory")
+                .flatMap(value -> Trees.path(value, directory))
+                .orElse(files.get(0).directory());
+        return Optional.of(load(files, base, Named.all(Trees.itemsAt(keys, "env_file"), directory), variables, chain));
     }
 
-    private Variables variables(Named first, Variables given, List<Yaml.Mapping> files) {
-        Path directory = first.directory();
-        Path dotEnv = directory.resolve(".env");
-        Variables outer = given.over(Map.of("PWD", directory.toString()));
-        Variables variables = Optional.of(dotEnv)
-                .filter(Files::isRegularFile)
-                .flatMap(file -> sources.variablesFile(file, first.name()))
-                .map(text -> outer.over(EnvFile.texts(EnvFile.parse(text, sources.problemsOf(dotEnv), outer, false))))
-                .orElse(outer);
+    private Variables variables(Path directory, List<Named> envFiles, Variables given, List<Yaml.Mapping> files) {
+        Map<String, String> fromFiles = new TreeMap<>();
+        Variables variables = given.over(Map.of("PWD", directory.toString())).over(fromFiles);
+        for (Named each : envFiles) {
+            sources.variablesFile(each.file(), each.name())
+                    .map(text -> EnvFile.parse(text, sources.problemsOf(each.file()), variables, false))
+                    .ifPresent(values -> fromFiles.putAll(EnvFile.texts(values)));
+        }
         String name = files.stream()
                 .flatMap(root -> Trees.get(root, "name").stream())
                 .flatMap(value -> variables.interpolate(value).asValue("a name").stream())
@@ -115,20 +126,20 @@ record ProjectLoader(Sources sources, Support support, Expansion expansion) {
                 .reduce((earlier, later) -> later)
                 .orElse(String.valueOf(directory.getFileName()));
         return variables.over(
-                Map.of(PROJECT_NAME, name.toLowerCase(Locale.ROOT).replaceAll("^[^a-z0-9]+|[^a-z0-9_-]", "")));
+                Map.of(Project.NAME_VARIABLE, name.toLowerCase(Locale.ROOT).replaceAll("^[^a-z0-9]+|[^a-z0-9_-]", "")));
     }
 
-    /** One file with the values of its variables, in its long form, and without {@code extends}. */
-    private Yaml.Mapping resolved(Yaml.Mapping written, Path directory, Variables variables) {
-        Yaml.Mapping root = (Yaml.Mapping) variables.interpolate(written.only(key -> !Support.isExtension(key)));
-        support.check("file", root);
+    /** One interpolated file in its long form, without {@code extends}. Its services can extend the included ones. */
+    private Yaml.Mapping resolved(Yaml.Mapping file, Yaml.Mapping included, Path directory, Variables variables) {
         LongForms forms = new LongForms(directory);
+        Yaml.Mapping root = file.without(INCLUDE);
         root = LongForms.change(LongForms.change(root, "secrets", forms::ofFiles), "configs", forms::ofFiles);
         Yaml.Mapping services = Trees.mapAt(root, SERVICES);
+        Yaml.Mapping siblings = services.over(Trees.mapAt(included, SERVICES));
         return Trees.with(
                 root,
                 SERVICES,
-                Trees.withValues(services, service -> extended(service, services, directory, variables, 0)));
+                Trees.withValues(services, service -> extended(service, siblings, directory, variables, 0)));
     }
 
     private Yaml extended(Yaml service, Yaml.Mapping siblings, Path directory, Variables variables, int depth) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A TCP port that a service publishes.
@@ -16,6 +17,40 @@ import java.util.regex.Pattern;
 public record PublishedPort(String service, int target, Optional<Integer> published) {
     private static final Pattern SHORT_FORM =
             Pattern.compile("(?:(?:.*:)?(\\d{1,5})?(?:-\\d+)?:)?(\\d{1,5})(?:-\\d+)?(?:/tcp)?");
+
+    /** How a label for Traefik, a variable for nginx-proxy, or a health check names the port of its service. */
+    private static final Pattern MENTION = Pattern.compile(
+            "(?:loadbalancer\\.server\\.port=|VIRTUAL_PORT=|^test=.*?(?:localhost|127\\.0\\.0\\.1):)(\\d{1,5})\\b");
+
+    /** Returns the ports at which a service appears to listen without publishing them, as it does behind a proxy. */
+    static List<PublishedPort> unpublished(String service, Yaml.Mapping keys) {
+        List<String> ports = new ArrayList<>();
+        for (String key : List.of("labels", "environment", "healthcheck")) {
+            keys.get(key).stream()
+                    .flatMap(value -> assignments(key, value))
+                    .map(MENTION::matcher)
+                    .filter(Matcher::find)
+                    .forEach(mention -> ports.add(mention.group(1)));
+        }
+        Trees.valuesAt(keys, "expose").forEach(port -> ports.add(port.text()));
+        return ports.stream()
+                .map(SHORT_FORM::matcher)
+                .filter(Matcher::matches)
+                .map(port -> new PublishedPort(service, Integer.parseInt(port.group(2)), Optional.empty()))
+                .toList();
+    }
+
+    /** Returns {@code KEY=value} for each value of a tree, with the nearest key. */
+    private static Stream<String> assignments(String key, Yaml tree) {
+        if (tree instanceof Yaml.Mapping map) {
+            return map.entries().entrySet().stream()
+                    .flatMap(entry ->
+                            assignments(entry.getKey(), entry.getValue().value()));
+        }
+        return tree instanceof Yaml.Sequence list
+                ? list.items().stream().flatMap(item -> assignments(key, item))
+                : Stream.of(key + "=" + ((Yaml.Scalar) tree).text());
+    }
 
     /** Of a range, only the first port counts. */
     static List<PublishedPort> of(String service, Yaml.Mapping keys) {

@@ -2,26 +2,37 @@ package dev.glomers.bench.input.compose;
 
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.bench.support.yaml.Yaml;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** What the services of a test say about each other: their start order, what they wait for, and their other names. */
 final class Relations {
     /** Only this many are reported, since each is compared with all names. */
     private static final int MAX_UNKNOWN_SERVICES = 100;
 
-    private static final String STARTED = "service_started";
+    static final String STARTED = "service_started";
     private static final String HEALTHY = "service_healthy";
     private static final String COMPLETED = "service_completed_successfully";
 
-    private final Map<String, Map<String, Yaml>> after = new TreeMap<>();
+    /** For each service, the values that name the services which start before it. */
+    private final Map<String, Map<String, Yaml>> dependencies = new TreeMap<>();
+
+    /** For each service, those of its dependencies that must be ready, and not only started. */
+    private final Map<String, Set<String>> awaited = new TreeMap<>();
+
+    /** For each service in the order of their starts, the services that must be ready first. */
+    private final Map<String, Map<String, Yaml>> after = new LinkedHashMap<>();
+
     private final Map<String, Map<String, Yaml>> aliases = new TreeMap<>();
     private final Set<String> mustBeHealthy = new TreeSet<>();
     private final Map<String, Yaml> mustComplete = new TreeMap<>();
@@ -34,24 +45,27 @@ final class Relations {
     /**
      * Reads the relations.
      *
-     * @param services the Compose keys of those that take part in the test
-     * @param added the services that only the experiment has
+     * @param services those that take part in the test
+     * @param own the experiment's services
      * @param leftOut the services that the experiment removes. Nothing waits for them
      */
     Relations(
-            Map<String, Yaml.Mapping> services,
-            Set<String> added,
+            Map<String, Project.Service> services,
+            Yaml.Mapping own,
             Set<String> leftOut,
             Support support,
             Notices notices) {
         this.present = new TreeSet<>(services.keySet());
-        this.present.addAll(added);
+        this.present.addAll(own.entries().keySet());
+        this.present.removeAll(leftOut);
         this.leftOut = leftOut;
         this.support = support;
         this.notices = notices;
         Set<Set<String>> memberships = new LinkedHashSet<>();
-        services.forEach((name, keys) -> {
+        services.forEach((name, service) -> {
+            Yaml.Mapping keys = service.keys();
             readDependencies(name, Trees.mapAt(keys, "depends_on"));
+            Mounts.lenders(keys).forEach(lender -> addDependency(name, lender));
             readNames(name, keys);
             Set<String> networks = Trees.mapAt(keys, "networks").entries().keySet();
             memberships.add(new TreeSet<>(networks.isEmpty() ? List.of("default") : networks));
@@ -60,6 +74,60 @@ final class Relations {
                 .anyMatch(one -> memberships.stream().anyMatch(other -> Collections.disjoint(one, other)))) {
             memberships.forEach(networks -> networks.forEach(network -> notices.add(Notices.Reason.NETWORKS, network)));
         }
+        Set<String> waiting = new LinkedHashSet<>(services.keySet());
+        while (!waiting.isEmpty()) {
+            String next = waiting.stream()
+                    .filter(name -> Collections.disjoint(dependenciesOf(name).keySet(), waiting))
+                    .findFirst()
+                    .orElseGet(() -> breakCycle(waiting));
+            after.put(next, readyBefore(next, own));
+            waiting.remove(next);
+        }
+    }
+
+    private Map<String, Yaml> dependenciesOf(String service) {
+        return dependencies.getOrDefault(service, Map.of());
+    }
+
+    /** Reports a cycle, and returns one of its services. */
+    private String breakCycle(Set<String> waiting) {
+        List<String> path = new ArrayList<>();
+        String current = waiting.iterator().next();
+        while (!path.contains(current)) {
+            path.add(current);
+            current = dependenciesOf(current).keySet().stream()
+                    .filter(waiting::contains)
+                    .findFirst()
+                    .orElseThrow();
+        }
+        String cycle = String.join(" -> ", path.subList(path.indexOf(current), path.size())) + " -> " + current;
+        Objects.requireNonNull(dependenciesOf(path.get(path.size() - 1)).get(current))
+                .refuse("the cycle " + cycle, "an order in which the services can start", "remove one dependency");
+        return current;
+    }
+
+    /**
+     * A service that only needs another one to have started waits for what that one waits for, and starts right behind
+     * it. If the experiment says when the other one starts or is ready, the service waits for that.
+     */
+    private Map<String, Yaml> readyBefore(String service, Yaml.Mapping own) {
+        Map<String, Yaml> ready = new LinkedHashMap<>();
+        dependenciesOf(service).forEach((other, name) -> {
+            Map<String, Yaml> ofOther = after.get(other);
+            if (ofOther == null
+                    || awaited.getOrDefault(service, Set.of()).contains(other)
+                    || Stream.of("ready", "use", "after").anyMatch(Trees.mapAt(own, other)::has)) {
+                ready.putIfAbsent(other, name);
+            } else {
+                ofOther.forEach(ready::putIfAbsent);
+            }
+        });
+        return ready;
+    }
+
+    /** The services of the Compose files, each behind its dependencies. */
+    Set<String> inStartOrder() {
+        return after.keySet();
     }
 
     List<Yaml> after(String service) {
@@ -80,15 +148,18 @@ final class Relations {
         return Optional.ofNullable(mustComplete.get(service));
     }
 
-    private void readDependencies(String service, Yaml.Mapping dependencies) {
-        for (String other : dependencies.entries().keySet()) {
-            Yaml.Mapping keys = Trees.mapAt(dependencies, other);
+    private void readDependencies(String service, Yaml.Mapping dependsOn) {
+        for (String other : dependsOn.entries().keySet()) {
+            Yaml.Mapping keys = Trees.mapAt(dependsOn, other);
             support.check("depends_on", keys, service);
             boolean isRequired = Trees.booleanAt(keys, "required").orElse(true);
             if (isRequired || present.contains(other)) {
-                addDependency(service, Trees.text(dependencies.key(other), other));
+                addDependency(service, Trees.text(dependsOn.key(other), other));
             }
             Trees.get(keys, "condition").ifPresent(condition -> {
+                if (!Trees.is(condition, STARTED)) {
+                    awaited.computeIfAbsent(service, first -> new TreeSet<>()).add(other);
+                }
                 if (Trees.is(condition, HEALTHY)) {
                     mustBeHealthy.add(other);
                 } else if (Trees.is(condition, COMPLETED)) {
@@ -102,7 +173,9 @@ final class Relations {
 
     private void addDependency(String service, Yaml.Scalar other) {
         if (present.contains(other.text())) {
-            after.computeIfAbsent(service, first -> new LinkedHashMap<>()).putIfAbsent(other.text(), other);
+            dependencies
+                    .computeIfAbsent(service, first -> new LinkedHashMap<>())
+                    .putIfAbsent(other.text(), other);
         } else if (!leftOut.contains(other.text()) && ++unknownServices <= MAX_UNKNOWN_SERVICES) {
             other.refuse(
                     "the service " + other.text() + ", which does not exist or is in no active profile",
@@ -130,10 +203,6 @@ final class Relations {
             support.check("networks", attachment, service);
             Trees.valuesAt(attachment, "aliases").forEach(name -> addAlias(service, name));
         }
-        Trees.valuesAt(keys, "network_mode").stream()
-                .filter(mode -> !List.of("", "bridge", "default").contains(mode.text()))
-                .forEach(mode ->
-                        Support.refuse(mode.place(), "the network_mode " + mode.text(), service, "network_mode"));
     }
 
     private void addAlias(String service, Yaml.Scalar alias) {

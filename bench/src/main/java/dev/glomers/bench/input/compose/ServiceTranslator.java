@@ -3,6 +3,7 @@ package dev.glomers.bench.input.compose;
 import dev.glomers.bench.support.yaml.Yaml;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,11 +11,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Translates one service of a Compose file into our keys, and puts the keys of the experiment over them. */
-record ServiceTranslator(Sources sources, Support support, Notices notices, Relations relations, Mounts mounts) {
-    private static final String IMAGE = "image";
-    private static final String BUILD = "build";
+record ServiceTranslator(
+        Sources sources, Support support, Notices notices, Relations relations, ImageChoice images, Mounts mounts) {
+    private static final String IMAGE = ImageChoice.IMAGE;
     private static final String COMMAND = "command";
     private static final String ENV = "env";
     private static final String USE = "use";
@@ -22,39 +24,52 @@ record ServiceTranslator(Sources sources, Support support, Notices notices, Rela
 
     /** The Compose keys that mean nothing without the image. */
     private static final List<String> OF_IMAGE =
-            List.of("entrypoint", "working_dir", "user", VOLUMES, "tmpfs", "secrets", "configs");
+            List.of("entrypoint", "working_dir", "user", VOLUMES, "volumes_from", "tmpfs", "secrets", "configs");
 
     /**
      * Returns our keys. A Compose key that the experiment replaces is not read, and so causes no error.
      *
-     * @param written the Compose keys, without those that the experiment ignores
+     * @param service has no keys that the experiment ignores
      * @param own the service's keys in the experiment
      */
-    Yaml.Mapping translate(String name, Project.Service service, Yaml.Mapping written, Yaml.Mapping own) {
+    Yaml.Mapping translate(String name, Project.Service service, Yaml.Mapping own) {
+        Yaml.Mapping written = service.keys();
         support.check(Support.SERVICE, written, name);
-        boolean hasNoImage = own.get(IMAGE).filter(ComposeSystem::isNone).isPresent();
-        boolean runsOnMachine = hasNoImage || own.has(USE) && !own.has(IMAGE);
+        boolean runsOnMachine = runsOnMachine(own);
         Yaml.Mapping keys = runsOnMachine ? withoutImage(name, written, own) : written;
         Yaml.Mapping deploy = deploy(name, keys);
         Map<String, Supplier<Optional<Yaml>>> ours = new LinkedHashMap<>();
-        if (!runsOnMachine && !own.has(IMAGE) && !own.has(BUILD)) {
-            addImage(name, service, keys, ours);
-        }
         ours.put(
                 "entrypoint",
-                () -> Trees.get(keys, "entrypoint").map(CommandWords::of).map(ServiceTranslator::literal));
-        ours.put(COMMAND, () -> Trees.get(keys, COMMAND).map(CommandWords::of).map(ServiceTranslator::literal));
-        ours.put("cwd", () -> nonEmpty(keys, "working_dir"));
-        ours.put("user", () -> nonEmpty(keys, "user"));
+                () -> Trees.get(keys, "entrypoint").map(CommandWords::of).map(Trees::literal));
+        ours.put(COMMAND, () -> Trees.get(keys, COMMAND).map(CommandWords::of).map(Trees::literal));
+        ours.put("cwd", () -> Trees.nonEmpty(keys, "working_dir").map(Trees::literal));
+        ours.put("user", () -> Trees.nonEmpty(keys, "user").map(ServiceTranslator::user));
         ours.put("count", () -> replicas(keys));
         ours.put("restart", () -> restart(name, keys, deploy));
-        ours.put("after", () -> list(keys, relations.after(name)));
+        ours.put("after", () -> Optional.of(new Yaml.Sequence(keys.place(), relations.after(name))));
         ours.put("aliases", () -> list(keys, relations.aliases(name)));
-        ours.put(VOLUMES, () -> list(keys, mounts.of(name, keys)).map(ServiceTranslator::literal));
+        ours.put("stop-signal", () -> Trees.nonEmpty(keys, "stop_signal"));
+        ours.put(
+                "stop-grace-period",
+                () -> GoDuration.at(keys, "stop_grace_period")
+                        .map(time -> Trees.text(keys.key("stop_grace_period"), withUnit(time))));
+        if (!runsOnMachine) {
+            ours.put(
+                    "init-process",
+                    () -> Trees.booleanAt(keys, "init")
+                            .map(isOn -> new Yaml.Scalar(keys.key("init"), isOn.toString(), Yaml.Kind.BOOLEAN)));
+            ours.put(VOLUMES, () -> list(keys, mounts.volumes(name)).map(Trees::literal));
+        }
         if (!own.has(USE)) {
             ours.put("ready", () -> ready(name, keys));
+            ours.put(
+                    "may-exit",
+                    () -> mayBeJob(name, keys, own)
+                            ? Optional.of(new Yaml.Scalar(keys.place(), "true", Yaml.Kind.BOOLEAN))
+                            : Optional.empty());
         }
-        Yaml.Mapping result = hasNoImage ? own.without(IMAGE) : own;
+        Yaml.Mapping result = withImage(images, name, service, own);
         for (Map.Entry<String, Supplier<Optional<Yaml>>> key : ours.entrySet()) {
             Optional<Yaml> value =
                     own.has(key.getKey()) ? Optional.empty() : key.getValue().get();
@@ -62,14 +77,52 @@ record ServiceTranslator(Sources sources, Support support, Notices notices, Rela
                 result = Trees.with(result, key.getKey(), value.get());
             }
         }
-        if (!own.has(VOLUMES)
-                && result.get("count").filter(count -> !Trees.is(count, "1")).isPresent()) {
-            Mounts.checkReplicas(name, keys);
+        result = withEntries(result, ENV, environment(name, service, keys));
+        result = withEntries(result, "files", (Yaml.Mapping) Trees.literal(mounts.texts(name, keys)));
+        return new Yaml.Mapping(written.place(), result.entries());
+    }
+
+    /** Compose does not mind an exit with 0. It is only a crash if the files show that the service is a server. */
+    private boolean mayBeJob(String name, Yaml.Mapping keys, Yaml.Mapping own) {
+        return !own.has("ready")
+                && !relations.mustBeHealthy(name)
+                && relations.mustComplete(name).isEmpty()
+                && Stream.of("ports", "expose")
+                        .allMatch(key -> Trees.itemsAt(keys, key).isEmpty())
+                && HealthCheck.ready(Trees.mapAt(keys, "healthcheck"))
+                        .filter(ready -> !ComposeSystem.isNone(ready))
+                        .isEmpty()
+                && Trees.textAt(keys, "restart")
+                        .filter(List.of("always", "unless-stopped")::contains)
+                        .isEmpty();
+    }
+
+    private static boolean runsOnMachine(Yaml.Mapping own) {
+        return own.get(IMAGE).map(ComposeSystem::isNone).orElse(own.has(USE));
+    }
+
+    /** Returns the experiment's keys of a service, with those of the Compose file that say which image it runs in. */
+    static Yaml.Mapping withImage(ImageChoice images, String name, Project.Service service, Yaml.Mapping own) {
+        if (runsOnMachine(own)) {
+            return own.without(IMAGE);
         }
-        Yaml.Mapping environment = Trees.mapAt(own, ENV).over(environment(name, service, keys));
-        return new Yaml.Mapping(
-                written.place(),
-                (environment.entries().isEmpty() ? result : Trees.with(result, ENV, environment)).entries());
+        return own.has(IMAGE) || own.has(ImageChoice.BUILD) ? own : own.over(images.of(name, service));
+    }
+
+    /** Adds the entries that the experiment's map below this key lacks. */
+    private static Yaml.Mapping withEntries(Yaml.Mapping own, String key, Yaml.Mapping entries) {
+        Yaml.Mapping all = Trees.mapAt(own, key).over(entries);
+        return all.entries().isEmpty() ? own : Trees.with(own, key, all);
+    }
+
+    /** Docker takes an empty part of {@code ${UID}:${GID}} for root, or for the user's own group. */
+    private static Yaml user(Yaml written) {
+        return Trees.withTexts(
+                written, user -> user.text().replaceFirst("^:", "0:").replaceFirst(":$", ""));
+    }
+
+    private static String withUnit(Duration time) {
+        return time.toMillisPart() == 0 ? time.toSeconds() + " s" : time.toMillis() + " ms";
     }
 
     static Optional<Yaml> replicas(Yaml.Mapping keys) {
@@ -80,35 +133,6 @@ record ServiceTranslator(Sources sources, Support support, Notices notices, Rela
         Predicate<String> isDropped = key -> OF_IMAGE.contains(key) || key.equals(COMMAND) && own.has(USE);
         keys.only(isDropped).entries().keySet().forEach(key -> notices.add(Notices.Reason.REPLACED, name + "." + key));
         return keys.only(isDropped.negate());
-    }
-
-    private void addImage(
-            String name, Project.Service service, Yaml.Mapping keys, Map<String, Supplier<Optional<Yaml>>> ours) {
-        if (Trees.get(keys, BUILD).isPresent()) {
-            // Beside build, image is only the name of the result.
-            ours.put(BUILD, () -> Optional.of(build(name, service, Trees.mapAt(keys, BUILD))));
-        } else if (Trees.get(keys, IMAGE).isPresent()) {
-            ours.put(IMAGE, () -> keys.get(IMAGE));
-        } else {
-            keys.place().refuseWhole("neither image nor build", "one of them", "");
-        }
-    }
-
-    private Yaml build(String name, Project.Service service, Yaml.Mapping build) {
-        support.check(BUILD, build, name);
-        Yaml context = Trees.get(build, "context")
-                .orElse(Trees.text(build.place(), service.directory().toString()));
-        if (LongForms.isRemote(context)) {
-            context.refuse(
-                    "a remote build context, which is not supported",
-                    "",
-                    "build the image, and name it below services in the experiment");
-        }
-        Yaml.Mapping result = Trees.map("context", context)
-                .over(build.only(key -> List.of("dockerfile", "target").contains(key)
-                        && nonEmpty(build, key).isPresent()));
-        Yaml.Mapping arguments = resolved(Trees.mapAt(build, "args"), service.variables());
-        return arguments.entries().isEmpty() ? result : Trees.with(result, "args", literal(arguments));
     }
 
     private Yaml.Mapping deploy(String name, Yaml.Mapping keys) {
@@ -123,7 +147,7 @@ record ServiceTranslator(Sources sources, Support support, Notices notices, Rela
 
     private Optional<Yaml> restart(String name, Yaml.Mapping keys, Yaml.Mapping deploy) {
         return Trees.get(Trees.mapAt(deploy, "restart_policy"), "condition")
-                .or(() -> nonEmpty(keys, "restart"))
+                .or(() -> Trees.nonEmpty(keys, "restart"))
                 .flatMap(value -> value.asParsed("no, always, on-failure or unless-stopped", text -> policy(name, text))
                         .map(policy -> Trees.text(value.place(), policy)));
     }
@@ -149,7 +173,7 @@ record ServiceTranslator(Sources sources, Support support, Notices notices, Rela
         }
         Yaml.Mapping check = Trees.mapAt(keys, "healthcheck");
         support.check("healthcheck", check, name);
-        Optional<Yaml> ready = HealthCheck.ready(check).map(ServiceTranslator::literal);
+        Optional<Yaml> ready = HealthCheck.ready(check).map(Trees::literal);
         if (ready.isEmpty() && (!check.entries().isEmpty() || relations.mustBeHealthy(name))) {
             notices.add(Notices.Reason.NO_HEALTH_CHECK, name);
         }
@@ -171,7 +195,7 @@ record ServiceTranslator(Sources sources, Support support, Notices notices, Rela
         Map<String, Yaml.Entry> entries = new LinkedHashMap<>();
         fromFiles.forEach((variable, value) -> entries.put(variable, new Yaml.Entry(value.place(), value)));
         Yaml.Mapping all = Trees.mapAt(keys, "environment").over(new Yaml.Mapping(keys.place(), entries));
-        return (Yaml.Mapping) literal(resolved(all, service.variables()));
+        return (Yaml.Mapping) Trees.literal(service.variables().resolved(all));
     }
 
     private Map<String, Yaml.Scalar> readEnvFile(Yaml.Mapping file, Variables variables) {
@@ -185,31 +209,6 @@ record ServiceTranslator(Sources sources, Support support, Notices notices, Rela
                                 .map(text ->
                                         EnvFile.parse(text, sources.problemsOf(path), variables, format.isPresent()))))
                 .orElse(Map.of());
-    }
-
-    /** A name without a value takes that of the project's variable, or is removed if there is none. */
-    private static Yaml.Mapping resolved(Yaml.Mapping assignments, Variables variables) {
-        Map<String, Yaml.Entry> entries = new LinkedHashMap<>();
-        assignments.entries().forEach((name, entry) -> {
-            if (Trees.isNull(entry.value())) {
-                variables
-                        .get(name, entry.key())
-                        .ifPresent(value ->
-                                entries.put(name, new Yaml.Entry(entry.key(), Trees.text(entry.key(), value))));
-            } else {
-                entries.put(name, entry);
-            }
-        });
-        return new Yaml.Mapping(assignments.place(), entries);
-    }
-
-    /** Keeps a text such as {@code $NODE} from being taken for one of our variables. */
-    private static Yaml literal(Yaml tree) {
-        return Trees.withTexts(tree, scalar -> scalar.text().replace("$", "$$"));
-    }
-
-    private static Optional<Yaml> nonEmpty(Yaml.Mapping keys, String key) {
-        return Trees.get(keys, key).filter(value -> !Trees.is(value, ""));
     }
 
     private static Optional<Yaml> list(Yaml.Mapping keys, List<Yaml> items) {

@@ -53,7 +53,8 @@ final class Sources {
         return text(file, name).flatMap(text -> {
             records.put(directory.relativize(file).toString(), text);
             if (text.lines().allMatch(line -> line.isBlank() || line.strip().startsWith("#"))) {
-                return name.refuse("the empty file " + file, expected, "");
+                // An override file often has nothing but comments.
+                return Optional.of(Trees.emptyMap(name.place()));
             }
             return new YamlReader(problemsOf(file), new ComposeDialect())
                     .read(text)

@@ -3,8 +3,10 @@ package dev.glomers.bench.input.compose;
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.checkers.advice.WordTable;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -13,10 +15,12 @@ import java.util.stream.Stream;
 final class Support {
     static final String SERVICE = "service";
 
+    private static final String NOT_SUPPORTED = ", which is not supported";
     private static final Map<String, String> TABLE = WordTable.read(Support.class, "support.txt");
 
     private final Notices notices;
     private final List<Yaml.Scalar> ignored;
+    private final Set<Unsupported> unsupported = new LinkedHashSet<>();
     private final Set<String> used = new TreeSet<>();
 
     /** @param ignored the keys that the experiment does without, each with or without a service before it */
@@ -60,7 +64,7 @@ final class Support {
      */
     void check(String part, Yaml.Mapping map, String service) {
         String prefix = part.equals(SERVICE) || part.equals("file") ? "" : part.replaceFirst("^file\\.", "") + ".";
-        List<String> known = Stream.of("read", "no-effect", "refused")
+        List<String> known = Stream.of("read", "no-effect", "refused", "essential")
                 .flatMap(treatment -> keys(part, treatment).stream())
                 .toList();
         map.entries().forEach((key, entry) -> {
@@ -76,22 +80,55 @@ final class Support {
             } else if (keys(part, "no-effect").contains(key)) {
                 notices.add(Notices.Reason.NO_EFFECT, prefix + key);
             } else if (!isOff(entry.value())) {
-                refuse(entry.key(), "the key " + prefix + key, service, prefix + key);
+                checkValue(service, prefix + key, entry, keys(part, "essential").contains(key));
             }
         });
     }
 
     private static boolean isOff(Yaml value) {
-        return Trees.is(value, "false") || Trees.items(value).isEmpty();
+        return Trees.is(value, "false")
+                || Trees.is(value, "")
+                || Trees.items(value).isEmpty();
     }
 
-    /** Reports what is not supported, with the entry of {@code ignore} that removes it. */
-    static void refuse(Yaml.Place place, String found, String service, String key) {
-        String fix = service.isEmpty()
-                ? "to test without it, add " + key + " to compose.ignore in the experiment"
-                : "add " + service + "." + key + " to compose.ignore in the experiment, or leave the service out with "
-                        + service + ": none below services";
-        place.refuseWhole(found + ", which is not supported", "", fix);
+    /** Reports a key that is not supported, with the entry of {@code ignore} that removes it, unless its value is harmless. */
+    private void checkValue(String service, String key, Yaml.Entry entry, boolean isEssential) {
+        List<String> harmless = keys(key, "harmless");
+        Optional<Yaml> harmful = Trees.items(entry.value()).stream()
+                .filter(item ->
+                        !(item instanceof Yaml.Scalar value && harmless.stream().anyMatch(value.text()::matches)))
+                .findFirst();
+        if (harmful.isEmpty()) {
+            notices.add(Notices.Reason.NO_EFFECT, key);
+            return;
+        }
+        String found = "the key " + key
+                + (harmless.isEmpty() ? "" : " with " + harmful.get().describe());
+        if (service.isEmpty()) {
+            entry.key()
+                    .refuseWhole(
+                            found + NOT_SUPPORTED,
+                            "",
+                            "to test without it, add " + key + " to compose.ignore in the experiment");
+        } else {
+            refuse(
+                    entry.key(),
+                    new Unsupported(service, found, isEssential ? Optional.empty() : Optional.of(key)),
+                    "add " + service + "." + key + " to compose.ignore in the experiment");
+        }
+    }
+
+    /** @param remedy how the service can stay in the test */
+    void refuse(Yaml.Place place, Unsupported what, String remedy) {
+        unsupported.add(what);
+        place.refuseWhole(
+                what.found() + NOT_SUPPORTED,
+                "",
+                remedy + ", or leave the service out with " + what.service() + ": none below services");
+    }
+
+    List<Unsupported> unsupported() {
+        return List.copyOf(unsupported);
     }
 
     /** Warns of the entries of {@code ignore} that have matched nothing. */

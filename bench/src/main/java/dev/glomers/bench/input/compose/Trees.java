@@ -71,6 +71,15 @@ final class Trees {
         return map.get(key).filter(value -> !isNull(value));
     }
 
+    static Optional<Yaml> nonEmpty(Yaml.Mapping map, String key) {
+        return get(map, key).filter(value -> !is(value, ""));
+    }
+
+    /** Keeps a text such as {@code $NODE} from being taken for one of our variables. */
+    static Yaml literal(Yaml tree) {
+        return withTexts(tree, scalar -> scalar.text().replace("$", "$$"));
+    }
+
     /** The map below a key, which is empty if the key is missing or wrong. */
     static Yaml.Mapping mapAt(Yaml.Mapping map, String key) {
         return get(map, key).flatMap(value -> value.asMap("a map")).orElse(emptyMap(map.place()));

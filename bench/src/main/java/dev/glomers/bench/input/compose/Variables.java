@@ -1,6 +1,7 @@
 package dev.glomers.bench.input.compose;
 
 import dev.glomers.bench.support.yaml.Yaml;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,6 +18,9 @@ import java.util.stream.Stream;
  * @param layers the values; the first map that has a name decides
  */
 record Variables(List<Map<String, String>> layers, Map<String, String> shell, Notices notices, Expansion expansion) {
+    static final String HOW_TO_SET =
+            "set it in .env, or in the experiment below compose.variables; a test does not read your shell";
+
     private static final Pattern NAME = Pattern.compile("[A-Za-z_]\\w*");
     private static final Pattern BRACED = Pattern.compile("([A-Za-z_]\\w*)(?:(:?)([-+?])(.*))?", Pattern.DOTALL);
     private static final int MAX_DEPTH = 20;
@@ -38,6 +42,21 @@ record Variables(List<Map<String, String>> layers, Map<String, String> shell, No
             notices.add(Notices.Reason.SHELL, name);
         }
         return Optional.ofNullable(value);
+    }
+
+    /** In a map from names to values, a name without a value takes that of its variable, or is removed if there is none. */
+    Yaml.Mapping resolved(Yaml.Mapping assignments) {
+        Map<String, Yaml.Entry> entries = new LinkedHashMap<>();
+        assignments.entries().forEach((name, entry) -> {
+            if (Trees.isNull(entry.value())) {
+                get(name, entry.key())
+                        .ifPresent(value ->
+                                entries.put(name, new Yaml.Entry(entry.key(), Trees.text(entry.key(), value))));
+            } else {
+                entries.put(name, entry);
+            }
+        });
+        return new Yaml.Mapping(assignments.place(), entries);
     }
 
     Yaml interpolate(Yaml tree) {
@@ -129,7 +148,7 @@ record Variables(List<Map<String, String>> layers, Map<String, String> shell, No
             place.refuse(
                     "no value for the required variable " + name + (message.isEmpty() ? "" : " (" + message + ")"),
                     "",
-                    "set it in .env, or in the experiment below compose.variables; a test does not read your shell");
+                    HOW_TO_SET);
             return "";
         }
         return value.orElseGet(operand);

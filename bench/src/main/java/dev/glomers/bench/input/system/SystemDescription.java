@@ -40,29 +40,20 @@ public record SystemDescription(
                 .map(compose -> {
                     Problems problems = compose.place().problems();
                     int before = problems.inOrder().size();
-                    ComposeSystem system = ComposeSystem.read(compose, services, directory, System.getenv());
+                    ComposeSystem system = ComposeSystem.read(
+                            compose,
+                            services,
+                            directory,
+                            System.getenv(),
+                            keys -> ImageKeys.declaredVolumes(keys, directory));
                     return new SystemDescription(
                             directory,
-                            startingTogether(system),
+                            system.services(),
                             system.ports(),
                             system.sources(),
                             problems.inOrder().size() == before);
                 })
                 .or(() -> services.map(map -> new SystemDescription(directory, map, List.of(), Map.of(), true)));
-    }
-
-    /** In Compose, a service without dependencies does not wait for those above it. */
-    private static Yaml startingTogether(ComposeSystem system) {
-        Map<String, Yaml.Entry> services = new LinkedHashMap<>(system.services().entries());
-        services.replaceAll((name, entry) -> {
-            if (system.added().contains(name) || !(entry.value() instanceof Yaml.Mapping keys) || keys.has("after")) {
-                return entry;
-            }
-            Map<String, Yaml.Entry> all = new LinkedHashMap<>(keys.entries());
-            all.put("after", new Yaml.Entry(keys.place(), new Yaml.Sequence(keys.place(), List.of())));
-            return new Yaml.Entry(entry.key(), new Yaml.Mapping(keys.place(), all));
-        });
-        return new Yaml.Mapping(system.services().place(), services);
     }
 
     public List<String> names() {

@@ -41,11 +41,18 @@ final class ComposeSystemTest {
         Yaml.Mapping root =
                 (Yaml.Mapping) new YamlReader(problems).read(experiment).orElseThrow();
         return ComposeSystem.read(
-                root.get("compose").orElseThrow(), root.get("services"), directory, Map.of("EXPORTED", "by the shell"));
+                root.get("compose").orElseThrow(),
+                root.get("services"),
+                directory,
+                Map.of("EXPORTED", "by the shell"),
+                keys -> List.of("/of/image"));
     }
 
     private String translate(String experiment, String compose) throws IOException {
-        String services = shown(read(experiment, compose).services()).replace(directory.toString(), "DIR");
+        // Most services here have neither dependencies nor signs of a server.
+        String services = shown(read(experiment, compose).services())
+                .replace(directory.toString(), "DIR")
+                .replaceAll("after=\\[], |, may-exit=true", "");
         assertEquals(List.of(), problems.inOrder());
         return services;
     }
@@ -106,7 +113,7 @@ final class ComposeSystemTest {
                   b: {environment: !override [Y=2]}
                 """);
         assertEquals(
-                "{a={build={context=DIR/base}, command=[sh, -c, a b, ], env={A=2, B=3}, volumes=[DIR/base:/data:ro]}, b={env={Y=2}, image=x}}",
+                "{a={build={context=DIR/base}, command=[sh, -c, a b, ], env={A=2, B=3}, volumes=[DIR/base:/data:shared,ro]}, b={env={Y=2}, image=x}}",
                 translate("compose: [compose.yaml, second.yaml]", """
                         services:
                           a: {extends: {file: base/common.yaml, service: base}, environment: {A: 2}, volumes: [/data]}
@@ -143,6 +150,107 @@ final class ComposeSystemTest {
     }
 
     @Test
+    void aServiceThatOnlyNeedsAnotherOneStartedDoesNotWaitForItsHealth() throws IOException {
+        String compose = """
+                services:
+                  init: {image: x, depends_on: [db]}
+                  db: {image: x, healthcheck: {test: has-been-initialized}, depends_on: {disk: {condition: service_healthy}}}
+                  disk: {image: x}
+                """;
+        Yaml.Mapping services = read("compose: compose.yaml", compose).services();
+
+        assertEquals(
+                List.of("disk", "db", "init"), List.copyOf(services.entries().keySet()));
+        assertEquals("{after=[], image=x}", shown(services.get("disk").orElseThrow()));
+        assertEquals(
+                "{after=[disk], image=x, may-exit=true}",
+                shown(services.get("init").orElseThrow()));
+        assertTrue(translate("compose: compose.yaml\nservices: {db: {ready: 5432}}", compose)
+                .contains("init={after=[db]"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            healthcheck: {disable: true, test: a}            | ready=none
+            healthcheck: {test: [NONE]}                      | ready=none
+            stop_signal: SIGQUIT, stop_grace_period: 1m30s   | stop-grace-period=90 s, stop-signal=SIGQUIT
+            init: true, stop_grace_period: 1.5s              | init-process=true, stop-grace-period=1500 ms
+            pull_policy: always, build: .                    | pull=always
+            user: ':', cap_add: [IPC_LOCK], dns: 10.0.0.1    | user=0
+            extra_hosts: ['host.docker.internal:host-gateway'], user: '7:' | user=7
+            """)
+    void aKeyBecomesOurs(String keys, String expected) throws IOException {
+        assertEquals("{a={image=x, " + expected + "}}", translate("services: {a: {image: x, " + keys + "}}"));
+    }
+
+    @Test
+    void anImageThatAnotherServiceBuildsIsNeverPulled() throws IOException {
+        write("Dockerfile", "");
+        assertEquals(
+                "{app={build={context=DIR}}, cron={build={context=DIR}}, job={build={context=DIR, target=job}}, "
+                        + "released={image=y}, worker={build={context=DIR, target=job}}}",
+                translate("""
+                        name: shop
+                        services:
+                          cron: {image: "x:latest"}
+                          app: {image: x, build: .}
+                          job: {build: {target: job}}
+                          worker: {image: shop-job}
+                          released: {image: y, build: ./not-checked-out}
+                        """));
+    }
+
+    @Test
+    void aFileChangesTheServicesThatItOrAnEarlierOneIncludes() throws IOException {
+        write("db/vars", "MODE=base");
+        write(
+                "db/compose.yaml",
+                "services: {db: {image: x, user: u, environment: [MODE, A=$MODE], volumes: ['.:/a']}}");
+        write("override.yaml", "services: {db: {environment: {A: later}, user: !reset null}}");
+        write("comments.yaml", "# Nothing yet.");
+        assertEquals(
+                "{db={cwd=/own, env={A=later, MODE=base}, image=x, volumes=[DIR:/a:shared]}}",
+                translate("compose: [compose.yaml, override.yaml, comments.yaml]", """
+                        include: [{path: db/compose.yaml, env_file: db/vars, project_directory: .}]
+                        services: {db: {working_dir: /own}}
+                        """));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            volumes: ['data:/a', 'data:/b:ro,nocopy']        | volumes=[data:/a:shared, data:/b:shared,nocopy,ro]
+            volumes: ['same:/a', 'outside:/b', /c]           | volumes=[data:/a:shared, outside:/b:shared, /c]
+            volumes: ['bound:/a', './new:/b:z']              | volumes=[DIR/x:/a:shared, DIR/new:/b:shared]
+            volumes: ['/dev/shm:/dev/shm', /a]               | volumes=[/a]
+            volumes: [{type: volume, source: data, target: /a, volume: {subpath: s}}] | volumes=[data:/a:shared,subpath=s]
+            secrets: [file, variable]                        | files={/run/secrets/variable=a$$b}, image=x, volumes=[DIR/.env:/run/secrets/file:ro]
+            configs: [{source: text, target: /etc/a}]        | files={/etc/a=$$NODE}
+            """)
+    void mountsBecomeVolumesAndFiles(String keys, String expected) throws IOException {
+        write(".env", "KEY='a$b'");
+        String services = translate("""
+                volumes:
+                  data:
+                  same: {name: data}
+                  outside: {external: true}
+                  bound: {driver_opts: {type: none, o: bind, device: ./x}}
+                secrets: {file: {file: .env}, variable: {environment: KEY}}
+                configs: {text: {content: $$NODE}}
+                services: {a: {image: x, %s}}
+                """.formatted(keys));
+        assertTrue(services.contains(expected), services);
+    }
+
+    @Test
+    void volumesFromSharesAlsoTheAnonymousVolumesAndThoseOfTheImage() throws IOException {
+        assertEquals(
+                "{app={image=x, volumes=[of-app.at-a:/a:shared, of-app.at-of-image:/of/image:shared]}, "
+                        + "web={image=x, volumes=[/a, of-app.at-of-image:/of/image:shared,ro]}}",
+                translate(
+                        "services: {web: {image: x, volumes_from: ['app:ro'], volumes: [/a]}, app: {image: x, volumes: [/a]}}"));
+    }
+
+    @Test
     void aReadyMadeServiceReplacesAllThatBelongsToTheImage() throws IOException {
         assertEquals(
                 "{db={env={A=1}, use=redis}}",
@@ -154,10 +262,14 @@ final class ComposeSystemTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             privileged: true                                | the key privileged, which is not supported
-            network_mode: host                              | the network_mode host
+            network_mode: host                              | network_mode with "host"
+            cap_add: [CHOWN, NET_ADMIN]                     | cap_add with "NET_ADMIN"
+            extra_hosts: {api: 10.0.0.1}                    | add b.extra_hosts to compose.ignore
+            volumes_from: ["container:x"]                   | a container outside the project
+            depends_on: [b]                                 | the cycle b -> b
+            pull_policy: sometimes                          | always, never, missing
             networks: {n: {ipv4_address: 10.0.0.1}}         | networks.ipv4_address
             volumes: ["/var/run/docker.sock:/s"]            | the host's /var/run/docker.sock
-            volumes: ["data:/b"]                            | which a also mounts
             volumes: ["other:/b"]                           | other, which is not defined
             enviroment: []                                  | did you mean environment
             user: ${U:?who}                                 | required variable U (who)
