@@ -42,7 +42,8 @@ final class EnvironmentPageTest {
 
     private static final Set<String> NO_VARIABLES = Set.of(
             // Glomers reads these from the .env file of a Compose project, and not from its environment.
-            "COMPOSE_FILE", "COMPOSE_PROFILES",
+            "COMPOSE_FILE",
+            "COMPOSE_PROFILES",
             "COMPOSE_PROJECT_NAME",
             // An example in the Javadoc gives this to an application.
             "SPRING_DATASOURCE_URL",

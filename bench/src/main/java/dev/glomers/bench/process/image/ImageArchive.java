@@ -95,7 +95,7 @@ final class ImageArchive implements AutoCloseable {
             } catch (MalformedInputException e) {
                 throw new ImageException(
                         "that layer " + (i + 1) + " of " + name + " cannot be decompressed: " + e.getMessage(),
-                        "load the archive into Docker and name the image, or " + SAVE_AGAIN);
+                        "compress it with gzip, or with a zstd window of at most 8 MiB");
             } catch (IOException | IllegalArgumentException e) {
                 throw new ImageException(
                         "that layer " + (i + 1) + " of " + name + " cannot be unpacked: " + e.getMessage(),
@@ -114,7 +114,7 @@ final class ImageArchive implements AutoCloseable {
         bytes.reset();
         return switch (magic) {
             case GZIP_MAGIC -> new GZIPInputStream(bytes, 1 << 16);
-            case ZSTD_MAGIC -> new ZstdInputStream(bytes);
+            case ZSTD_MAGIC -> new ZstdInputStream(new ZstdDataFrames(bytes));
             default -> bytes;
         };
     }

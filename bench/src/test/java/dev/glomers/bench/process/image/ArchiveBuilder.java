@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.zip.GZIPOutputStream;
 import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -71,6 +72,10 @@ public final class ArchiveBuilder {
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();
         try (OutputStream output = usesZstd ? new ZstdOutputStream(compressed) : new GZIPOutputStream(compressed)) {
             output.write(layer);
+        }
+        if (usesZstd) {
+            // Podman appends skippable frames, such as this one with two bytes.
+            compressed.write(HexFormat.of().parseHex("502a4d18020000000102"));
         }
         ArchiveBuilder archive = new ArchiveBuilder();
         String image =
