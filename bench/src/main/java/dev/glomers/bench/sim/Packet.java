@@ -171,6 +171,6 @@ public final class Packet {
 
     /** Whether an id belongs to a client. As in Maelstrom, these are {@code c} and a number, unlike {@code cache}. */
     public static boolean isClient(String id) {
-        return id.startsWith("c") && (id.length() == 1 || Character.isDigit(id.charAt(1)));
+        return id.startsWith("c") && id.length() > 1 && Character.isDigit(id.charAt(1));
     }
 }

@@ -115,6 +115,17 @@ final class SideEffectsIT {
     }
 
     @Test
+    void noPullKeepsARunFromPullingAMissingImage() throws Exception {
+        Files.writeString(logs.resolve("docker"), "#!/bin/sh\necho \"$1\" >>\"${0%/*}/docker.log\"\n");
+        write("project/test.yaml", "question: Is it pulled?\nservices: {db: {image: db}}\nworkload: {client: db}\n");
+
+        String said = start("run", "test.yaml", "--no-pull").expect(2);
+
+        assertTrue(said.contains("--no-pull forbids"), said);
+        assertEquals(List.of("image", "version"), dockerCommands(), said);
+    }
+
+    @Test
     void aDryRunLeavesAZipOfNodesPackedAndBuildsNoNode() throws Exception {
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(machine.resolve("project/class.zip")))) {
             for (String student : List.of("ada", "bo")) {

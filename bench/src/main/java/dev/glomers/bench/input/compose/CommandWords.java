@@ -37,6 +37,12 @@ final class CommandWords {
             } else if (c == '\'' || c == '"') {
                 quote = c;
                 word();
+            } else if (c == '`' || text.startsWith("$(", i - 1)) {
+                // Nothing is substituted, but the whole substitution stays in one word.
+                int end = text.indexOf(c == '`' ? '`' : ')', i);
+                end = end < 0 ? i : end + 1;
+                word().append(text, i - 1, end);
+                i = end;
             } else if (Character.isWhitespace(c)) {
                 endWord();
             } else if (OPERATORS.indexOf(c) >= 0) {

@@ -14,8 +14,7 @@ final class ComposeDialect implements YamlReader.Dialect {
     private static final Pattern INTEGER = Pattern.compile(
             "([-+]?)(?:0[xX](\\p{XDigit}{1,15})|0[oO]?([0-7]{1,20})|0[bB]([01]{1,60})|([1-9]\\d{0,17}|0))");
     private static final List<Integer> RADIXES = List.of(16, 8, 2, 10);
-    private static final Pattern DECIMAL =
-            Pattern.compile("[-+]?(\\d{1,6}\\.\\d{0,9}|\\.\\d{1,9}|\\d(\\.\\d{1,5})?[eE]\\+?[0-5])");
+    private static final Pattern DECIMAL = Pattern.compile("[-+]?(\\d{1,15}(\\.\\d{0,15})?|\\.\\d{1,15})([eE][-+]?\\d{1,2})?");
 
     @Override
     public List<String> tags() {
@@ -43,8 +42,15 @@ final class ComposeDialect implements YamlReader.Dialect {
                 return Optional.of(Long.toString(Long.parseLong(integer.group(1) + digits, RADIXES.get(i))));
             }
         }
-        return DECIMAL.matcher(text).matches()
-                ? Optional.of(new BigDecimal(text).stripTrailingZeros().toPlainString())
-                : Optional.empty();
+        return DECIMAL.matcher(text).matches() ? Optional.of(asInGo(new BigDecimal(text))) : Optional.empty();
+    }
+
+    /** Go prints a small or large floating-point number with an exponent. */
+    private static String asInGo(BigDecimal written) {
+        BigDecimal number = BigDecimal.valueOf(written.doubleValue()).stripTrailingZeros();
+        int exponent = number.precision() - number.scale() - 1;
+        return exponent >= -4 && exponent < 6
+                ? number.toPlainString()
+                : number.movePointLeft(exponent).stripTrailingZeros().toPlainString() + String.format(Locale.ROOT, "e%+03d", exponent);
     }
 }

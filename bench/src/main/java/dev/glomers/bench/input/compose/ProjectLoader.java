@@ -55,6 +55,7 @@ record ProjectLoader(Sources sources, Support support, Expansion expansion) {
                 .toList();
         Map<String, Project.Service> includedServices = new LinkedHashMap<>();
         Yaml.Mapping merged = Trees.emptyMap(first.place());
+        written.stream().skip(files.size()).forEach(document -> expansion.addFile(document.place()));
         for (Yaml.Mapping file : written) {
             Yaml.Mapping root = (Yaml.Mapping) variables.interpolate(file.only(key -> !Support.isExtension(key)));
             support.check("file", root);
@@ -171,7 +172,9 @@ record ProjectLoader(Sources sources, Support support, Expansion expansion) {
                 Named.all(Trees.itemsAt(keys, "file"), directory).stream().findFirst();
         Optional<Yaml.Mapping> candidates = file.isEmpty()
                 ? Optional.of(siblings)
-                : sources.composeFile(file.get().file(), file.get().name())
+                : sources.composeFile(file.get().file(), file.get().name()).stream()
+                        .findFirst()
+                        .or(() -> reference.refuse("no service in " + file.get().file(), "a Compose file", ""))
                         .map(root -> (Yaml.Mapping) variables.interpolate(Trees.mapAt(root, SERVICES)));
         Optional<String> name = keys.required("service", "the name of a service", "")
                 .flatMap(value -> value.asText("the name of a service"));

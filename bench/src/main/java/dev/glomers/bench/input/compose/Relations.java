@@ -206,7 +206,10 @@ final class Relations {
     }
 
     private void addAlias(String service, Yaml.Scalar alias) {
-        if (!alias.text().equals(service) && !alias.text().isEmpty()) {
+        // Docker takes an alias such as *.example.com, but no program can resolve it.
+        if (!alias.text().equals(service)
+                && !alias.text().isEmpty()
+                && !alias.text().contains("*")) {
             aliases.computeIfAbsent(service, first -> new LinkedHashMap<>()).putIfAbsent(alias.text(), alias);
         }
     }

@@ -14,6 +14,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -22,7 +23,7 @@ import java.util.TreeMap;
 final class Sources {
     private final Map<String, String> records = new LinkedHashMap<>();
     private final Map<Path, Optional<String>> texts = new TreeMap<>();
-    private final Map<Path, Optional<Yaml.Mapping>> composeFiles = new TreeMap<>();
+    private final Map<Path, List<Yaml.Mapping>> composeFiles = new TreeMap<>();
     private final Expansion expansion;
     private final Problems problems;
     private final Path directory;
@@ -43,23 +44,22 @@ final class Sources {
         return problems.ofSibling(directory.relativize(file));
     }
 
-    /** @param name the value that names the file, and gets the error if it cannot be read */
-    Optional<Yaml.Mapping> composeFile(Path file, Yaml name) {
+    /**
+     * Returns the documents of a file, which Compose merges like several files. An override file often has none.
+     *
+     * @param name the value that names the file, and gets the error if it cannot be read
+     */
+    List<Yaml.Mapping> composeFile(Path file, Yaml name) {
         return composeFiles.computeIfAbsent(file, first -> parsed(file, name));
     }
 
-    private Optional<Yaml.Mapping> parsed(Path file, Yaml name) {
-        String expected = "a Compose file, which is a map with the key services";
-        return text(file, name).flatMap(text -> {
-            records.put(directory.relativize(file).toString(), text);
-            if (text.lines().allMatch(line -> line.isBlank() || line.strip().startsWith("#"))) {
-                // An override file often has nothing but comments.
-                return Optional.of(Trees.emptyMap(name.place()));
-            }
-            return new YamlReader(problemsOf(file), new ComposeDialect())
-                    .read(text)
-                    .flatMap(root -> root.asMap(expected));
-        });
+    private List<Yaml.Mapping> parsed(Path file, Yaml name) {
+        Optional<String> text = text(file, name);
+        text.ifPresent(content -> records.put(directory.relativize(file).toString(), content));
+        return text.flatMap(new YamlReader(problemsOf(file), new ComposeDialect())::readAll).orElse(List.of()).stream()
+                .filter(document -> !Trees.isNull(document))
+                .flatMap(document -> document.asMap("a Compose file, which is a map with the key services").stream())
+                .toList();
     }
 
     /** Only the digest is recorded, since such a file often has secrets that no service of the test gets. */

@@ -42,7 +42,14 @@ public final class Images {
 
     private static Consumer<String> progress = step -> {};
 
+    private static boolean isPullForbidden;
+
     private Images() {}
+
+    /** From now on, no image is pulled, whatever its service and the environment say. */
+    public static synchronized void forbidPulls() {
+        isPullForbidden = true;
+    }
 
     /** Announces the steps that can take minutes to this listener, each in a sentence. */
     public static synchronized void reportTo(Consumer<String> listener) {
@@ -64,24 +71,24 @@ public final class Images {
     }
 
     private static String findOrPull(String name, PullPolicy ofService) throws IOException {
-        Optional<PullPolicy> ofUser = PullPolicy.ofEnvironment();
+        Optional<PullPolicy> ofUser = isPullForbidden ? Optional.of(PullPolicy.NEVER) : PullPolicy.ofEnvironment();
         PullPolicy policy = ofUser.orElse(ofService);
         Optional<String> local = DockerClient.find(name);
         if (local.isPresent() && policy != PullPolicy.ALWAYS) {
             return local.get();
         }
         if (policy == PullPolicy.NEVER) {
+            String setting = ofUser.isPresent() ? PullPolicy.VARIABLE : "the service's policy";
             throw new ImageException(
-                    "no image " + name + " in the local Docker engine, and "
-                            + (ofUser.isPresent() ? PullPolicy.VARIABLE : "the service's policy")
-                            + " forbids to pull it",
+                    "no image " + name + " in the local Docker engine, and " + (isPullForbidden ? "--no-pull" : setting)
+                            + " forbids pulling it",
                     "run docker pull " + name);
         }
         if (DryRun.isActive()) {
             progress.accept("A run will pull " + name + ".");
             return local.orElse(UNKNOWN_DIGEST);
         }
-        progress.accept("Pulling " + name + " through Docker. " + PullPolicy.VARIABLE + "=never forbids that.");
+        progress.accept("Pulling " + name + " through Docker.");
         return DockerClient.pull(name, line -> progress.accept("  " + line));
     }
 

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -145,16 +146,7 @@ public final class YamlReader {
 
     /** The document; empty if it is not YAML, which this reports. */
     public Optional<Yaml> read(String text) {
-        if (text.length() > MAX_CHARACTERS) {
-            return refuse(Location.START, text.length() + " characters", "at most " + MAX_CHARACTERS, "");
-        }
-        try {
-            Matcher pasted = PASTED_SPACES.matcher(text);
-            String plain = pasted.replaceAll(spaces ->
-                    " ".repeat(spaces.group().replaceAll(WITHOUT_WIDTH, "").length()));
-            checkDepth(plain);
-            Iterator<Node> documents =
-                    new Compose(SETTINGS).composeAllFromString(plain).iterator();
+        return parse(text, documents -> {
             if (!documents.hasNext()) {
                 return refuse(
                         Location.START,
@@ -168,6 +160,56 @@ public final class YamlReader {
                 refuse(behind, "a second document", "one experiment per file", "move it to a file of its own");
             }
             return Optional.of(root);
+        });
+    }
+
+    /** Like {@link #read}, for a text that may have any number of documents. */
+    public Optional<List<Yaml>> readAll(String text) {
+        return parse(withoutSeparatingTabs(text), documents -> {
+            List<Yaml> roots = new ArrayList<>();
+            documents.forEachRemaining(document -> roots.add(value(document, "", 1)));
+            return Optional.of(roots);
+        });
+    }
+
+    /**
+     * YAML allows a tab behind a value or a colon, but the parser does not. Only the parser knows which tabs belong to a
+     * string, so this replaces one at a time.
+     */
+    private static String withoutSeparatingTabs(String text) {
+        String result = text;
+        for (int budget = MAX_CHARACTERS; budget > 0 && result.contains("\t"); budget -= result.length()) {
+            try {
+                new Parse(SETTINGS).parseString(result).forEach(event -> {});
+                break;
+            } catch (YamlEngineException | NumberFormatException e) {
+                Optional<Mark> mark =
+                        e instanceof MarkedYamlEngineException marked ? marked.getProblemMark() : Optional.empty();
+                int index =
+                        result.offsetByCodePoints(0, mark.map(Mark::getIndex).orElse(0));
+                boolean isIndentation = result.substring(result.lastIndexOf('\n', index) + 1, index)
+                                .isBlank()
+                        && !result.substring(index).matches("(?s)[ \t]*([#\r\n].*)?");
+                if (!result.startsWith("\t", index) || isIndentation) {
+                    break;
+                }
+                result = result.substring(0, index) + " " + result.substring(index + 1);
+            }
+        }
+        return result;
+    }
+
+    private <T> Optional<T> parse(String text, Function<Iterator<Node>, Optional<T>> reader) {
+        if (text.length() > MAX_CHARACTERS) {
+            return refuse(Location.START, text.length() + " characters", "at most " + MAX_CHARACTERS, "");
+        }
+        try {
+            Matcher pasted = PASTED_SPACES.matcher(text);
+            String plain = pasted.replaceAll(spaces ->
+                    " ".repeat(spaces.group().replaceAll(WITHOUT_WIDTH, "").length()));
+            checkDepth(plain);
+            return reader.apply(
+                    new Compose(SETTINGS).composeAllFromString(plain).iterator());
         } catch (GivenUp e) {
             return Optional.empty();
         } catch (NumberFormatException e) {

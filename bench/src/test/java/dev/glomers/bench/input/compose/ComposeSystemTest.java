@@ -85,6 +85,7 @@ final class ComposeSystemTest {
             ${EXPORTED:-default}      | default
             010                       | 8
             1.50                      | 1.5
+            0.00001                   | 1e-05
             """)
     void valuesAreThoseOfCompose(String written, String expected) throws IOException {
         write(".env", "A=one\nEMPTY=\n");
@@ -181,6 +182,21 @@ final class ComposeSystemTest {
             """)
     void aKeyBecomesOurs(String keys, String expected) throws IOException {
         assertEquals("{a={image=x, " + expected + "}}", translate("services: {a: {image: x, " + keys + "}}"));
+    }
+
+    @Test
+    void aSubstitutionInACommandStaysOneWord() throws IOException {
+        assertEquals(
+                "{a={command=[a, `b c`, x=$$(d | e)], image=x}}",
+                translate("services: {a: {image: x, command: 'a `b c` x=$$(d | e)'}}"));
+    }
+
+    @Test
+    void aFileMayHaveSeveralDocumentsAndTabsBetweenItsValues() throws IOException {
+        assertEquals(
+                "{a={command=[a\tb, c], image=x, user=u}}",
+                translate(
+                        "services:\n  a:\n    image: x\n\t\n    command: ['a\tb',\tc]\t# d\n---\nservices: {a: {user: u}}\n---\n"));
     }
 
     @Test

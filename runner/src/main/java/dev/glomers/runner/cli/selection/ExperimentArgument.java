@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.selection;
 
+import dev.glomers.bench.process.image.Images;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.bench.support.ShellWords;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The argument that names an experiment, by its file or by its name. */
@@ -44,6 +46,13 @@ public final class ExperimentArgument {
             description = "EXPERIMENT is a YAML file, or the name of a built-in experiment such as"
                     + " `gossip-glomers`. Without this argument, the command lists the built-in experiments.")
     private @Nullable Path written;
+
+    @Option(names = "--no-pull", description = "Do not let Docker pull the missing images of services.")
+    void forbidPulls(boolean isGiven) {
+        if (isGiven) {
+            Images.forbidPulls();
+        }
+    }
 
     /**
      * Reads the experiment, and warns of probable mistakes in it. Without a name, the {@link UserError} lists all
