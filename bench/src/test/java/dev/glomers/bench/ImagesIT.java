@@ -64,6 +64,8 @@ class ImagesIT {
         }
         layer.writeImage(directory.resolve("app.tar"), ArchiveBuilder.ARCHITECTURE, """
                 {"Entrypoint": ["/entrypoint"], "Cmd": ["default"], "Env": ["NOTE=$NODE"], "WorkingDir": "/data", "Volumes": {"/data": {}}}""");
+        layer.writeImage(directory.resolve("sick.tar"), ArchiveBuilder.ARCHITECTURE, """
+                {"Healthcheck": {"Test": ["CMD", "/missing"]}, "StopSignal": "SIGQUIT", "Volumes": {"/data": {}}}""");
         Files.writeString(Files.createDirectory(directory.resolve("conf")).resolve("setting"), "original\n");
     }
 
@@ -124,6 +126,38 @@ class ImagesIT {
 
         assertEquals(Bench.VALID, run.exitCode(), run::toString);
         assertTrue(run.text("node-logs/job.log").contains("70 0 70\n"), run.text("node-logs/job.log"));
+    }
+
+    @Test
+    void aComposeProjectRunsAsItIs() throws IOException {
+        Files.writeString(directory.resolve("jobs.yaml"), """
+                services:
+                  write:
+                    image: sick.tar
+                    environment: {MODE: included}
+                    command: sh -c 'read -r text </etc/text; echo "$$MODE $$text" >/data/note'
+                    configs: [{source: text, target: /etc/text}]
+                configs: {text: {content: "inline\\n"}}
+                """);
+        Files.writeString(directory.resolve("compose.yaml"), """
+                include: [jobs.yaml]
+                services:
+                  read.job:
+                    image: sick.tar
+                    healthcheck: {disable: true}
+                    volumes_from: ["write:ro"]
+                    depends_on: {write: {condition: service_completed_successfully}}
+                    command: [sed, "", /data/note]
+                  shop.api: {image: app.tar, volumes: ["./conf:/conf"], depends_on: [read.job]}
+                """);
+        Files.writeString(directory.resolve("override.yaml"), "services: {write: {environment: {MODE: overridden}}}");
+
+        BenchRun run = test("  shop.api: {serves-clients: true}\ncompose: [compose.yaml, override.yaml]\n");
+
+        assertEquals(Bench.VALID, run.exitCode(), run::toString);
+        assertTrue(
+                run.text("node-logs/read.job.log").contains("overridden inline\n"), run.text("node-logs/read.job.log"));
+        assertTrue(run.text("plan.json").contains("SIGQUIT"));
     }
 
     @Test

@@ -24,8 +24,8 @@ record ComposeChoices(
         Map<String, String> leftOut, List<String> ignored, Optional<String> server, Optional<Integer> port) {
     /** The ports of well-known servers that do not speak HTTP, or only for their administrators. */
     private static final List<Integer> NOT_HTTP = List.of(
-            22, 25, 53, 443, 1025, 1433, 2181, 2222, 3306, 4222, 5044, 5432, 5672, 6379, 8025, 8443, 9042, 9092, 9229, 11211,
-            15672, 27017);
+            22, 25, 53, 443, 1025, 1433, 2181, 2222, 3306, 4222, 5044, 5432, 5672, 6379, 8025, 8443, 9042, 9092, 9229,
+            11211, 15672, 27017);
 
     private static final String FRONT = "(.*[-_.])?(web|app|api|server|nginx|proxy|gateway|frontend|backend)([-_.].*)?";
     private static final String BACK =

@@ -103,7 +103,7 @@ record FirstExperiment(Path directory) {
     }
 
     private static String faults(String service) {
-        return "# To add faults, remove the # from the next line.\n# faults: {kill: " + service + "}\n";
+        return "# To add faults, remove the # from the next line.\n# faults: {kill: " + service + ", rolling-restart: " + service + "}\n";
     }
 
     /** A word that names a file becomes its path from the experiment. */

@@ -14,7 +14,8 @@ final class ComposeDialect implements YamlReader.Dialect {
     private static final Pattern INTEGER = Pattern.compile(
             "([-+]?)(?:0[xX](\\p{XDigit}{1,15})|0[oO]?([0-7]{1,20})|0[bB]([01]{1,60})|([1-9]\\d{0,17}|0))");
     private static final List<Integer> RADIXES = List.of(16, 8, 2, 10);
-    private static final Pattern DECIMAL = Pattern.compile("[-+]?(\\d{1,15}(\\.\\d{0,15})?|\\.\\d{1,15})([eE][-+]?\\d{1,2})?");
+    private static final Pattern DECIMAL =
+            Pattern.compile("[-+]?(\\d{1,15}(\\.\\d{0,15})?|\\.\\d{1,15})([eE][-+]?\\d{1,2})?");
 
     @Override
     public List<String> tags() {
@@ -51,6 +52,7 @@ final class ComposeDialect implements YamlReader.Dialect {
         int exponent = number.precision() - number.scale() - 1;
         return exponent >= -4 && exponent < 6
                 ? number.toPlainString()
-                : number.movePointLeft(exponent).stripTrailingZeros().toPlainString() + String.format(Locale.ROOT, "e%+03d", exponent);
+                : number.movePointLeft(exponent).stripTrailingZeros().toPlainString()
+                        + String.format(Locale.ROOT, "e%+03d", exponent);
     }
 }

@@ -14,6 +14,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Translates the volumes, tmpfs mounts, secrets and configs of services into our keys {@code volumes} and {@code files}. */
 final class Mounts {
@@ -47,16 +49,24 @@ final class Mounts {
             return new Mount(place, "", target, false, List.of());
         }
 
+        static Mount tmpfs(Yaml.Place place, String target) {
+            return new Mount(place, "", target, false, List.of("tmpfs"));
+        }
+
         Mount readOnly(boolean value) {
             return new Mount(place, source, target, value, options);
         }
 
         Yaml entry() {
             List<String> all = new ArrayList<>(options);
-            if (isReadOnly) {
+            if (isReadOnly && !source.isEmpty()) {
                 all.add(READ_ONLY);
             }
-            return Trees.text(place, source.isEmpty() ? target : source + ":" + target + ":" + String.join(",", all));
+            return Trees.text(
+                    place,
+                    Stream.of(source, target, String.join(",", all))
+                            .filter(part -> !part.isEmpty())
+                            .collect(Collectors.joining(":")));
         }
     }
 
@@ -103,7 +113,7 @@ final class Mounts {
         Map<String, Mount> byTarget = new LinkedHashMap<>(lendable(service));
         for (Yaml.Scalar tmpfs : Trees.valuesAt(keys, "tmpfs")) {
             path(Trees.text(tmpfs.place(), tmpfs.text().split(":", 2)[0]))
-                    .ifPresent(target -> byTarget.put(target, tmpfs(service, tmpfs.place(), target)));
+                    .ifPresent(target -> byTarget.put(target, Mount.tmpfs(tmpfs.place(), target)));
         }
         for (Grant grant : grants(service, keys)) {
             byTarget.remove(grant.target());
@@ -186,16 +196,11 @@ final class Mounts {
                 Trees.nonEmpty(volume, LongForms.SOURCE).isEmpty()
                         ? Optional.of(anonymous(service, volume.place(), target))
                         : named(service, volume, target);
-            case "tmpfs" -> Optional.of(tmpfs(service, volume.place(), target));
+            case "tmpfs" -> Optional.of(Mount.tmpfs(volume.place(), target));
             default -> refuse(volume, "a mount of the type " + type, service);
         };
         return mount.map(
                 found -> found.readOnly(Trees.booleanAt(volume, "read_only").orElse(false)));
-    }
-
-    private Mount tmpfs(String service, Yaml.Place place, String target) {
-        notices.add(Notices.Reason.TMPFS, service + ":" + target);
-        return Mount.anonymous(place, target);
     }
 
     /** A volume needs a name to be shared. */

@@ -21,7 +21,6 @@ final class Notices {
         NO_HEALTH_CHECK(
                 "services whose health check has no test here",
                 "a test waits for that of the image, if it has one, unless you set ready"),
-        TMPFS("tmpfs mounts that become volumes", "their files survive a restart of the node"),
         HOSTNAME("host names that only become aliases", "a node's own host name is its name in the test"),
         NETWORKS("networks that are joined into one", "all services can reach each other"),
         RETRIES("limits on restarts that a test does not apply", "");

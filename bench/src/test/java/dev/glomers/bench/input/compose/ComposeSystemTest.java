@@ -239,6 +239,7 @@ final class ComposeSystemTest {
             volumes: ['bound:/a', './new:/b:z']              | volumes=[DIR/x:/a:shared, DIR/new:/b:shared]
             volumes: ['/dev/shm:/dev/shm', /a]               | volumes=[/a]
             volumes: [{type: volume, source: data, target: /a, volume: {subpath: s}}] | volumes=[data:/a:shared,subpath=s]
+            tmpfs: '/run:size=1m'                            | volumes=[/run:tmpfs]
             secrets: [file, variable]                        | files={/run/secrets/variable=a$$b}, image=x, volumes=[DIR/.env:/run/secrets/file:ro]
             configs: [{source: text, target: /etc/a}]        | files={/etc/a=$$NODE}
             """)
