@@ -1,7 +1,7 @@
-import dev.glomers.bench.compose.ComposeSystem;
-import dev.glomers.bench.yaml.Problems;
-import dev.glomers.bench.yaml.Yaml;
-import dev.glomers.bench.yaml.YamlReader;
+import dev.glomers.bench.input.compose.ComposeSystem;
+import dev.glomers.bench.support.yaml.Problems;
+import dev.glomers.bench.support.yaml.Yaml;
+import dev.glomers.bench.support.yaml.YamlReader;
 import dev.glomers.runner.cli.Main;
 import java.io.IOException;
 import java.io.PrintWriter;

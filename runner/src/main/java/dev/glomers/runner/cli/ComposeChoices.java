@@ -1,9 +1,9 @@
 package dev.glomers.runner.cli;
 
-import dev.glomers.bench.compose.ComposeSystem;
-import dev.glomers.bench.compose.PublishedPort;
-import dev.glomers.bench.compose.Unsupported;
-import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.bench.input.compose.ComposeSystem;
+import dev.glomers.bench.input.compose.PublishedPort;
+import dev.glomers.bench.input.compose.Unsupported;
+import dev.glomers.bench.support.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -2,10 +2,10 @@ package dev.glomers.runner.cli;
 
 import dev.glomers.bench.input.compose.ComposeSystem;
 import dev.glomers.bench.process.program.SearchPath;
+import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.bench.support.yaml.Problems;
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.support.yaml.YamlReader;
-import dev.glomers.bench.yaml.Problem;
 import dev.glomers.runner.cli.common.Terminal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,7 +103,8 @@ record FirstExperiment(Path directory) {
     }
 
     private static String faults(String service) {
-        return "# To add faults, remove the # from the next line.\n# faults: {kill: " + service + ", rolling-restart: " + service + "}\n";
+        return "# To add faults, remove the # from the next line.\n# faults: {kill: " + service + ", rolling-restart: "
+                + service + "}\n";
     }
 
     /** A word that names a file becomes its path from the experiment. */

@@ -1,9 +1,9 @@
 package dev.glomers.runner.cli;
 
-import dev.glomers.bench.compose.DefaultFiles;
+import dev.glomers.bench.input.compose.DefaultFiles;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.support.yaml.Problem;
-import dev.glomers.bench.yaml.YamlReader;
+import dev.glomers.bench.support.yaml.YamlReader;
 import dev.glomers.checkers.history.TextFile;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.GlomersCommand;

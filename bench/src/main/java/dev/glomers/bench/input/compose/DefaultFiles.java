@@ -1,8 +1,8 @@
-package dev.glomers.bench.compose;
+package dev.glomers.bench.input.compose;
 
-import dev.glomers.bench.yaml.Problems;
-import dev.glomers.bench.yaml.Yaml;
-import dev.glomers.bench.yaml.YamlReader;
+import dev.glomers.bench.support.yaml.Problems;
+import dev.glomers.bench.support.yaml.Yaml;
+import dev.glomers.bench.support.yaml.YamlReader;
 import dev.glomers.checkers.history.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
-package dev.glomers.bench.compose;
+package dev.glomers.bench.input.compose;
 
-import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.bench.support.yaml.Yaml;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;

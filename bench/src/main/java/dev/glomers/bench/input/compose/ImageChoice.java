@@ -1,6 +1,6 @@
-package dev.glomers.bench.compose;
+package dev.glomers.bench.input.compose;
 
-import dev.glomers.bench.yaml.Yaml;
+import dev.glomers.bench.support.yaml.Yaml;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

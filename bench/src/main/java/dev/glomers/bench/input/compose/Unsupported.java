@@ -1,4 +1,4 @@
-package dev.glomers.bench.compose;
+package dev.glomers.bench.input.compose;
 
 import java.util.Optional;
 
