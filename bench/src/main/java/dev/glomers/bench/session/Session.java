@@ -200,10 +200,8 @@ public final class Session {
             default -> Explanation.Kind.CRASH;
         };
         String message = String.valueOf(failure.getMessage());
-        String output = message.startsWith(cause.text())
-                ? message.substring(cause.text().length())
-                : "";
-        observed.add(0, new Explanation(kind, cause.node(), cause.text(), output, "", List.of()));
+        String text = message.startsWith(cause.text()) ? cause.text() : message;
+        observed.add(0, new Explanation(kind, cause.node(), text, message.substring(text.length()), "", List.of()));
         List<Warning> all = new ArrayList<>(warnings.beside(cause));
         all.addAll(LoggedErrors.of(recorder.panics(), blamedNodes(all), plan.hasServers()));
         isolationWarnings(true).forEach(advice -> all.add(new Warning(Warning.Kind.ISOLATION, "", advice)));
