@@ -64,7 +64,7 @@ final class OrdersCommand implements BenchCommand {
                 .isEmpty()) {
             throw new BadArguments("Expected a scenario with ops, as in bench orders shrunk.txt");
         }
-        PreparedTest test = BenchCommand.handOver(flags.test(directory), spec, directory, out);
+        PreparedTest test = BenchCommand.prepare(flags, spec, directory, out);
         if (test.plan().clock() == Clock.REAL) {
             throw new BadArguments("bench orders needs virtual time, in which it can decide when each message arrives"
                     + TracerProgram.ourProblem().map(problem -> ": " + problem).orElse("; leave out --clock real"));

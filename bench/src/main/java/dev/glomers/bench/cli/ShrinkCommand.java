@@ -49,7 +49,7 @@ final class ShrinkCommand implements BenchCommand {
 
     @Override
     public int run(Path directory, PrintStream out) throws IOException {
-        PreparedTest test = BenchCommand.handOver(flags.test(directory), spec, directory, out);
+        PreparedTest test = BenchCommand.prepare(flags, spec, directory, out);
         TestPlan plan = test.plan();
         if (flags.isStored()) {
             out.println(StoredTest.HEADING + StoredTest.describe(test));

@@ -44,7 +44,7 @@ final class TestCommand implements BenchCommand {
 
     @Override
     public int run(Path directory, PrintStream out) throws IOException, InterruptedException {
-        PreparedTest read = BenchCommand.handOver(flags.test(directory), spec, directory, out);
+        PreparedTest read = BenchCommand.prepare(flags, spec, directory, out);
         if (read.scenarioOut().isPresent() && read.plan().clock() == Clock.REAL) {
             throw new BadArguments("--scenario-out needs virtual time, in which a test is deterministic. Leave out"
                     + " --clock real, or pass --clock virtual to see why virtual time is not available.");

@@ -1,6 +1,5 @@
 package dev.glomers.bench.input;
 
-import dev.glomers.bench.hunt.FaultSeeds;
 import dev.glomers.bench.input.workload.WorkloadLoader.UnusableWorkloadException;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Origin;
@@ -20,8 +19,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +39,7 @@ public final class TestDraft {
     private List<String> arguments = List.of();
     private List<String> nodeIds = List.of();
     private @Nullable Long seed;
-    private @Nullable Long defaultSeed;
+    private @Nullable SeedChoice defaultSeed;
     private @Nullable String clock;
 
     /** Sets a workload's name, a YAML file, or a class in a jar. Null leaves the choice open, here and below. */
@@ -82,7 +81,17 @@ public final class TestDraft {
 
     /** Sets the seed for a test that has no other, in place of a fresh one. */
     public TestDraft defaultSeed(long number) {
-        defaultSeed = number;
+        return defaultSeed((nodes, options) -> number);
+    }
+
+    /** Chooses the seed of a test that has none. */
+    public interface SeedChoice {
+        /** @param options the value of each option of the test, or its default */
+        long choose(int nodes, Function<TestOption, String> options);
+    }
+
+    public TestDraft defaultSeed(SeedChoice choice) {
+        defaultSeed = choice;
         return this;
     }
 
@@ -227,15 +236,10 @@ public final class TestDraft {
         if (seed != null) {
             return seed;
         }
-        if (defaultSeed != null) {
-            return defaultSeed;
+        if (defaultSeed == null) {
+            return RandomGenerator.getDefault().nextLong(Integer.MAX_VALUE);
         }
-        RandomGenerator random = RandomGenerator.getDefault();
-        return FaultSeeds.first(
-                        nodeCount,
-                        option -> values.getOrDefault(option, option.defaultValue()),
-                        LongStream.generate(() -> random.nextLong(Integer.MAX_VALUE)))
-                .orElseGet(() -> random.nextLong(Integer.MAX_VALUE));
+        return defaultSeed.choose(nodeCount, option -> values.getOrDefault(option, option.defaultValue()));
     }
 
     private PlanBuilder withServices(PlanBuilder plan, NodeChoice.Services services, NamedWorkload found) {

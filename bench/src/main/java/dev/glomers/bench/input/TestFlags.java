@@ -178,8 +178,9 @@ public final class TestFlags {
      * @param directory where relative paths start
      * @throws InvalidTestException if the flags are wrong or incomplete
      */
-    public PreparedTest test(Path directory) {
-        PreparedTest test = read(directory, new TestDraft()).onThisMachine();
+    public PreparedTest test(Path directory, TestDraft.SeedChoice seedChoice) {
+        PreparedTest test =
+                read(directory, new TestDraft().defaultSeed(seedChoice)).onThisMachine();
         return scenarioOut == null ? test : test.withScenarioOut(directory.resolve(scenarioOut));
     }
 

@@ -29,6 +29,7 @@ class DeterminismRulesIT {
             new Exemption("dev.glomers.bench.session.debug", THREADS),
             // It chooses the seed of a test for which the user gave none.
             new Exemption("dev.glomers.bench.input.TestDraft", UNSEEDED_RANDOMNESS),
+            new Exemption("dev.glomers.bench.cli.BenchCommand", UNSEEDED_RANDOMNESS),
             // A store is named after the time of day, and its pictures are drawn while the history is written.
             new Exemption("dev.glomers.bench.session.output", WALL_CLOCK, THREADS),
             // These have tables whose order never reaches a history, a verdict or a message.

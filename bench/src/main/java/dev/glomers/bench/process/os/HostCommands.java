@@ -98,12 +98,12 @@ public final class HostCommands implements AutoCloseable {
 
     private static void answer(Path request) {
         try {
+            String script = request.resolve("script").toString();
             // shell: the script has the quoted words of a build or of git
-            ProcessFamily command = ProcessFamily.start(
-                    new ProcessBuilder("/bin/sh", request.resolve("script").toString())
-                            .redirectInput(new File("/dev/null"))
-                            .redirectOutput(request.resolve("out").toFile())
-                            .redirectError(request.resolve("err").toFile()));
+            ProcessFamily command = ProcessFamily.start(new ProcessBuilder("/bin/sh", script)
+                    .redirectInput(new File("/dev/null"))
+                    .redirectOutput(request.resolve("out").toFile())
+                    .redirectError(request.resolve("err").toFile()));
             try {
                 while (!command.root().waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
                     if (!Files.deleteIfExists(request.resolve("waiting"))) {
