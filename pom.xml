@@ -48,6 +48,10 @@
     <!-- libraries -->
     <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
     <jackson.version>3.2.4</jackson.version>
+    <!-- The OpenAPI parser uses the older line of Jackson. Both lines share the annotations, so their versions must fit. -->
+    <jackson2.version>2.22.1</jackson2.version>
+    <swagger-parser.version>2.1.49</swagger-parser.version>
+    <guava.version>33.7.2-jre</guava.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-statistics.version>1.2</commons-statistics.version>
     <testcontainers.version>2.0.5</testcontainers.version>
@@ -166,6 +170,19 @@
         <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
         <version>${jackson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson2.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <!-- The OpenAPI parser and Selenium ask for different versions. -->
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>${guava.version}</version>
       </dependency>
       <dependency>
         <groupId>tools.jackson.dataformat</groupId>
