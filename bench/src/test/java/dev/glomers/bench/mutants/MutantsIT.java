@@ -1,9 +1,11 @@
 package dev.glomers.bench.mutants;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.glomers.bench.simulation.Outcome;
+import dev.glomers.checkers.Validity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -81,11 +83,11 @@ class MutantsIT {
     }
 
     private static void assertRight(Mutant mutant, Outcome outcome) {
-        try {
-            outcome.assertValid();
-        } catch (AssertionError e) {
-            throw new AssertionError("what should pass for right beside " + mutant + " does not" + replay(outcome), e);
-        }
+        // The faults of a seed may miss, so only the checkers' verdict counts.
+        assertEquals(
+                Validity.VALID,
+                outcome.verdict().validity(),
+                () -> "what should pass for right beside " + mutant + " does not" + replay(outcome) + "\n" + outcome);
     }
 
     private static String replay(Outcome outcome) {

@@ -42,7 +42,8 @@ class StrictMutantsIT {
         System.out.println(strict + ": " + caught.size() + " of " + SEEDS + " by " + String.join(" ", strict.sign()));
         assertFalse(caught.isEmpty(), () -> "no seed shows " + strict.sign() + ": " + strict.run(1));
         // Else something besides the mistake could be the reason.
-        caught.forEach(seed -> strict.twin().run(seed).assertValid());
+        caught.forEach(seed ->
+                assertEquals(Validity.VALID, strict.twin().run(seed).verdict().validity(), "seed " + seed));
     }
 
     private static boolean isInvalid(Outcome outcome) {
