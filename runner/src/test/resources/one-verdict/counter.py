@@ -8,10 +8,12 @@ import json
 import os
 import socket
 import sys
+import time
 
 kind, bug = sys.argv[1:3]
 lock = _thread.allocate_lock()
 total = 0
+start = time.monotonic()
 
 
 def add(delta):
@@ -61,6 +63,8 @@ def serve_stdio():
     for line in sys.stdin:
         message = json.loads(line)
         body = message["body"]
+        if bug == "babble" and time.monotonic() - start > 5:
+            print("This is no message.", flush=True)
         reply = {"type": body["type"] + "_ok", "in_reply_to": body["msg_id"]}
         if body["type"] == "add":
             add(body["delta"])

@@ -91,7 +91,9 @@ final class OneVerdictIT {
         VALID(CellStatus.VALID, "none", "", 0),
         INVALID(CellStatus.INVALID, "forget", "", 1),
         /** The test ends before its fault begins. */
-        UNKNOWN(CellStatus.UNKNOWN, "none", ", nemesis: kill, nemesis-warmup: 60", 4),
+        MISSED_FAULT(CellStatus.UNKNOWN, "none", ", nemesis: kill, nemesis-warmup: 60", 4),
+        /** The node is muted before the final reads. */
+        MISSING_EVIDENCE(CellStatus.UNKNOWN, "babble", "", 4),
         HUNG(CellStatus.HUNG, "deadlock", "", 1),
         CRASHED(CellStatus.CRASHED, "crash", "", 1),
         MISSED_LIMIT(CellStatus.VALID, "none", "", 1);
@@ -132,7 +134,7 @@ final class OneVerdictIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"PROTOCOL,VALID", "PROTOCOL,INVALID", "PROTOCOL,UNKNOWN", "PROTOCOL,MISSED_LIMIT", "PROCESS,HUNG"})
+    @CsvSource({"PROTOCOL,VALID", "PROTOCOL,INVALID", "PROTOCOL,MISSED_FAULT", "PROTOCOL,MISSED_LIMIT", "PROCESS,HUNG"})
     void aPlanHasOneStatus(Subject subject, Ending expected) throws Exception {
         if (subject != Subject.PROTOCOL) {
             assumeTrue(TracerProgram.ourProblem().isEmpty(), "no virtual time");
@@ -144,6 +146,9 @@ final class OneVerdictIT {
         test(explanation);
         hunt();
         checkPlans();
+        if (expected.status != CellStatus.VALID && expected != Ending.MISSED_FAULT) {
+            checkThatTheFailureCanBeWorkedOn(subject);
+        }
 
         assertAll(checks);
     }
@@ -153,18 +158,19 @@ final class OneVerdictIT {
     @CsvSource({
         "PROCESS,VALID",
         "PROCESS,INVALID",
-        "PROCESS,UNKNOWN",
+        "PROCESS,MISSED_FAULT",
+        "PROCESS,MISSING_EVIDENCE",
         "PROCESS,CRASHED",
         "PROCESS,MISSED_LIMIT",
         "HTTP,VALID",
         "HTTP,INVALID",
-        "HTTP,UNKNOWN",
+        "HTTP,MISSED_FAULT",
         "HTTP,HUNG",
         "HTTP,CRASHED",
         "HTTP,MISSED_LIMIT",
         "SYSTEM,VALID",
         "SYSTEM,INVALID",
-        "SYSTEM,UNKNOWN",
+        "SYSTEM,MISSED_FAULT",
         "SYSTEM,HUNG",
         "SYSTEM,CRASHED",
         "SYSTEM,MISSED_LIMIT"
@@ -237,10 +243,10 @@ final class OneVerdictIT {
             statuses.add(Json.parse(Files.readString(file)).path("status").asString());
         }
         // A hunt reports a fault that never took effect as its own shortcoming, and not as a failure of the nodes.
-        boolean isFailure = ending != Ending.VALID && ending != Ending.UNKNOWN;
+        boolean isFailure = ending != Ending.VALID && ending != Ending.MISSED_FAULT;
         expect(isFailure ? List.of(ending.status.label()) : List.of(), statuses, "hunt", printed);
         expect(isFailure ? 1 : 0, printed.exitCode(), "hunt", printed);
-        expect(ending == Ending.UNKNOWN, printed.out().contains("Never reached in any test"), "hunt", printed);
+        expect(ending == Ending.MISSED_FAULT, printed.out().contains("Never reached in any test"), "hunt", printed);
         follow("hunt", printed);
     }
 
@@ -269,13 +275,22 @@ final class OneVerdictIT {
             case "run", "hunt" -> expect(1, printed.exitCode(), what, printed);
             case "test", "replay" -> {
                 if (command.contains("--all-orders")) {
-                    expect(ending.status == CellStatus.VALID ? 0 : 1, printed.exitCode(), what, printed);
+                    expect(ending.exitCodeOfTest, printed.exitCode(), what, printed);
                 } else {
                     expectHeadline(what, printed);
                 }
             }
             default -> fail("Say what this command promises: " + what);
         }
+    }
+
+    private void checkThatTheFailureCanBeWorkedOn(Subject subject) {
+        List<String> steps = new ArrayList<>(List.of("test logs", "test shrink", "shrink keep", "keep run", "hunt keep"));
+        if (subject != Subject.PROTOCOL) {
+            steps.addAll(List.of("test debug", "shrink debug"));
+        }
+        steps.removeIf(step -> followed.stream().anyMatch(each -> each.startsWith(step)));
+        checks.add(() -> assertEquals(List.of(), steps, "commands that were not printed"));
     }
 
     private void checkPlans() throws IOException {

@@ -138,9 +138,7 @@ record SingleRun(
             screen.hints(FailureHints.of(
                     run.store(), test.plan(), hasFailure && test.result().isReplayable()));
         }
-        // A test that ended before its first operation has nothing to remove.
-        boolean hasOps = test.result().historyOrEmpty().size() > 0;
-        if (hasFailure && hasOps && test.request().scenario().isEmpty()) {
+        if (hasFailure && test.request().scenario().isEmpty()) {
             screen.hint("Shrink it", "shrink", run.store());
         }
     }
