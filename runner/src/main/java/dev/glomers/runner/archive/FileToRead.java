@@ -42,9 +42,11 @@ public final class FileToRead {
         return SENTENCE.matcher(text).replaceAll("");
     }
 
-    /** In the directory of a cell, or of a failed attempt. Empty if the cell has a verdict, or never ran. */
+    /** In the directory of a cell, or of a failed attempt. Empty if the cell has a verdict, hung, or never ran. */
     public static Optional<Path> in(Path directory, CellRecord cell) {
-        if (cell.status().isVerdict() || !cell.status().isStarted()) {
+        if (cell.status().isVerdict()
+                || cell.status() == CellStatus.HUNG
+                || !cell.status().isStarted()) {
             return Optional.empty();
         }
         return CANDIDATES.stream()

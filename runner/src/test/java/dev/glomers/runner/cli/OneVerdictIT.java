@@ -285,7 +285,8 @@ final class OneVerdictIT {
     }
 
     private void checkThatTheFailureCanBeWorkedOn(Subject subject) {
-        List<String> steps = new ArrayList<>(List.of("test logs", "test shrink", "shrink keep", "keep run", "hunt keep"));
+        List<String> steps =
+                new ArrayList<>(List.of("test logs", "test shrink", "shrink keep", "keep run", "hunt keep"));
         if (subject != Subject.PROTOCOL) {
             steps.addAll(List.of("test debug", "shrink debug"));
         }
