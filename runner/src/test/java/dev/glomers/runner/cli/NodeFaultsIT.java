@@ -44,12 +44,13 @@ final class NodeFaultsIT {
         faults.put(
                 "floods-with-text",
                 new Fault(
-                        CellStatus.VALID,
+                        CellStatus.UNKNOWN,
                         "Node n0 was muted: it printed \"a line that is no message\" to stdout, which is not JSON"));
         faults.put(
                 "floods-with-one-line",
                 new Fault(
-                        CellStatus.VALID, "it printed 16 MiB without a line break.\nFix: end each message with \\n."));
+                        CellStatus.UNKNOWN,
+                        "it printed 16 MiB without a line break.\nFix: end each message with \\n."));
         faults.put("never-answers-init", new Fault(CellStatus.CRASHED, "Node n0 did not answer init within 10 s"));
         faults.put("is-removed", new Fault(CellStatus.CRASHED, "removed.sh\": there is no such file"));
         faults.put(

@@ -71,7 +71,9 @@ public final class Bisection {
                 Result last = untilFailure(built, trials(siblings, needed));
                 if (last.hasPassed()) {
                     suspects.addGood(commit.hash());
-                } else if (last.status().isVerdict() || last.status() == failure.status()) {
+                } else if (last.status().isVerdict()
+                        || last.status() == CellStatus.HUNG
+                        || last.status() == failure.status()) {
                     suspects.addBad(commit.hash());
                     failing.remove(last.trial());
                     failing.add(0, last.trial());
