@@ -21,6 +21,7 @@
 #include "machine/ipc_ids.h"
 #include "machine/mounts.h"
 #include "machine/shared_files.h"
+#include "machine/used_files.h"
 #include "net/namespace.h"
 #include "record/compare.h"
 #include "record/record.h"
@@ -48,7 +49,7 @@ static const char usage[] =
     "                    [-U UID:GID] [-f HOSTS] [-c SECONDS] [-H NAME [-m DIRECTORY] [-o DIRECTORY]... [-k PATH]...\n"
     "                    [-g DIRECTORY]... [-I ROOT [-A IDS] [-S TABLE] [-V VOLUME]...]]\n"
     "                    [-d DIRECTORY [-D FILE] [-E MODEL] [-F FAULT]...]\n"
-    "                    [-R RECORD [-M TEXT]...] [-N] [-v] COMMAND [ARGUMENT]...\n"
+    "                    [-R RECORD [-M TEXT]...] [-L LIST] [-N] [-v] COMMAND [ARGUMENT]...\n"
     "       virtual-time -d DIRECTORY -D FILE [-E MODEL] [-t NANOS] -F 'power-failure [SEED]'\n"
     "       virtual-time -C RECORD RECORD [RECORD RECORD]...\n"
     "  -s  which run of the command this is: the same seed gives the same run\n"
@@ -80,6 +81,7 @@ static const char usage[] =
     "  -S  with -I: a file in which the nodes that share volumes keep the inode numbers and times of their files\n"
     "  -R  a file for a record of all syscalls\n"
     "  -M  with -R: a text that appears as * in the record, such as a directory whose name differs between runs\n"
+    "  -L  with -H: a file for a list of the paths that programs use\n"
     "  -C  compares the records of two runs, a pair for each node, and names the first divergence\n"
     "  -N  with -n: names the program and the syscall before each report of nondeterminism\n"
     "  -v  says on stderr what the tracer does; twice: names each syscall\n";
@@ -103,7 +105,7 @@ static _Noreturn void fail_with_usage(void) {
 // Holds the options that take effect only after all of them have been parsed.
 struct options {
     char **command;
-    const char *report_path, *record_path, *policy, *account;
+    const char *report_path, *record_path, *used_files_path, *policy, *account;
     const char *host_name, *machine_directory, *address, *more_hosts, *registry, *image;
     const char *disk_directory, *own_directories[MAX_OWN_DIRECTORIES];
     int own_directory_count;
@@ -116,7 +118,7 @@ struct options {
 static struct options parse_options(int argc, char **argv) {
     struct options options = {.policy = "refuse", .startup_cpu = ANY_CPU};
     for (int option;
-         (option = getopt(argc, argv, "+s:t:p:b:r:na:wli:u:U:f:d:D:E:F:c:H:m:o:k:g:I:A:S:V:R:M:CNv")) > 0;) {
+         (option = getopt(argc, argv, "+s:t:p:b:r:na:wli:u:U:f:d:D:E:F:c:H:m:o:k:g:I:A:S:V:R:M:L:CNv")) > 0;) {
         switch (option) {
         case 's': seed = parse_number(optarg); break;
         case 't': options.start = parse_number(optarg); break;
@@ -162,6 +164,7 @@ static struct options parse_options(int argc, char **argv) {
         case 'V': add_volume(optarg); break;
         case 'c': max_computation_seconds = parse_number(optarg); break;
         case 'R': options.record_path = optarg; break;
+        case 'L': options.used_files_path = optarg; break;
         case 'M': mask_in_record(optarg); break;
         case 'C': options.compares = true; break;
         case 'N': emits_causes = true; break;
@@ -208,6 +211,7 @@ int main(int argc, char **argv) {
     struct options options = parse_options(argc, argv);
     if (options.compares) return compare_records(options.command, (argc - optind) / 2);
     create_shared_memory(seed, options.start);
+    if (options.used_files_path) list_used_files_in(options.used_files_path);
     if (options.record_path) start_recording(options.record_path);
     if (options.has_address) set_isolation_policy(options.policy);
     if (options.host_name) seal_machine(&options);

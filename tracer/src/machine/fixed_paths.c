@@ -9,6 +9,7 @@
 #include "core/resume.h"
 #include "core/threads.h"
 #include "machine/file_status.h"
+#include "machine/used_files.h"
 #include "shared/replaced_files.h"
 
 #include <ctype.h>
@@ -86,8 +87,10 @@ static bool make_directory(const char *path) { return (!mkdir(path, 0755) || err
 static bool mount_directory(const char *source, const char *target) {
     struct stat s;
     bool is_link = !lstat(target, &s) && S_ISLNK(s.st_mode);
-    return !is_link && (!mkdir(target, 0755) || errno == EEXIST)
-           && !mount(source, target, NULL, MS_BIND | MS_REC, NULL);
+    if (is_link || (mkdir(target, 0755) && errno != EEXIST) || mount(source, target, NULL, MS_BIND | MS_REC, NULL))
+        return false;
+    if (strcmp(target, ROOT)) note_mirror(source, target);
+    return true;
 }
 
 // A link reveals the real path to a program that resolves it, so up to `max_mounts` directories are mounted instead.

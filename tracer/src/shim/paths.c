@@ -82,6 +82,7 @@ bool shim_path_call(struct thread *t, struct syscall *call, int index) {
     char name[sizeof PROC] = "";
     const char *from = (const char *) call->args[index];
     bool is_in_proc = true;
+    if (shared->sealed.lists_used_files) return false;
     for (size_t i = 0; i < sizeof name && is_in_proc; i++) {
         if (from && !copy_from_program(&name[i], from + i, 1)) return false;
         is_in_proc = name[i] == PROC[i];
@@ -107,7 +108,9 @@ bool shim_open(struct syscall *call, int index) {
     char name[MAX_PATH_LENGTH];
     struct stat found;
     size_t length = 0;
-    if (shared->traces_opens || call->args[index + 1] & (O_ACCMODE | O_CREAT | O_TRUNC)) return false;
+    if (shared->traces_opens || shared->sealed.lists_used_files
+        || call->args[index + 1] & (O_ACCMODE | O_CREAT | O_TRUNC))
+        return false;
     do {
         if (length == sizeof name || !copy_from_program(&name[length], from + length, 1)) return false;
     } while (name[length++]);

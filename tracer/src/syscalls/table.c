@@ -21,6 +21,7 @@
 #include "machine/proc_paths.h"
 #include "machine/processor.h"
 #include "machine/randomness.h"
+#include "machine/used_files.h"
 #include "patch/fault_handler.h"
 #include "syscalls/async_io.h"
 #include "syscalls/copies.h"
@@ -377,6 +378,7 @@ void dispatch_syscall(struct thread *t) {
         return resume_thread(t);
     }
     t->resumption = RESUME_EXECUTE;
+    note_used_file(t);
     if (!hold_before_change(t) && !intercept_volume_call(t)) call_handler(t);
 }
 

@@ -1,5 +1,6 @@
 package dev.glomers.bench.input;
 
+import dev.glomers.bench.plan.FirstBootRules;
 import dev.glomers.bench.plan.Origin;
 import dev.glomers.bench.plan.PlanBuilder;
 import dev.glomers.bench.plan.Role;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
@@ -47,6 +49,9 @@ public record SavedPlan(
         Optional<Path> writtenIn) {
     /** The version of the format. It changes whenever an earlier release would misread or reject a new file. */
     public static final int SCHEMA = 2;
+
+    /** The tests of earlier versions always included the first boot. */
+    private static final int SCHEMA_WITH_CACHE = 2;
 
     private static final int MAX_CLIENTS = 999_999;
 
@@ -162,6 +167,9 @@ public record SavedPlan(
         }
         concurrency.ifPresent(plan::concurrency);
         TestPlan built = JsonMistake.at("roles", plan.nodeIds(ids).options(values)::build);
+        if (schema < SCHEMA_WITH_CACHE && FirstBootRules.mayBeSkipped(built, Set.of())) {
+            built = built.with(TestOption.FIRST_BOOT, true);
+        }
         return new PreparedTest(built, Optional.empty(), Optional.empty(), clock == SavedClock.AUTO, notes);
     }
 

@@ -88,7 +88,8 @@ record OptionValues(Map<TestOption, String> texts) {
                 constant(NetworkMode.class, TestOption.NETWORK),
                 user,
                 isOn(TestOption.SPLIT_TCP),
-                isOn(TestOption.PREEMPT));
+                isOn(TestOption.PREEMPT),
+                isOn(TestOption.FIRST_BOOT));
     }
 
     private String text(TestOption option) {
@@ -131,6 +132,7 @@ record OptionValues(Map<TestOption, String> texts) {
             case LATENCY_DIST -> label(plan.latency().distribution());
             case OVERTAKING -> String.valueOf(plan.latency().overtakes());
             case SPLIT_TCP -> String.valueOf(plan.settings().environment().splitsTcp());
+            case FIRST_BOOT -> String.valueOf(plan.settings().environment().bootsFirst());
             case PREEMPT -> String.valueOf(plan.settings().environment().preempts());
             case NEMESIS -> String.join(",", faults.labels());
             case NEMESIS_INTERVAL -> shortest(faults.intervalSeconds());

@@ -64,6 +64,7 @@ public enum TestOption {
     CLOCK_DRIFT(whole(Unit.PPM, true, 100_000), "0"),
     NETWORK(choice(NetworkMode.values()), "auto"),
     USER(ACCOUNT, ""),
+    FIRST_BOOT(SWITCH, "false"),
     STARTUP_TIMEOUT(whole(Unit.SECONDS, false, 1_000_000), ""),
     COMPUTE_LIMIT(whole(Unit.SECONDS, false, 1_000_000), ""),
     KEY_COUNT(whole(Unit.NONE, false, ANY), ""),
@@ -208,6 +209,7 @@ public enum TestOption {
                     CLOCK_DRIFT,
                     NETWORK,
                     USER,
+                    FIRST_BOOT,
                     STARTUP_TIMEOUT,
                     COMPUTE_LIMIT,
                     STRICT -> false;

@@ -30,6 +30,7 @@ public record TestSettings(Load load, Environment environment, Checking checking
      * @param user runs the processes whose launch names no user; if it is empty, they run as the current user
      * @param splitsTcp whether nodes receive TCP data in other pieces than it was sent in
      * @param preempts whether the threads of processes are preempted at random
+     * @param bootsFirst whether the test includes the first boot of its system, even if the cache has the files of one
      */
     public record Environment(
             Latency latency,
@@ -37,7 +38,18 @@ public record TestSettings(Load load, Environment environment, Checking checking
             NetworkMode network,
             Optional<String> user,
             boolean splitsTcp,
-            boolean preempts) {
+            boolean preempts,
+            boolean bootsFirst) {
+        public Environment(
+                Latency latency,
+                Machine machine,
+                NetworkMode network,
+                Optional<String> user,
+                boolean splitsTcp,
+                boolean preempts) {
+            this(latency, machine, network, user, splitsTcp, preempts, false);
+        }
+
         public Environment(Latency latency, Machine machine, NetworkMode network) {
             this(latency, machine, network, Optional.empty(), false, false);
         }
@@ -101,7 +113,8 @@ public record TestSettings(Load load, Environment environment, Checking checking
                 environment.network,
                 environment.user,
                 environment.splitsTcp,
-                environment.preempts));
+                environment.preempts,
+                environment.bootsFirst));
     }
 
     public TestSettings withAvailability(Availability availability) {

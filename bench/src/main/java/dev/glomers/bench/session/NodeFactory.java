@@ -68,6 +68,7 @@ final class NodeFactory implements AutoCloseable {
     private final Assertions assertions;
     private final DataRaces races = new DataRaces();
     private final TemporaryDirectory temporary = new TemporaryDirectory();
+    private Optional<Path> usedFiles = Optional.empty();
     private Optional<TracedProgram.InImage> images = Optional.empty();
 
     NodeFactory(TestPlan plan, EventLoop loop, Schedule schedule, NetworkAccess access) {
@@ -187,6 +188,7 @@ final class NodeFactory implements AutoCloseable {
         if (plan.isClientProgram(role)) {
             launch = launch.withVariable("GLOMERS_TIME_LIMIT", Long.toString(plan.timeLimitSeconds()));
         }
+        boolean isInImage = launch.container().isPresent();
         Path assertionsFile = recorder.nodeAssertions(id);
         NodeCommand command = Supervisor.command(launch, role.readiness(), plan.clock())
                 .withVariables(hosts.variablesOf(id))
@@ -204,7 +206,11 @@ final class NodeFactory implements AutoCloseable {
                         storage,
                         seeds,
                         disk(id, storage, time),
-                        new Monitoring(id, plan.computeLimit(role), recorder.syscallRecords()));
+                        new Monitoring(
+                                id,
+                                plan.computeLimit(role),
+                                recorder.syscallRecords(),
+                                usedFiles.filter(list -> !isInImage)));
         return assertions.reading(assertionsFile, id, warnings, process);
     }
 
@@ -299,6 +305,20 @@ final class NodeFactory implements AutoCloseable {
                 && !schedule.mayPreempt()
                 && !plan.latency().overtakes()
                 && plan.machine().equals(Machine.IDEAL);
+    }
+
+    /** Lets the nodes outside of images list the paths that they use in this file. Call it before {@link #create}. */
+    void listUsedFilesIn(Path list) {
+        usedFiles = Optional.of(list);
+    }
+
+    TemporaryDirectory temporary() {
+        return temporary;
+    }
+
+    /** The targets at which a node in an image mounts a directory that other nodes mount too. */
+    List<String> sharedTargets(String node) {
+        return images.orElseThrow().volumes().sharedTargets(node);
     }
 
     SocketUse sockets() {

@@ -4,6 +4,7 @@ import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.LoggedErrors;
 import dev.glomers.bench.explain.SilentNodes;
 import dev.glomers.bench.nemesis.FaultEffects;
+import dev.glomers.bench.plan.FirstBootRules;
 import dev.glomers.bench.plan.NetworkMode;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
@@ -86,6 +87,10 @@ public final class Session {
     private TestEvidence evidence = TestEvidence.NONE;
     private NetworkStats messages = new NetworkStats();
     private Optional<MachineLoad> machineLoad = Optional.empty();
+    private boolean hasSkippedFirstBoot;
+
+    /** When the first node was started. */
+    private long bootNanos;
 
     /**
      * Runs a test and checks its history. A node that crashes or hangs is a result, not an exception.
@@ -128,6 +133,7 @@ public final class Session {
         this.loop = setup.loop.orElseGet(
                 () -> plan.clock() == Clock.VIRTUAL ? new VirtualEventLoop() : new RealTimeEventLoop());
         this.startNanos = loop.nowNanos();
+        this.bootNanos = startNanos;
         this.warnings = new NodeWarnings(recorder, this::elapsedNanos);
         this.schedule = new Schedule(plan, loop, scenario, setup.deliveries, setup.driver);
         this.workload = plan.workload().create(plan.forWorkload(new Seed(plan.seed()).fork("workload")));
@@ -220,6 +226,9 @@ public final class Session {
     }
 
     private TestResult result(Optional<Verdict> verdict, List<Warning> all, boolean isDeterministic) {
+        if (hasSkippedFirstBoot && (verdict.isEmpty() || verdict.get().validity() == Validity.INVALID)) {
+            all.add(FirstBoot.REMINDER);
+        }
         return new TestResult(
                 scene,
                 verdict,
@@ -425,6 +434,10 @@ public final class Session {
         Optional<OneCore> core = nodes.areTraced() ? Optional.of(OneCore.take()) : Optional.empty();
         try (nodes) {
             nodes.writeHosts();
+            if (FirstBootRules.mayBeSkipped(plan, schedule.faults())) {
+                hasSkippedFirstBoot = new FirstBoot(plan, isolation.access()).skip(recorder, nodes, loop);
+            }
+            bootNanos = loop.nowNanos();
             return runAndStop(run);
         } finally {
             core.ifPresent(OneCore::close);
@@ -476,7 +489,7 @@ public final class Session {
     }
 
     private void measure(WorkloadRun run, History history) {
-        evidence = run.cluster().evidence(history, schedule.originNanos() - startNanos);
+        evidence = run.cluster().evidence(history, schedule.originNanos() - bootNanos);
         messages = run.network().stats().copy();
     }
 

@@ -27,6 +27,7 @@ final class SessionRecorder implements OpLog, NetworkLog, AutoCloseable {
     private final List<SessionObserver> observers;
     private final SessionSetup setup;
     private final SortedMap<String, StderrTail> stderr = new TreeMap<>();
+    private final SortedMap<String, List<NodeLog>> nodeLogs = new TreeMap<>();
     private final TemporaryDirectory scratch = new TemporaryDirectory();
 
     SessionRecorder(List<SessionObserver> observers, SessionSetup setup) {
@@ -93,14 +94,20 @@ final class SessionRecorder implements OpLog, NetworkLog, AutoCloseable {
     }
 
     NodeLog nodeLog(String id) throws IOException {
-        List<NodeLog> logs = new ArrayList<>();
+        List<NodeLog> logs = nodeLogs.computeIfAbsent(id, node -> new ArrayList<>());
+        if (logs.isEmpty()) {
+            openLogs(id, logs);
+        }
+        return line -> logs.forEach(log -> log.line(line));
+    }
+
+    private void openLogs(String id, List<NodeLog> logs) throws IOException {
         for (SessionObserver observer : observers) {
             logs.add(observer.nodeLog(id));
         }
         if (setup.wantsAllWarnings) {
             logs.add(stderr.computeIfAbsent(id, node -> new StderrTail())::add);
         }
-        return line -> logs.forEach(log -> log.line(line));
     }
 
     /** The last error that the runtime of each node has logged. Empty unless the session wants all warnings. */

@@ -20,7 +20,8 @@ import java.util.stream.Stream;
  * and later runs can remove what a killed JVM has left, and nothing else.
  */
 public final class OwnedDirectories {
-    static final String OWNER = ".owner";
+    /** The file that names the owner, which is the first in each directory. */
+    public static final String OWNER = ".owner";
 
     /** What a directory is for, which its name shows. */
     public enum Purpose {

@@ -162,15 +162,22 @@ public record NodeCommand(
      */
     public ProcessBuilder reproducibleProcess(List<String> words, Path storage, Map<String, String> defaults)
             throws IOException {
-        List<String> own =
-                Stream.concat(Stream.of(program.toString()), arguments.stream()).toList();
         return process(words, storage, inherited -> {
-            inherited.keySet().retainAll(InheritedVariables.of(own, directory));
+            inherited.keySet().retainAll(inheritedVariables().keySet());
             inherited.putAll(defaults);
         });
     }
 
-    /** The same for a node in a container image, which inherits nothing. */
+    /** The variables of this JVM that {@link #reproducibleProcess} passes on. */
+    public SortedMap<String, String> inheritedVariables() {
+        List<String> own =
+                Stream.concat(Stream.of(program.toString()), arguments.stream()).toList();
+        SortedMap<String, String> inherited = new TreeMap<>(System.getenv());
+        inherited.keySet().retainAll(InheritedVariables.of(own, directory));
+        return inherited;
+    }
+
+    /** The same as {@link #reproducibleProcess} for a node in a container image, which inherits nothing. */
     public ProcessBuilder containedProcess(List<String> words, Path storage, Map<String, String> defaults)
             throws IOException {
         return process(words, storage, inherited -> {

@@ -3,6 +3,7 @@ package dev.glomers.bench.process.tracer;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.support.store.SyscallRecords;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,12 +11,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How the tracer watches a node for endless loops and for nondeterminism. None of this changes what the node does.
+ * How the tracer watches a node for endless loops and for nondeterminism, and what it records.
  *
  * @param computeLimit the CPU time that the node may use while no virtual time passes
  * @param records where the node's syscalls are recorded; empty if they are not
+ * @param usedFiles where the paths that the node uses are listed; empty if they are not
  */
-public record Monitoring(String nodeId, Duration computeLimit, Optional<SyscallRecords> records) {
+public record Monitoring(
+        String nodeId, Duration computeLimit, Optional<SyscallRecords> records, Optional<Path> usedFiles) {
+    public Monitoring(String nodeId, Duration computeLimit, Optional<SyscallRecords> records) {
+        this(nodeId, computeLimit, records, Optional.empty());
+    }
+
     /** Returns the tracer's options for the next life of the node. */
     List<String> tracerFlags(TemporaryDirectory temporary) throws IOException {
         // shell: -c is an option of the tracer here, and no shell is started.
@@ -29,6 +36,7 @@ public record Monitoring(String nodeId, Duration computeLimit, Optional<SyscallR
             Collections.addAll(flags, "-M", String.valueOf(records.get().store().getFileName()));
             Collections.addAll(flags, "-M", String.valueOf(temporary.path().getFileName()));
         }
+        usedFiles.ifPresent(list -> Collections.addAll(flags, "-L", list.toString()));
         return flags;
     }
 }

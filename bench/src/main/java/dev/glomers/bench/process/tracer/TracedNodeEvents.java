@@ -57,7 +57,7 @@ final class TracedNodeEvents {
             life.log(line);
         } else if (event instanceof TracerEvent.Sent sent) {
             hasSentSegments = true;
-            sockets.noteSentToNode();
+            sockets.noteSent(life.id(), sent.segment());
             life.send(sent.segment());
         } else if (event instanceof TracerEvent.Listens listens) {
             sockets.addListener(new Endpoint(life.id(), listens.kind(), listens.address()));

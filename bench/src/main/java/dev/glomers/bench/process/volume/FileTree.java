@@ -3,6 +3,7 @@ package dev.glomers.bench.process.volume;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 
+import dev.glomers.bench.process.image.Fifos;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -49,7 +51,8 @@ public record FileTree(Path root, List<Entry> entries, List<Path> unreadable) {
      * @param owner the user and the group, as {@code UID:GID}
      * @param inode identifies the file among its hard links
      */
-    public record Entry(Path path, int mode, long size, FileTime time, String owner, Object inode) {
+    public record Entry(
+            Path path, int mode, long size, FileTime time, FileTime changeTime, String owner, Object inode) {
         public boolean isDirectory() {
             return (mode & TYPE_BITS) == DIRECTORY;
         }
@@ -102,7 +105,7 @@ public record FileTree(Path root, List<Entry> entries, List<Path> unreadable) {
     }
 
     private static Map<String, Object> status(Path file) throws IOException {
-        return Files.readAttributes(file, "unix:mode,size,lastModifiedTime,uid,gid,rdev,fileKey", NOFOLLOW_LINKS);
+        return Files.readAttributes(file, "unix:mode,size,lastModifiedTime,ctime,uid,gid,rdev,fileKey", NOFOLLOW_LINKS);
     }
 
     private static Entry entry(Path path, Map<String, Object> status) {
@@ -111,6 +114,7 @@ public record FileTree(Path root, List<Entry> entries, List<Path> unreadable) {
                 (Integer) Objects.requireNonNull(status.get("mode")),
                 (Long) Objects.requireNonNull(status.get("size")),
                 (FileTime) Objects.requireNonNull(status.get("lastModifiedTime")),
+                (FileTime) Objects.requireNonNull(status.get("ctime")),
                 status.get("uid") + ":" + status.get("gid"),
                 Objects.requireNonNull(status.get("fileKey")));
     }
@@ -165,7 +169,7 @@ public record FileTree(Path root, List<Entry> entries, List<Path> unreadable) {
             Path first = entry.isRegular() ? firstNames.get(entry.inode()) : null;
             if (first != null) {
                 Files.createLink(copy, first);
-            } else if (create(entry, copy)) {
+            } else if (create(entry, target)) {
                 firstNames.put(entry.inode(), copy);
                 copied.add(entry);
             }
@@ -174,7 +178,7 @@ public record FileTree(Path root, List<Entry> entries, List<Path> unreadable) {
         Collections.reverse(copied);
         for (Entry entry : copied) {
             Path copy = target.resolve(entry.path());
-            // Java opens a file to set its time, which would block for a FIFO.
+            // Java opens a file to set its time. No node can see that of a FIFO or a whiteout.
             if (entry.isRegular() || entry.isDirectory() || entry.isLink()) {
                 Files.setAttribute(copy, "lastModifiedTime", times.apply(entry.time()), NOFOLLOW_LINKS);
             }
@@ -186,10 +190,13 @@ public record FileTree(Path root, List<Entry> entries, List<Path> unreadable) {
     }
 
     /** Returns false if the original has been deleted since the scan. */
-    private boolean create(Entry entry, Path copy) throws IOException {
+    private boolean create(Entry entry, Path target) throws IOException {
+        Path copy = target.resolve(entry.path());
         Path original = root.resolve(entry.path());
         try {
-            if (!entry.isDirectory() || !Files.isDirectory(copy, NOFOLLOW_LINKS)) {
+            if ((entry.mode() & TYPE_BITS) == FIFO) {
+                Fifos.create(copy, target.resolve(".fifo-" + UUID.randomUUID()));
+            } else if (!entry.isDirectory() || !Files.isDirectory(copy, NOFOLLOW_LINKS)) {
                 Files.copy(original, copy, NOFOLLOW_LINKS, COPY_ATTRIBUTES);
             }
         } catch (NoSuchFileException e) {

@@ -50,7 +50,9 @@ public final class TestVolumes {
 
     /** The targets at which a node mounts a shared directory. */
     public List<String> sharedTargets(String node) {
-        return mounts(node, Place.SHARED).stream().map(Mount::target).toList();
+        return nodes.containsKey(node)
+                ? mounts(node, Place.SHARED).stream().map(Mount::target).toList()
+                : List.of();
     }
 
     private List<Mount> mounts(String node, Place place) {

@@ -3,6 +3,7 @@ package dev.glomers.bench.process.volume;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.process.image.Fifos;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +48,18 @@ class FileTreeTest {
         assertEquals(time, Files.getLastModifiedTime(copy.resolve("a/file")));
         assertEquals(time, Files.getLastModifiedTime(copy.resolve("a")));
         assertTrue(Files.isSameFile(copy.resolve("a/file"), copy.resolve("a/second")));
+    }
+
+    @Test
+    void aFifoIsCopiedWithoutWaitingForAWriter() throws IOException {
+        Fifos.create(original.resolve("fifo"), original.resolve("scratch"));
+
+        FileTree.of(original).copyTo(copy);
+
+        assertEquals(List.of("", "fifo"), names(FileTree.of(copy)));
+        assertEquals(
+                Files.getAttribute(original.resolve("fifo"), "unix:mode"),
+                Files.getAttribute(copy.resolve("fifo"), "unix:mode"));
     }
 
     @Test

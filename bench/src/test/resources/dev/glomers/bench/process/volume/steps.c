@@ -1,5 +1,6 @@
 // Does the steps that its arguments name, such as flock:/v/lock, and prints each with its time in ms and its result.
 #define _GNU_SOURCE
+#include <arpa/inet.h>
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -22,6 +23,8 @@ static char result[256], block[3 << 20];
 // The descriptor that the last step has opened.
 static int fd;
 
+static int has_failed;
+
 static long millis(struct timespec time) { return (time.tv_sec - 1700000000) * 1000 + time.tv_nsec / 1000000; }
 
 static int read_all(void) {
@@ -41,6 +44,14 @@ static int use_socket(const char *path, int listens) {
     struct sockaddr_un address = {AF_UNIX, ""};
     strcpy(address.sun_path, path);
     fd = socket(AF_UNIX, SOCK_STREAM, 0);
+    if (!listens) return connect(fd, (struct sockaddr *) &address, sizeof address);
+    return bind(fd, (struct sockaddr *) &address, sizeof address) || listen(fd, 1) ? -1 : (fd = accept(fd, NULL, NULL));
+}
+
+// The first node of a test listens.
+static int use_tcp(int listens) {
+    struct sockaddr_in address = {AF_INET, htons(7000), {listens ? 0 : inet_addr("198.18.0.1")}};
+    fd = socket(AF_INET, SOCK_STREAM, 0);
     if (!listens) return connect(fd, (struct sockaddr *) &address, sizeof address);
     return bind(fd, (struct sockaddr *) &address, sizeof address) || listen(fd, 1) ? -1 : (fd = accept(fd, NULL, NULL));
 }
@@ -82,6 +93,9 @@ static int step(const char *name, const char *first, const char *second) {
     if (IS("sync")) return fsync(open(first, O_RDONLY));
     if (IS("send")) return write_all(first);
     if (IS("accept") || IS("connect")) return use_socket(first, IS("accept"));
+    if (IS("serve") || IS("call")) return use_tcp(IS("serve"));
+    if (IS("rmdir")) return rmdir(first);
+    if (IS("exit-if-failed")) return has_failed ? (exit(1), 0) : 0;
     if (IS("wait") || IS("post")) return use_semaphore(first, IS("wait"));
     if (IS("mkfifo")) return mkfifo(first, 0644);
     if (IS("mkdir")) return mkdir(first, 0755);
@@ -99,7 +113,7 @@ int main(int argc, char **argv) {
         char *rest = strdup(argv[i]), *name = strsep(&rest, ":"), *first = strsep(&rest, ":");
         struct timespec now;
         strcpy(result, strcmp(name, "list") ? "ok" : "");
-        if (step(name, first, rest) < 0) strcpy(result, strerrorname_np(errno));
+        if ((has_failed = step(name, first, rest) < 0)) strcpy(result, strerrorname_np(errno));
         clock_gettime(CLOCK_REALTIME, &now);
         if (strcmp(name, "sleep")) fprintf(stderr, "%ld %s: %s\n", millis(now), argv[i], result);
     }

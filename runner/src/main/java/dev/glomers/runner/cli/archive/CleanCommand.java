@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.archive;
 
+import dev.glomers.bench.process.cache.StartupCache;
 import dev.glomers.bench.process.image.Images;
 import dev.glomers.bench.process.os.OrphanedProcesses;
 import dev.glomers.bench.process.os.OwnedDirectories;
@@ -105,6 +106,12 @@ public final class CleanCommand extends ArchiveCommand {
                 names = "--unpack",
                 description = "Decompress the stores of a run, for editors and tools that cannot read gzip.")
         private boolean unpacks;
+
+        @Option(
+                names = "--cache",
+                description =
+                        "Also delete the cached files of first boots. The next test of each system then takes longer.")
+        private boolean clearsCache;
     }
 
     @Override
@@ -154,6 +161,9 @@ public final class CleanCommand extends ArchiveCommand {
         Uncheck.get(Images::leftovers)
                 .forEach(directory ->
                         removals.put(withSize(directory), () -> Uncheck.accept(Images::removeLeftover, directory)));
+        StartupCache cache = StartupCache.inHome();
+        Uncheck.get(work.clearsCache ? cache::entries : cache::leftovers)
+                .forEach(entry -> removals.put(withSize(entry), () -> Uncheck.accept(cache::remove, entry)));
         removals.keySet().forEach(name -> out().println("  " + Terminal.printable(name)));
         if (removals.isEmpty()) {
             out().println("Nothing to remove.");

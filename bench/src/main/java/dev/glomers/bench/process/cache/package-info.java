@@ -1,0 +1,5 @@
+/** Keeps the files of initialized systems in the user's cache, and computes the keys under which it keeps them. */
+@NullMarked
+package dev.glomers.bench.process.cache;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,231 @@
+package dev.glomers.bench.session;
+
+import dev.glomers.bench.plan.Readiness;
+import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.process.cache.SystemFiles;
+import dev.glomers.bench.process.image.Container;
+import dev.glomers.bench.process.inspection.StoppedProcess;
+import dev.glomers.bench.process.tracer.NetworkAccess;
+import dev.glomers.bench.process.tracer.SocketUse;
+import dev.glomers.bench.process.tracer.TracedNode;
+import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.sim.EventLoop;
+import dev.glomers.bench.sim.Network;
+import dev.glomers.bench.sim.Segment;
+import dev.glomers.bench.sim.TestNode;
+import dev.glomers.bench.sim.TestNode.NodeFailure;
+import dev.glomers.bench.sim.TestNode.NodeLog;
+import dev.glomers.bench.sim.VirtualEventLoop;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Starts the services of a plan without clients or faults, and notes what they do. Closing it deletes their files. */
+final class TrialBoot implements AutoCloseable {
+    /** A process that lives this long belongs to its service, and not to a script that starts the service. */
+    private static final Duration LASTING = Duration.ofSeconds(3);
+
+    private static final int FIRST_EPHEMERAL_PORT = 32768;
+    private static final int MAX_LOG_LINES = 10_000;
+
+    /** What one node has sent to another one on the connections that it has opened, and in datagrams. */
+    record Requests(String from, String to, long firstNanos, long size) {}
+
+    private final TestPlan plan;
+    private final EventLoop loop = new VirtualEventLoop();
+    private final SessionRecorder recorder;
+    private final NodeWarnings warnings;
+    private final NodeFactory factory;
+    private final Cluster cluster;
+    private final Map<String, List<String>> logs = new TreeMap<>();
+    private final Map<String, Requests> requests = new TreeMap<>();
+    private final SortedSet<String> connections = new TreeSet<>();
+    private final SortedSet<String> programs = new TreeSet<>();
+    private boolean isStopping;
+
+    /** @param usedFiles where the nodes outside of images list the paths that they use */
+    TrialBoot(TestPlan plan, NetworkAccess access, Path usedFiles) throws IOException {
+        this.plan = plan;
+        SessionObserver logger = new SessionObserver() {
+            @Override
+            public NodeLog nodeLog(String id) {
+                return line -> log(id, line);
+            }
+        };
+        recorder = new SessionRecorder(List.of(logger), new SessionSetup(plan, Isolation.of(plan)));
+        warnings = new NodeWarnings(recorder, loop::nowNanos);
+        Schedule schedule = new Schedule(plan, loop, Optional.empty(), Optional.empty(), Optional.empty());
+        factory = new NodeFactory(plan, loop, schedule, access);
+        factory.listUsedFilesIn(usedFiles);
+        factory.sockets().watchSegments(this::count);
+        TestNetwork network = new TestNetwork(plan, loop, schedule);
+        Network wire = network.create(recorder, warnings, storm -> {
+            throw storm;
+        });
+        Map<String, TestNode> nodes = factory.create(wire, recorder, warnings);
+        cluster = new Cluster(plan, loop, network.clients(wire, recorder), nodes, schedule.initialMembers(), warnings);
+        factory.writeHosts();
+    }
+
+    private void log(String node, String line) {
+        List<String> lines = logs.computeIfAbsent(node, id -> new ArrayList<>());
+        if (!isStopping && lines.size() < MAX_LOG_LINES) {
+            lines.add(line);
+        }
+    }
+
+    private void count(String sender, Segment segment) {
+        String connection = segment.from() + " " + segment.to();
+        if (segment.kind() == Segment.Kind.CONNECT) {
+            connections.add(connection);
+        }
+        boolean isRequest = segment.kind() == Segment.Kind.DATAGRAM
+                || (segment.kind() == Segment.Kind.BYTES && connections.contains(connection));
+        Optional<String> receiver = new Hosts(plan).addresses().nodeAt(Segment.address(segment.to()));
+        if (isRequest && receiver.isPresent() && !isStopping) {
+            requests.merge(
+                    sender + " " + receiver.get(),
+                    new Requests(
+                            sender,
+                            receiver.get(),
+                            loop.nowNanos(),
+                            segment.base64().length()),
+                    (all, next) -> new Requests(all.from(), all.to(), all.firstNanos(), all.size() + next.size()));
+        }
+    }
+
+    /** Runs an event loop on, until it has reached this time. */
+    static void advance(EventLoop loop, long untilNanos) throws InterruptedException {
+        loop.schedule(untilNanos - loop.nowNanos(), () -> {});
+        loop.runUntil(() -> loop.nowNanos() >= untilNanos);
+    }
+
+    /**
+     * Starts the services, and lets them go on for a while, since one without a readiness check may still be setting
+     * itself up. Returns what was wrong, if the test itself has to see it.
+     */
+    Optional<String> run(long startNanos, Duration settling) throws IOException, InterruptedException {
+        advance(loop, startNanos);
+        try {
+            cluster.start();
+        } catch (NodeFailure e) {
+            return Optional.of(e.warning().node() + " did not become ready");
+        }
+        advance(loop, loop.nowNanos() + settling.toNanos());
+        Map<String, String> earlier = processes();
+        advance(loop, loop.nowNanos() + LASTING.toNanos());
+        processes().forEach((process, program) -> {
+            if (program.equals(earlier.get(process))) {
+                programs.add(program);
+            }
+        });
+        for (String id : services()) {
+            Role role = plan.roleOf(id);
+            if (cluster.node(id).hasCrashed()) {
+                return Optional.of(id + " crashed");
+            } else if (Files.exists(recorder.nodeAssertions(id))) {
+                return Optional.of(id + " reported assertions");
+            } else if (!(role.readiness() instanceof Readiness.Exit)
+                    && programs.stream().noneMatch(program -> program.endsWith(" on " + id))) {
+                return Optional.of(id + " did not keep running");
+            }
+        }
+        return warnings.all().stream().findFirst().map(warning -> "there was a warning");
+    }
+
+    /** The programs of all processes but the supervisors, as {@code nginx on web}, by node and id. */
+    private Map<String, String> processes() {
+        Map<String, String> all = new TreeMap<>();
+        for (String id : services()) {
+            if (cluster.node(id).running().orElse(null) instanceof TracedNode traced) {
+                for (StoppedProcess process : traced.inspect()) {
+                    String name = process.name();
+                    if (!name.isEmpty() && !isSupervisor(name)) {
+                        all.put(id + " " + process.virtualId(), name + " on " + id);
+                    }
+                }
+            }
+        }
+        return all;
+    }
+
+    private static boolean isSupervisor(String name) {
+        return Container.STARTER.endsWith("/" + name)
+                || TracerProgram.ours().file().toString().endsWith("/" + name);
+    }
+
+    private List<String> services() {
+        return FirstBoot.servicesOf(plan);
+    }
+
+    /** Stops the nodes as {@code docker compose stop} does, so that they save what they have. */
+    void stop() throws InterruptedException {
+        isStopping = true;
+        List<String> services = services();
+        for (int i = services.size() - 1; i >= 0; i--) {
+            TestNode node = cluster.node(services.get(i));
+            if (node.stopGracefully(plan.roleOf(services.get(i)).stop().gracePeriod(), status -> {})) {
+                loop.runUntil(() -> node.running().isEmpty());
+            }
+        }
+        cluster.stop();
+        factory.temporary().awaitDyingUsers();
+    }
+
+    SystemFiles files() throws IOException {
+        return FirstBoot.filesOf(plan, recorder, factory);
+    }
+
+    long nowNanos() {
+        return loop.nowNanos();
+    }
+
+    /** What each node has logged before it was stopped. */
+    Map<String, List<String>> logs() {
+        return logs;
+    }
+
+    /** By sender and receiver. */
+    Map<String, Requests> requests() {
+        return requests;
+    }
+
+    /** The programs that kept running, and the ports at which they listened, in words. */
+    SortedSet<String> servers() {
+        SortedSet<String> servers = new TreeSet<>(programs);
+        for (SocketUse.Endpoint listener : factory.sockets().listeners()) {
+            // The script that creates a database often runs a temporary server on loopback.
+            boolean isPublic = listener.kind() != SocketUse.Kind.UNIX
+                    && !listener.address().matches("(127\\.|\\[::1]).*");
+            if (isPublic && Integer.parseInt(listener.address().replaceFirst(".*:", "")) < FIRST_EPHEMERAL_PORT) {
+                servers.add("the listener at " + listener.address() + " on " + listener.node());
+            }
+        }
+        return servers;
+    }
+
+    /** Whether any node has a Unix socket in a shared volume, whose traffic {@link #requests} lacks. */
+    boolean sharesSocket() {
+        return factory.sockets().listeners().stream()
+                .anyMatch(listener -> listener.kind() == SocketUse.Kind.UNIX
+                        && factory.sharedTargets(listener.node()).stream()
+                                .anyMatch(target -> listener.address().startsWith(target + "/")));
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (recorder;
+                factory) {
+            cluster.stop();
+        }
+    }
+}
