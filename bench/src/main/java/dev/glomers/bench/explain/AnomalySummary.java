@@ -1,5 +1,6 @@
 package dev.glomers.bench.explain;
 
+import dev.glomers.bench.support.Enumeration;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.Checks;

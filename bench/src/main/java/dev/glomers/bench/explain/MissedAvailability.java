@@ -1,6 +1,7 @@
 package dev.glomers.bench.explain;
 
 import dev.glomers.bench.sim.NodeNames;
+import dev.glomers.bench.support.Enumeration;
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.history.Op;

@@ -53,6 +53,20 @@ public record TestResult(
         warnings = warnings.stream().distinct().toList();
     }
 
+    /** What is known of a test whose history was never checked. */
+    public static TestResult unchecked(Optional<Scene> scene, List<Warning> warnings) {
+        return new TestResult(
+                scene,
+                Optional.empty(),
+                List.of(),
+                warnings,
+                TestEvidence.NONE,
+                TestMetrics.NONE,
+                AssertionCoverage.NONE,
+                Optional.empty(),
+                false);
+    }
+
     public Status status() {
         if (has(Kind.CRASH) || has(Kind.LATE_START)) {
             return Status.CRASHED;

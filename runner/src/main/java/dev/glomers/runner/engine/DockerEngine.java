@@ -12,6 +12,7 @@ import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.load.LoadMonitor;
 import dev.glomers.bench.process.os.DryRun;
+import dev.glomers.bench.session.stored.TracerReport;
 import dev.glomers.bench.support.store.WarningsFile;
 import dev.glomers.checkers.advice.Warning;
 import dev.glomers.runner.support.Unpacker;
@@ -331,7 +332,7 @@ public final class DockerEngine implements Engine {
         Optional<Path> store = copyStore(container.getContainerId(), attempt);
         return hasEnded
                 ? ended(state, store, attempt.console())
-                : new HarnessOutcome.TimedOut(store, Tracer.Report.lastSeen(attempt.directory()));
+                : new HarnessOutcome.TimedOut(store, TracerReport.lastSeen(attempt.directory()));
     }
 
     private HarnessOutcome ended(ContainerState state, Optional<Path> store, Path console)

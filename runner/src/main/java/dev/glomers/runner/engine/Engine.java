@@ -4,6 +4,7 @@ import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.load.LoadMonitor;
+import dev.glomers.bench.session.stored.TracerReport;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -75,8 +76,8 @@ public interface Engine extends AutoCloseable {
         return maelstrom().filter(Maelstrom::isTraced).isPresent();
     }
 
-    default Optional<Tracer.Report> traced(PreparedTest test, Path directory) {
-        return isTraced() ? Tracer.Report.read(directory, argv(test)) : Optional.empty();
+    default Optional<TracerReport> traced(PreparedTest test, Path directory) {
+        return isTraced() ? TracerReport.read(directory, argv(test)) : Optional.empty();
     }
 
     /** The directory that this test has as {@code /node}; empty if the node runs where it is. */

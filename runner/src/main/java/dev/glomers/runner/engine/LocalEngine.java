@@ -5,6 +5,7 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.os.OrphanedProcesses;
 import dev.glomers.bench.process.os.ProcessFamily;
 import dev.glomers.bench.process.program.TerminalVariables;
+import dev.glomers.bench.session.stored.TracerReport;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -147,7 +148,7 @@ public final class LocalEngine implements Engine {
                         isTraced() && isInImage() ? runInImage(test, attempt, tracer) : run(test, attempt, tracer);
                 return outcome(exitCode, attempt);
             } catch (TimeoutException e) {
-                return new HarnessOutcome.TimedOut(attempt.store(), Tracer.Report.lastSeen(attempt.directory()));
+                return new HarnessOutcome.TimedOut(attempt.store(), TracerReport.lastSeen(attempt.directory()));
             } catch (IOException e) {
                 return new HarnessOutcome.Failed(executable + " can't be run: " + e.getMessage());
             }

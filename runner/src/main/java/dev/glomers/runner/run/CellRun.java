@@ -1,9 +1,9 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.bench.explain.Enumeration;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.nemesis.FaultEffects.Missed;
 import dev.glomers.bench.process.load.MachineLoad;
+import dev.glomers.bench.support.Enumeration;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.ArchiveException;

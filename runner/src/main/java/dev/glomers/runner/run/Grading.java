@@ -1,8 +1,8 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.bench.explain.Enumeration;
 import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.bench.session.FailureKind;
+import dev.glomers.bench.support.Enumeration;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.advice.Advice;

@@ -3,32 +3,23 @@ package dev.glomers.runner.run;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.StoredPlan;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.load.LoadMonitor;
 import dev.glomers.bench.process.load.MachineLoad;
-import dev.glomers.bench.process.tracer.NodeCpu;
-import dev.glomers.bench.session.TestResult;
-import dev.glomers.bench.session.TestScene;
 import dev.glomers.bench.session.output.UnfinishedTest;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Plural;
-import dev.glomers.checkers.advice.Warning;
-import dev.glomers.checkers.history.History;
-import dev.glomers.checkers.remark.HistoryWarnings;
+import dev.glomers.bench.session.stored.NodeLogs;
+import dev.glomers.bench.session.stored.StorePictures;
+import dev.glomers.bench.session.stored.TestContext;
+import dev.glomers.bench.session.stored.TracerReport;
 import dev.glomers.runner.archive.CellDirectory;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.archive.results.HarnessFailure;
-import dev.glomers.runner.archive.results.NodeLogs;
 import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.engine.HarnessOutcome;
-import dev.glomers.runner.engine.Tracer;
-import dev.glomers.runner.engine.store.SecondOpinion;
 import dev.glomers.runner.engine.store.StoreReader;
-import dev.glomers.runner.engine.store.TestContext;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
 import dev.glomers.runner.experiment.NodeSpec;
@@ -36,7 +27,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +38,7 @@ import java.util.Optional;
  * @param conditions the load of the machine. Empty in virtual time, or if it is unknown
  * @param traced the tracer's report, if the whole harness ran in virtual time
  */
-public record WatchedTest(HarnessOutcome outcome, Optional<MachineLoad> conditions, Optional<Tracer.Report> traced) {
+public record WatchedTest(HarnessOutcome outcome, Optional<MachineLoad> conditions, Optional<TracerReport> traced) {
     private static final double CLOCK_LAG_QUANTILE = 0.99;
 
     static WatchedTest run(Engine engine, PreparedTest task, Attempt attempt) throws InterruptedException {
@@ -96,14 +86,7 @@ public record WatchedTest(HarnessOutcome outcome, Optional<MachineLoad> conditio
         if (test.isEmpty()) {
             return CellResult.of(failure);
         }
-        TestPlan plan = test.get().plan();
-        Optional<History> history = test.get().history();
-        List<Warning> warnings = new ArrayList<>(test.get().events());
-        // A complete history may show why its analysis did not end.
-        history.ifPresent(ops ->
-                HistoryWarnings.of(ops).forEach(text -> warnings.add(new Warning(Warning.Kind.REMARK, "", text))));
-        TestResult seen = CellResult.unchecked(history.map(ops -> TestScene.of(plan, ops)), warnings);
-        return CellResult.of(seen, new NodeLogs(outcome.store())).with(failure);
+        return CellResult.of(test.get().result(), new NodeLogs(outcome.store())).with(failure);
     }
 
     private StoreReader reader(Cell cell, Attempt attempt) {
@@ -133,7 +116,7 @@ public record WatchedTest(HarnessOutcome outcome, Optional<MachineLoad> conditio
                 Files.copy(results, directory.resolve("results.edn"), StandardCopyOption.REPLACE_EXISTING);
             }
             if (!(outcome instanceof HarnessOutcome.Completed)) {
-                SecondOpinion.addPictures(kept, Optional.empty());
+                StorePictures.add(kept, Optional.empty());
             }
         }
         if (Files.isRegularFile(console)) {
@@ -172,21 +155,15 @@ public record WatchedTest(HarnessOutcome outcome, Optional<MachineLoad> conditio
     }
 
     /** Computing takes no virtual time, so this says how much of it there was. */
-    private static CellResult add(CellResult result, Tracer.Report test, Cell cell) {
+    private static CellResult add(CellResult result, TracerReport test, Cell cell) {
         Map<Metric, Double> measurements = new EnumMap<>(Metric.class);
         Double ops = result.metrics().get(Metric.OPS.label());
         if (ops != null && ops > 0 && test.nodeSeconds() > 0) {
             measurements.put(Metric.CPU_PER_OP, test.nodeSeconds() * 1000 / ops);
         }
-        List<CellWarning> warnings = new ArrayList<>();
-        long guesses = test.guesses(cell.number(TestOption.TIME_LIMIT));
-        if (guesses > 0) {
-            warnings.add(CellWarning.other(Advice.more(
-                    "This test may not reproduce from its seed: " + Plural.of(guesses, "time")
-                            + ", a program waited in a way that virtual time can't control.",
-                    test.firstCause())));
-        }
-        NodeCpu.warning(test.busiestSecond()).map(CellWarning::other).ifPresent(warnings::add);
+        List<CellWarning> warnings = test.warnings(cell.number(TestOption.TIME_LIMIT)).stream()
+                .map(CellWarning::other)
+                .toList();
         return result.with(measurements, warnings);
     }
 }

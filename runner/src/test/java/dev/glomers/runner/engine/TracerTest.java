@@ -3,6 +3,7 @@ package dev.glomers.runner.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import dev.glomers.bench.session.stored.TracerReport;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,9 +47,9 @@ final class TracerTest {
 
         Files.writeString(
                 report, "{\"sleptInKernel\": 1, \"interruptedLoops\": 2, \"interruptedAt\": 5" + cause + programs);
-        Tracer.Report test = Tracer.Report.read(folder, argv).orElseThrow();
+        TracerReport test = TracerReport.read(folder, argv).orElseThrow();
         assertEquals(
-                new Tracer.Report(
+                new TracerReport(
                         1,
                         2,
                         5,
@@ -58,7 +59,7 @@ final class TracerTest {
                 test);
         assertEquals(3, test.guesses(10));
         assertEquals(1, test.guesses(4), "the analysis does not count");
-        assertEquals(Optional.empty(), Tracer.Report.lastSeen(folder));
+        assertEquals(Optional.empty(), TracerReport.lastSeen(folder));
     }
 
     @Test
@@ -69,10 +70,10 @@ final class TracerTest {
                 "{\"virtualSeconds\": 36, \"secondsWithoutProgress\": 90, \"lastSeen\": \"thread 5 of java"
                         + " computed\"}");
 
-        assertEquals(Optional.empty(), Tracer.Report.read(folder, List.of("--bin", "/node/echo")));
+        assertEquals(Optional.empty(), TracerReport.read(folder, List.of("--bin", "/node/echo")));
         assertEquals(
                 Optional.of(
                         "thread 5 of java computed at 36 s of virtual time, and nothing else had happened for 90 s"),
-                Tracer.Report.lastSeen(folder));
+                TracerReport.lastSeen(folder));
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.process.load.MachineLoad;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -133,7 +134,7 @@ final class DisturbedCellIT {
         Function<Boolean, CellResult> crash = isLateStart -> {
             Explanation why = new Explanation(isLateStart ? Explanation.Kind.LATE_START : Explanation.Kind.CRASH, "?");
             return CellResult.of(
-                    CellResult.unchecked(Optional.empty(), List.of()).with(List.of(why), List.of()));
+                    TestResult.unchecked(Optional.empty(), List.of()).with(List.of(why), List.of()));
         };
 
         Optional<MachineLoad> busy =

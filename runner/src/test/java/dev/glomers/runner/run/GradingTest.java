@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.session.stored.NodeLogs;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.runner.archive.CellStatus;
@@ -14,7 +15,6 @@ import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.archive.results.HarnessFailure;
-import dev.glomers.runner.archive.results.NodeLogs;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
 import dev.glomers.runner.experiment.Limit;
@@ -49,7 +49,7 @@ final class GradingTest {
     }
 
     private static CellResult valid(Map<String, Double> figures, String... costs) {
-        TestResult test = CellResult.unchecked(Optional.empty(), List.of())
+        TestResult test = TestResult.unchecked(Optional.empty(), List.of())
                 .withAnalysis(Verdict.of(Validity.VALID), List.of(costs), Optional.empty());
         return new CellResult(
                 test, Optional.empty(), new NodeLogs(Optional.empty()), () -> new TreeMap<>(figures), List.of());
@@ -62,7 +62,7 @@ final class GradingTest {
     }
 
     private static Grading ofHang(Validity validity, CellStatus expected) {
-        TestResult test = CellResult.unchecked(Optional.empty(), List.of())
+        TestResult test = TestResult.unchecked(Optional.empty(), List.of())
                 .withAnalysis(Verdict.of(validity), List.of(), Optional.empty())
                 .with(List.of(new Explanation(Explanation.Kind.HANG, "Node n0 hangs.")), List.of());
         return Grading.of(List.of(new Expectation.Verdict(expected)), CellResult.of(test));

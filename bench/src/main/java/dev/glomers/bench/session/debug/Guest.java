@@ -31,7 +31,7 @@ public final class Guest {
         Optional<String> nextLine(boolean hasPrompt) throws IOException;
     }
 
-    private final Replay replay;
+    private final StoppableRun replay;
     private final String id;
     private final TracedNode node;
     private final OutputStream output;
@@ -39,7 +39,7 @@ public final class Guest {
     private boolean waitsForInput;
     private boolean hasPrompt;
 
-    Guest(Replay replay, String id, TracedNode node, OutputStream output) {
+    Guest(StoppableRun replay, String id, TracedNode node, OutputStream output) {
         this.replay = replay;
         this.id = id;
         this.node = node;

@@ -1,9 +1,11 @@
 package dev.glomers.bench.session.debug;
 
+import dev.glomers.bench.explain.stacks.Stacks;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.process.inspection.StoppedProcess;
 import dev.glomers.bench.process.tracer.TracedNode;
 import dev.glomers.bench.session.divergence.HistoryDifference;
+import dev.glomers.bench.sim.TestNode;
 import dev.glomers.checkers.advice.Cut;
 import dev.glomers.checkers.history.History;
 import java.io.IOException;
@@ -12,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -21,21 +24,21 @@ import java.util.Optional;
  */
 public final class Investigation implements AutoCloseable {
     private final Reference reference;
-    private Replay replay;
-    private Moment moment = Moment.at(0);
+    private StoppableRun replay;
+    private Breakpoint moment = Breakpoint.at(0);
     private boolean isChanged;
 
     /** Call {@link #goTo} first. */
     public Investigation(Reference reference) {
         this.reference = reference;
-        this.replay = new Replay(reference.test(), reference.isolation());
+        this.replay = new StoppableRun(reference.test(), reference.isolation());
     }
 
     public Reference reference() {
         return reference;
     }
 
-    public Replay replay() {
+    public StoppableRun replay() {
         return replay;
     }
 
@@ -49,20 +52,27 @@ public final class Investigation implements AutoCloseable {
         return reference.show(replay.loopNanos());
     }
 
-    public void goTo(Moment wanted) throws InterruptedException {
+    public void goTo(Breakpoint wanted) throws InterruptedException {
         if (isChanged || replay.hasPassed(wanted)) {
             replay.close();
-            replay = new Replay(reference.test(), reference.isolation());
+            replay = new StoppableRun(reference.test(), reference.isolation());
             isChanged = false;
         }
         moment = wanted;
-        if (!(replay.stop() instanceof Replay.AtEnd)) {
+        if (!(replay.stop() instanceof StoppableRun.AtEnd)) {
             replay.runTo(wanted);
         }
         if (replay.isOver()) {
             throw new DebugException(
                     "The nodes were stopped at " + now() + ", before the test got there. Name an earlier moment.");
         }
+    }
+
+    /** Goes to a moment in one of the {@link Moments#FORMS}, and returns a description of it, which may be empty. */
+    public String goTo(String text) throws InterruptedException {
+        Moments.Named named = new Moments(reference).find(text, replay.loopNanos());
+        goTo(named.moment());
+        return named.description();
     }
 
     /** Returns to the latest moment of {@link #goTo}. */
@@ -73,15 +83,14 @@ public final class Investigation implements AutoCloseable {
     /** Where the ops so far first differ from those of the reference. */
     public Optional<HistoryDifference> differenceSoFar() {
         History played = replay.timeline().history();
-        return HistoryDifference.between(reference.timeline().history(), played)
+        return HistoryDifference.between(reference.history(), played)
                 .filter(difference -> difference.index() < played.size());
     }
 
     /** Runs the test to its end, and returns where its history first differs from that of the reference. */
     public Optional<HistoryDifference> finish() throws InterruptedException {
         replay.finish();
-        return HistoryDifference.between(
-                reference.timeline().history(), replay.timeline().history());
+        return HistoryDifference.between(reference.history(), replay.timeline().history());
     }
 
     static void requireNode(Reference reference, String id) {
@@ -104,7 +113,7 @@ public final class Investigation implements AutoCloseable {
     }
 
     /** Says in whole sentences since when a node is down, and until when. */
-    public String whyDown(String id) {
+    private String whyDown(String id) {
         List<Timeline.NodeChange> past = replay.timeline().changesOf(id);
         String since = "It has not been started yet.";
         if (!past.isEmpty()) {
@@ -165,9 +174,55 @@ public final class Investigation implements AutoCloseable {
     }
 
     /** Names a process as {@link #process} takes it, and shows its command line. */
-    public static String describe(String id, StoppedProcess process) throws IOException {
+    private static String describe(String id, StoppedProcess process) throws IOException {
         return id + ":" + process.virtualId() + "  "
                 + Cut.counted(process.commandLine().replace('\n', ' '), 100);
+    }
+
+    /** @param processes each as {@link #process} takes it, with its command line */
+    public record NodeStatus(String sentence, List<String> processes) {}
+
+    /** Says of each node whether it is running, and with which processes. */
+    public List<NodeStatus> status() throws IOException {
+        List<NodeStatus> all = new ArrayList<>();
+        for (Map.Entry<String, TestNode> node : replay.nodes().entrySet()) {
+            String id = node.getKey();
+            if (!node.getValue().isRunning()) {
+                all.add(new NodeStatus(id + " is not running. " + whyDown(id), List.of()));
+                continue;
+            }
+            List<String> processes = new ArrayList<>();
+            for (StoppedProcess process :
+                    replay.traced(id).map(TracedNode::inspect).orElse(List.of())) {
+                processes.add(describe(id, process));
+            }
+            all.add(new NodeStatus(
+                    id + (node.getValue().isPaused() ? " is paused by a fault." : " is running."), processes));
+        }
+        return all;
+    }
+
+    /** The nodes that have been started so far. */
+    public List<String> nodes() {
+        return List.copyOf(replay.nodes().keySet());
+    }
+
+    /** The stacks of all processes of a node. Empty if it has no process now. */
+    public Optional<String> stacks(String id) {
+        return replay.traced(id).map(node -> Stacks.read(node.inspect()).text());
+    }
+
+    /** The stacks of one {@link #process}, or of all {@link #processes} if {@code which} is empty. */
+    public String stacks(String id, String which) throws IOException {
+        return Stacks.read(which.isEmpty() ? processes(id) : List.of(process(id, which)))
+                .text();
+    }
+
+    /** Writes a core file of a {@link #process}, and returns the name of its executable. */
+    public String writeCore(String id, String which, Path file) throws IOException {
+        StoppedProcess process = process(id, which);
+        process.writeCore(file);
+        return String.valueOf(process.executable());
     }
 
     /** Prepares a command in a node. The replay counts as changed from now on. */

@@ -28,7 +28,7 @@ public record Moments(Reference reference) {
     private static final Pattern LOG = Pattern.compile("log(?:@(?<node>[^:]+))?:(?<text>.+)");
 
     /** @param description follows the time in a sentence, or is empty */
-    public record Named(Moment moment, String description) {}
+    public record Named(Breakpoint moment, String description) {}
 
     /** Checks only the form, which needs no run of the test. */
     public static void checkForm(String text) {
@@ -65,12 +65,13 @@ public record Moments(Reference reference) {
                     + reference.show(0) + ", and it ends at "
                     + reference.show(reference.timeline().endNanos()) + ".");
         }
-        return loopNanos == reference.timeline().endNanos() ? atEnd() : new Named(Moment.at(loopNanos), "");
+        return loopNanos == reference.timeline().endNanos() ? atEnd() : new Named(Breakpoint.at(loopNanos), "");
     }
 
     private Named atEnd() {
-        Moment last = reference.timeline().lastMoment();
-        return new Named(last, last.equals(Moment.END) ? "at the end of the test" : "just before the test is given up");
+        Breakpoint last = reference.timeline().lastMoment();
+        return new Named(
+                last, last.equals(Breakpoint.END) ? "at the end of the test" : "just before the test is given up");
     }
 
     private Named beforeOp(int index) {

@@ -3,6 +3,7 @@ package dev.glomers.bench.session.debug;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.session.Isolation;
 import dev.glomers.bench.session.TestResult;
+import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.picture.Finding;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -18,10 +19,14 @@ public record Reference(PreparedTest test, Optional<Isolation> isolation, Timeli
 
     /** Runs a test, which must be in virtual time. */
     public static Reference of(PreparedTest test) throws InterruptedException {
-        try (Replay replay = new Replay(test, Optional.empty())) {
+        try (StoppableRun replay = new StoppableRun(test, Optional.empty())) {
             TestResult result = replay.finish();
             return new Reference(test, replay.isolation(), replay.timeline(), result);
         }
+    }
+
+    public History history() {
+        return timeline.history();
     }
 
     public boolean isValid() {

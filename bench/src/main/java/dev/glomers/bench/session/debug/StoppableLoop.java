@@ -68,7 +68,7 @@ final class StoppableLoop implements EventLoop {
     }
 
     /** Stops at the moment if it has come, and returns whether it has. */
-    boolean arriveAt(Moment moment) {
+    boolean arriveAt(Breakpoint moment) {
         if (begunTasks < moment.tasks() || nextDueNanos() <= moment.loopNanos()) {
             return false;
         }

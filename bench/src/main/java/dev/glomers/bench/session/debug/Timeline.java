@@ -16,13 +16,13 @@ public final class Timeline {
     private static final long MAX_LOGGED_CHARACTERS = 20_000_000;
 
     /** An entry of the history, with the moment just before it. */
-    public record TimedOp(Op op, Moment before) {}
+    public record TimedOp(Op op, Breakpoint before) {}
 
     /** A line of a node's log, with the moment at which the node is idle again after writing it. */
-    public record TimedLine(String node, String text, Moment after) {}
+    public record TimedLine(String node, String text, Breakpoint after) {}
 
     /** A node has changed to this state, in the task after this moment. */
-    public record NodeChange(String node, NodeState state, Moment before) {}
+    public record NodeChange(String node, NodeState state, Breakpoint before) {}
 
     public enum NodeState {
         RUNNING,
@@ -50,7 +50,7 @@ public final class Timeline {
     void add(String node, String line) {
         loggedCharacters += line.length() + 1;
         if (hasAllLines()) {
-            lines.add(new TimedLine(node, line, Moment.before(loop.begunTasks(), loop.nowNanos())));
+            lines.add(new TimedLine(node, line, Breakpoint.before(loop.begunTasks(), loop.nowNanos())));
         }
     }
 
@@ -84,13 +84,13 @@ public final class Timeline {
         return endNanos.orElse(loop.nowNanos());
     }
 
-    /** The last moment of a run that is over. A run that is given up has no {@link Moment#END}. */
-    public Moment lastMoment() {
-        return endNanos.isPresent() ? Moment.END : beforeLatestTask();
+    /** The last moment of a run that is over. A run that is given up has no {@link Breakpoint#END}. */
+    public Breakpoint lastMoment() {
+        return endNanos.isPresent() ? Breakpoint.END : beforeLatestTask();
     }
 
-    private Moment beforeLatestTask() {
-        return Moment.before(Math.max(0, loop.begunTasks() - 1), loop.nowNanos());
+    private Breakpoint beforeLatestTask() {
+        return Breakpoint.before(Math.max(0, loop.begunTasks() - 1), loop.nowNanos());
     }
 
     public List<TimedOp> ops() {

@@ -1,9 +1,13 @@
 package dev.glomers.bench.session.output;
 
 import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.session.TestScene;
 import dev.glomers.bench.support.store.Store;
 import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.remark.HistoryWarnings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,4 +17,14 @@ import java.util.Optional;
  * @param events the warnings so far, as in warnings.edn
  * @param history present if the last operation had completed
  */
-public record UnfinishedTest(TestPlan plan, Store store, List<Warning> events, Optional<History> history) {}
+public record UnfinishedTest(TestPlan plan, Store store, List<Warning> events, Optional<History> history) {
+    /** The result without a verdict. */
+    public TestResult result() {
+        List<Warning> warnings = new ArrayList<>(events);
+        // A complete history may show why its analysis did not end.
+        for (String text : history.map(HistoryWarnings::of).orElse(List.of())) {
+            warnings.add(new Warning(Warning.Kind.REMARK, "", text));
+        }
+        return TestResult.unchecked(history.map(ops -> TestScene.of(plan, ops)), warnings);
+    }
+}

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.process.binary.Addr2Line;
 import dev.glomers.bench.session.Session;
-import dev.glomers.bench.session.debug.Moment;
-import dev.glomers.bench.session.debug.Replay;
+import dev.glomers.bench.session.debug.Breakpoint;
+import dev.glomers.bench.session.debug.StoppableRun;
 import dev.glomers.bench.session.divergence.HistoryDifference;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
@@ -38,10 +38,10 @@ class StacksIT {
                 .filter(op -> op.isInvocation("generate"))
                 .toList()
                 .get(4);
-        try (Replay replay = new Replay(test, Optional.empty())) {
+        try (StoppableRun replay = new StoppableRun(test, Optional.empty())) {
             replay.runUntil(() -> replay.timeline().originNanos().isPresent());
             long invokedNanos = replay.timeline().originNanos().orElseThrow() + chosen.timeNanos();
-            replay.runTo(Moment.at(invokedNanos + afterNanos));
+            replay.runTo(Breakpoint.at(invokedNanos + afterNanos));
             Stacks stacks = Stacks.read(replay.traced("n0").orElseThrow().inspect(), addr2line);
             replay.finish();
 

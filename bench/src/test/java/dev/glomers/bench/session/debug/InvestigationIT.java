@@ -57,9 +57,7 @@ class InvestigationIT {
     }
 
     private static void goTo(Investigation investigation, String moment) throws IOException, InterruptedException {
-        investigation.goTo(new Moments(reference())
-                .find(moment, investigation.replay().loopNanos())
-                .moment());
+        investigation.goTo(moment);
     }
 
     private static String refusal(Executable request) {
@@ -163,10 +161,7 @@ class InvestigationIT {
         List<Process> started = new ArrayList<>();
         try (Investigation investigation = at("0s")) {
             Debuggers debuggers = new Debuggers(
-                    investigation,
-                    node,
-                    investigation.process(node, "debugged"),
-                    command -> command + " " + investigation.now() + "\n");
+                    investigation, node, "debugged", command -> command + " " + investigation.now() + "\n");
             debuggers.listen(0, address -> {
                 List<String> words = new ArrayList<>(
                         List.of("gdb", "-nx", "-batch", "-ex", "set sysroot /", "-ex", "target remote " + address));

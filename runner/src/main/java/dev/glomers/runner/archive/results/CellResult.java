@@ -2,14 +2,11 @@ package dev.glomers.runner.archive.results;
 
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.nemesis.FaultEffects;
-import dev.glomers.bench.session.AssertionCoverage;
-import dev.glomers.bench.session.TestEvidence;
-import dev.glomers.bench.session.TestMetrics;
 import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.session.stored.NodeLogs;
 import dev.glomers.checkers.Lazy;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.advice.Warning;
-import dev.glomers.checkers.picture.Scene;
 import dev.glomers.runner.archive.CellDetail;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
@@ -50,21 +47,7 @@ public record CellResult(
 
     /** For a test that left nothing. */
     public static CellResult of(HarnessFailure failure) {
-        return of(unchecked(Optional.empty(), List.of())).with(failure);
-    }
-
-    /** What is known of a test whose history was never checked. */
-    public static TestResult unchecked(Optional<Scene> scene, List<Warning> warnings) {
-        return new TestResult(
-                scene,
-                Optional.empty(),
-                List.of(),
-                warnings,
-                TestEvidence.NONE,
-                TestMetrics.NONE,
-                AssertionCoverage.NONE,
-                Optional.empty(),
-                false);
+        return of(TestResult.unchecked(Optional.empty(), List.of())).with(failure);
     }
 
     public CellStatus status() {

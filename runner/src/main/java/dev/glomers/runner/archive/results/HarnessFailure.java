@@ -39,13 +39,7 @@ public record HarnessFailure(CellStatus status, String explanation) {
         String crashed = "The harness crashed with exit code " + exitCode;
         return new HarnessFailure(
                 CellStatus.CRASHED,
-                reason.map(words -> machineLimit(words).orElse(crashed + ": " + words))
+                reason.map(words -> MachineLimits.ofHarness(words).orElse(crashed + ": " + words))
                         .orElse(crashed + ", and did not say why; see console.txt"));
-    }
-
-    /** Why the harness could not go on, and the fix, if this error of the operating system is about one of its limits. */
-    public static Optional<String> machineLimit(String error) {
-        return MachineLimits.explain(error)
-                .map(limit -> "The harness could not go on, and no node is the cause: " + limit + ".");
     }
 }

@@ -3,7 +3,6 @@ package dev.glomers.runner.cli.debug;
 import dev.glomers.bench.session.debug.DebugException;
 import dev.glomers.bench.session.debug.Guest;
 import dev.glomers.bench.session.debug.Investigation;
-import dev.glomers.bench.session.debug.Moments;
 import dev.glomers.bench.session.debug.gdb.Debuggers;
 import dev.glomers.runner.cli.common.Terminal;
 import java.io.IOException;
@@ -25,10 +24,7 @@ public final class DebugPrompt {
 
     /** Goes to a moment, and says where the system stands. */
     public void goTo(String text) throws InterruptedException {
-        Moments.Named named = new Moments(investigation.reference())
-                .find(text, investigation.replay().loopNanos());
-        investigation.goTo(named.moment());
-        printStop(named.description());
+        printStop(investigation.goTo(text));
     }
 
     private void printStop(String description) {
@@ -110,8 +106,7 @@ public final class DebugPrompt {
 
     private void debug(PromptCommand command, Inspections.InNode where, List<String> arguments)
             throws IOException, InterruptedException {
-        Debuggers debuggers = new Debuggers(
-                investigation, where.node(), investigation.process(where.node(), where.part()), this::monitor);
+        Debuggers debuggers = new Debuggers(investigation, where.node(), where.part(), this::monitor);
         if (command == PromptCommand.LISTEN) {
             debuggers.listen(
                     port(arguments),

@@ -1,12 +1,8 @@
 package dev.glomers.runner.cli.debug;
 
-import dev.glomers.bench.explain.stacks.Stacks;
-import dev.glomers.bench.process.inspection.StoppedProcess;
-import dev.glomers.bench.process.tracer.TracedNode;
 import dev.glomers.bench.session.debug.DebugException;
 import dev.glomers.bench.session.debug.Investigation;
 import dev.glomers.bench.session.debug.Moments;
-import dev.glomers.bench.sim.TestNode;
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.runner.cli.common.Terminal;
 import java.io.IOException;
@@ -14,7 +10,6 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 
 /** Carries out the commands that only look at the stopped system, and prints their results. */
@@ -48,47 +43,37 @@ record Inspections(Investigation investigation, Terminal terminal) {
     private void printStatus() throws IOException {
         terminal.text("The time is " + investigation.now() + "."
                 + (investigation.isChanged() ? " A command has changed this run." : ""));
-        for (Map.Entry<String, TestNode> node : investigation.replay().nodes().entrySet()) {
-            String id = node.getKey();
-            if (!node.getValue().isRunning()) {
-                terminal.text(id + " is not running. " + investigation.whyDown(id));
-                continue;
-            }
-            terminal.text(id + (node.getValue().isPaused() ? " is paused by a fault." : " is running."));
-            for (StoppedProcess process :
-                    investigation.replay().traced(id).map(TracedNode::inspect).orElse(List.of())) {
-                terminal.println(Terminal.printable("    " + Investigation.describe(id, process)));
-            }
+        for (Investigation.NodeStatus node : investigation.status()) {
+            terminal.text(node.sentence());
+            node.processes().forEach(process -> terminal.println(Terminal.printable("    " + process)));
         }
     }
 
     private void printStacks(Optional<InNode> where) throws IOException {
-        if (where.isEmpty()) {
-            for (String id : investigation.replay().nodes().keySet()) {
-                Optional<TracedNode> node = investigation.replay().traced(id);
-                if (node.isPresent()) {
-                    printStacks(id, node.get().inspect());
-                } else {
-                    terminal.text(id + " has no process at " + investigation.now() + ".");
-                }
-            }
+        if (where.isPresent()) {
+            printStacks(
+                    where.get().node(),
+                    investigation.stacks(where.get().node(), where.get().part()));
             return;
         }
-        String id = where.get().node();
-        String which = where.get().part();
-        printStacks(id, which.isEmpty() ? investigation.processes(id) : List.of(investigation.process(id, which)));
+        for (String id : investigation.nodes()) {
+            Optional<String> stacks = investigation.stacks(id);
+            if (stacks.isPresent()) {
+                printStacks(id, stacks.get());
+            } else {
+                terminal.text(id + " has no process at " + investigation.now() + ".");
+            }
+        }
     }
 
-    private void printStacks(String id, List<StoppedProcess> processes) {
+    private void printStacks(String id, String stacks) {
         terminal.title(id + " at " + investigation.now() + ":");
-        terminal.println(Stacks.read(processes).text().stripTrailing());
+        terminal.println(stacks.stripTrailing());
     }
 
     private void writeCore(InNode where, Path file) throws IOException {
-        StoppedProcess process = investigation.process(where.node(), where.part());
-        process.writeCore(file);
-        terminal.text(
-                "Wrote " + file + ", a core file of " + process.executable() + " at " + investigation.now() + ".");
+        String executable = investigation.writeCore(where.node(), where.part(), file);
+        terminal.text("Wrote " + file + ", a core file of " + executable + " at " + investigation.now() + ".");
     }
 
     private void copy(InNode where, Path destination) throws IOException {

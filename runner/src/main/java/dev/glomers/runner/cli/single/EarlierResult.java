@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.single;
 
+import dev.glomers.bench.session.stored.StoredRun;
 import dev.glomers.checkers.Lazy;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.StoreFile;
@@ -30,7 +31,7 @@ record EarlierResult(Supplier<Optional<CellStatus>> lazyStatus, String failure, 
 
     /** Empty if the history was not kept. A damaged one is as good as none. */
     Optional<History> readHistory() {
-        return history.flatMap(StoreReader::historyIn);
+        return history.flatMap(StoredRun::historyIn);
     }
 
     static EarlierResult ofStore(Path store) {

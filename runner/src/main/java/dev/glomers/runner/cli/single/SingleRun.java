@@ -5,6 +5,7 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.session.FailureKind;
 import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.session.divergence.ComparisonJson;
 import dev.glomers.bench.session.divergence.ComparisonText;
 import dev.glomers.bench.session.divergence.ReplayComparison;
 import dev.glomers.bench.session.output.FinishedTest;

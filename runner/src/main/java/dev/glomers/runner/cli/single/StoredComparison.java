@@ -46,7 +46,7 @@ record StoredComparison(LoadedTest loaded, Path target, Reference reference) {
     }
 
     private Optional<String> differenceFrom(History stored) {
-        return HistoryDifference.between(stored, reference.timeline().history())
+        return HistoryDifference.between(stored, reference.history())
                 .map(difference -> "its history differs at op " + difference.index());
     }
 

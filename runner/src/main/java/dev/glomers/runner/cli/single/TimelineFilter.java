@@ -1,8 +1,8 @@
 package dev.glomers.runner.cli.single;
 
+import dev.glomers.bench.session.stored.TimelineEntry;
+import dev.glomers.bench.session.stored.TimelineEntry.Kind;
 import dev.glomers.bench.support.Nearest;
-import dev.glomers.runner.engine.store.TimelineEntry;
-import dev.glomers.runner.engine.store.TimelineEntry.Kind;
 import dev.glomers.runner.support.UserError;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.glomers.runner.cli.single;
 
+import dev.glomers.bench.session.stored.TimelineEntry;
 import dev.glomers.checkers.advice.ControlCharacters;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
-import dev.glomers.runner.engine.store.TimelineEntry;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,4 @@
-/**
- * Turns what a harness in another process has left into the result that the bench in this JVM returns: results.edn,
- * history.edn, jepsen.log and its console. That is needed for the real Maelstrom, for imported stores and for archives.
- */
+/** Turns the exit code and the store of a harness in another process into the result of a cell. */
 @NullMarked
 package dev.glomers.runner.engine.store;
 

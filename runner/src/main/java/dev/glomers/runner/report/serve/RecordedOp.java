@@ -1,11 +1,11 @@
 package dev.glomers.runner.report.serve;
 
+import dev.glomers.bench.support.CutLines;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnLimits;
 import dev.glomers.checkers.edn.EdnReader;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.edn.Tagged;
-import dev.glomers.runner.support.CutLines;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;

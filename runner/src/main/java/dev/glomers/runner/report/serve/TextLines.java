@@ -1,9 +1,9 @@
 package dev.glomers.runner.report.serve;
 
+import dev.glomers.bench.support.CutLines;
 import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.runner.report.format.SafeText;
-import dev.glomers.runner.support.CutLines;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

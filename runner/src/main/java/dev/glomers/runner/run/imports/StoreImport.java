@@ -8,6 +8,8 @@ import dev.glomers.bench.session.offline.CheckReport;
 import dev.glomers.bench.session.offline.CheckRequest;
 import dev.glomers.bench.session.offline.HistoryCheck;
 import dev.glomers.bench.session.offline.InvalidCheckException;
+import dev.glomers.bench.session.stored.StorePictures;
+import dev.glomers.bench.session.stored.TestFacts;
 import dev.glomers.checkers.advice.Plural;
 import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.history.StoreFile;
@@ -25,7 +27,6 @@ import dev.glomers.runner.archive.RunWriter;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.engine.store.SecondOpinion;
 import dev.glomers.runner.engine.store.StoreReader;
-import dev.glomers.runner.engine.store.TestFacts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -201,7 +202,7 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
             result = reader.left().with(CellWarning.other(whose));
         }
         if (reader.history().isPresent()) {
-            SecondOpinion.addPictures(store, reader.history());
+            StorePictures.add(store, reader.history());
         }
         warnings.addAll(result.warnings());
         CellRecord record = new CellRecord(

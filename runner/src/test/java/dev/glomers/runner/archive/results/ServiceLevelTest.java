@@ -7,6 +7,7 @@ import static dev.glomers.runner.archive.Metric.THROUGHPUT;
 import static dev.glomers.runner.archive.Metric.TIME_TO_RECOVER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.picture.Scene;
@@ -62,7 +63,7 @@ final class ServiceLevelTest {
         String text = String.join("\n", lines.stream().map(Map.Entry::getValue).toList());
         History history = HistoryFile.read(new StringReader(text), "history.edn");
         Scene scene = new Scene("", "", List.of("n0", "n1"), clients, List.of(), history);
-        return MetricsReader.of(CellResult.unchecked(Optional.of(scene), List.of()))
+        return MetricsReader.of(TestResult.unchecked(Optional.of(scene), List.of()))
                 .getOrDefault(metric.label(), MISSING);
     }
 

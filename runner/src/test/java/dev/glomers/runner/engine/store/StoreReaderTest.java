@@ -3,6 +3,7 @@ package dev.glomers.runner.engine.store;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.session.stored.TestContext;
 import dev.glomers.bench.support.store.WarningsFile;
 import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.CrashSafeChecker;
@@ -24,6 +25,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is read out of stores that the real Maelstrom 0.2.4 wrote. */
 final class StoreReaderTest {
@@ -520,5 +523,15 @@ final class StoreReaderTest {
                         .read(255)
                         .detail()
                         .lastWords());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LATE_START, true", "CRASH, false"})
+    void aStoreOfTheBenchTellsALateStartFromACrash(Warning.Kind kind, boolean isLateStart, @TempDir Path store)
+            throws IOException {
+        WarningsFile.add(store, new Warning(kind, "n0", "Node n0 did not answer init"));
+        CellResult findings = new StoreReader(Optional.of(store), store.resolve("console.txt")).left();
+
+        assertEquals(isLateStart, findings.isLateStart(), findings.explanation());
     }
 }

@@ -6,7 +6,7 @@ import dev.glomers.bench.process.tracer.DebugReport;
 import dev.glomers.bench.process.tracer.StopPoints;
 import dev.glomers.bench.process.tracer.TracedNode;
 import dev.glomers.bench.session.debug.Investigation;
-import dev.glomers.bench.session.debug.Replay;
+import dev.glomers.bench.session.debug.StoppableRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ final class DebuggedProcess {
     record Gone(int waitStatus, String why) implements Event {}
 
     private final Investigation investigation;
-    private final Replay replay;
+    private final StoppableRun replay;
     private final String nodeId;
     private final TracedNode node;
     private final Set<Long> breakpoints = new TreeSet<>();
@@ -97,18 +97,19 @@ final class DebuggedProcess {
      * @param isInterrupted is asked between the tasks of the replay
      */
     Event resume(Optional<StoppedThread> stepped, BooleanSupplier isInterrupted) throws InterruptedException {
-        if (replay.stop() instanceof Replay.AtEnd || replay.isOver()) {
+        if (replay.stop() instanceof StoppableRun.AtEnd || replay.isOver()) {
             return new Gone(0, "The test has ended.");
         }
         areWatchpointsRefused = false;
         replay.listen(this::accept);
         node.stopAt(new StopPoints(
                 state.pid(), stepped.map(StoppedThread::tid).orElse(0), List.copyOf(breakpoints), watchpoints));
-        Replay.Stop stop = replay.runUntil(() -> isGone() || areWatchpointsRefused || isInterrupted.getAsBoolean());
+        StoppableRun.Stop stop =
+                replay.runUntil(() -> isGone() || areWatchpointsRefused || isInterrupted.getAsBoolean());
         if (replay.isOver() || isGone()) {
             return gone();
         }
-        if (!(stop instanceof Replay.Trapped)) {
+        if (!(stop instanceof StoppableRun.Trapped)) {
             // The debugger must not see the traps in the program's memory.
             node.stopAt(StopPoints.NONE);
         }
@@ -119,14 +120,14 @@ final class DebuggedProcess {
             return gone();
         }
         state = now.get();
-        if (stop instanceof Replay.Trapped trapped) {
+        if (stop instanceof StoppableRun.Trapped trapped) {
             StoppedThread thread = state.threads().stream()
                     .filter(each -> each.tid() == trapped.report().tid())
                     .findFirst()
                     .orElseThrow();
             return new Trap(thread.virtualId(), trapped.report());
         }
-        return stop instanceof Replay.AtEnd ? new EndOfTest() : new Interrupted();
+        return stop instanceof StoppableRun.AtEnd ? new EndOfTest() : new Interrupted();
     }
 
     private boolean isGone() {
@@ -156,7 +157,7 @@ final class DebuggedProcess {
     /** Removes the stop points. If a thread has stopped at one, its node goes on until it is idle. */
     void detach() throws InterruptedException {
         node.stopAt(StopPoints.NONE);
-        if (replay.stop() instanceof Replay.Trapped) {
+        if (replay.stop() instanceof StoppableRun.Trapped) {
             replay.runUntil(() -> true);
         }
     }

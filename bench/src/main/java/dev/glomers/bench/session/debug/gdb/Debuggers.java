@@ -39,8 +39,9 @@ public final class Debuggers {
     private final DebuggedProcess process;
     private final Monitor monitor;
 
-    public Debuggers(Investigation investigation, String nodeId, StoppedProcess process, Monitor monitor) {
-        this.process = new DebuggedProcess(investigation, nodeId, process);
+    /** @param which names a process of the node, as {@link Investigation#process} takes it */
+    public Debuggers(Investigation investigation, String nodeId, String which, Monitor monitor) throws IOException {
+        this.process = new DebuggedProcess(investigation, nodeId, investigation.process(nodeId, which));
         this.monitor = monitor;
     }
 
