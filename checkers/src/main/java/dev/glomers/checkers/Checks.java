@@ -16,6 +16,9 @@ public final class Checks {
     /** The name of the part that has the verdict of {@link AvailabilityChecker}. */
     public static final String AVAILABILITY = "availability";
 
+    /** The name of the part that lists the server errors which no fault explains. */
+    public static final String SERVER_ERRORS = "server-errors";
+
     private Checks() {}
 
     /**

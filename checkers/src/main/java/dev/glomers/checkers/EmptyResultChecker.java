@@ -4,6 +4,7 @@ import dev.glomers.checkers.advice.Plural;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.history.RepeatedReads;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +25,12 @@ public final class EmptyResultChecker implements Checker {
             return Verdict.unknown("No read succeeded, so there is nothing to judge.");
         }
         Errors errors = new Errors(NONEMPTY_RESULT);
+        // A query that is only sent at the end has to come back empty in the end.
+        boolean isOnlyAtEnd = history.clientOps()
+                .filter(op -> op.isInvocation("read"))
+                .allMatch(op -> op.isFinal() || RepeatedReads.isSuperseded(op));
         for (Op read : reads) {
-            if (!isEmpty(read.value())) {
+            if (!isEmpty(read.value()) && !(isOnlyAtEnd && RepeatedReads.isSuperseded(read))) {
                 String count = read.value() instanceof Collection<?> all ? Plural.of(all.size(), "result") + ", " : "";
                 errors.addOp(
                         NONEMPTY_RESULT,

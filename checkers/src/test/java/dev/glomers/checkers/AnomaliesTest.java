@@ -23,6 +23,7 @@ import dev.glomers.checkers.stored.StoredResults;
 import dev.glomers.checkers.workload.CounterBoundsChecker;
 import dev.glomers.checkers.workload.CounterLimitsChecker;
 import dev.glomers.checkers.workload.LastReadsChecker;
+import dev.glomers.checkers.workload.RateLimitChecker;
 import dev.glomers.checkers.workload.TransfersChecker;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,6 +78,7 @@ class AnomaliesTest {
         fresh | staleness-exceeded | | 0:write 1; 0:write 2; 1:read => 1
         none | nonempty-result | | 0:read => [1]
         counter-limits | counter-out-of-range | | 0:add 1; 0:add -2
+        rate-limit | rate-exceeded | | 0:add 1; 0:add 1
         same | unmatched-element | | 0:request 1; 0:first => [1]; 0:second => []
         once | duplicate-effect | | 0:request 1; 0:effects => [1 1]
         once | lost-effect | | 0:request 1; 0:effects => []
@@ -135,6 +137,7 @@ class AnomaliesTest {
             case "fresh" -> new FreshReadsChecker(Duration.ZERO);
             case "none" -> new EmptyResultChecker();
             case "counter-limits" -> new CounterLimitsChecker(0, 0, 9);
+            case "rate-limit" -> new RateLimitChecker(1, Duration.ofSeconds(1), true);
             case "same" -> new SameElementsChecker();
             case "once" -> new OnceChecker();
             case "idempotent" -> new IdempotentChecker();

@@ -146,7 +146,7 @@ public final class CheckDefinition {
 
     /** The functions that it looks at, with these values of its options; empty for all. */
     public List<String> roles(Map<CheckerOption, String> values) {
-        return Stream.concat(judged(values).stream(), used.stream()).toList();
+        return Stream.concat(judged(values).stream(), used.stream()).distinct().toList();
     }
 
     boolean isSuggestedBy(String function) {
@@ -194,7 +194,7 @@ public final class CheckDefinition {
      * judge, the verdict is unknown.
      */
     Checker judge(CheckSettings settings) {
-        List<String> functions = judged(Map.of());
+        List<String> functions = judged(settings.values());
         String problem = "There was nothing to judge: no "
                 + (functions.isEmpty() ? "op" : String.join(" or ", functions)) + " succeeded.";
         Predicate<History> hasResults = history -> history.clientOps()

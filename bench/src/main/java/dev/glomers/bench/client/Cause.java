@@ -1,5 +1,6 @@
 package dev.glomers.bench.client;
 
+import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.wire.ErrorCode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -20,4 +21,10 @@ public sealed interface Cause {
      * @param name histories name all errors by Maelstrom's codes, so that checkers and reports treat them alike
      */
     record Described(ErrorCode name, String text) implements Cause {}
+
+    /** A server responded with a 5xx status that the workload does not expect. */
+    record ServerError(int status, String response) implements Cause {
+        /** The entry of an op that has the status. */
+        public static final Keyword STATUS = Keyword.of("server-error");
+    }
 }

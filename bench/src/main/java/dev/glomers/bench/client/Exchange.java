@@ -98,6 +98,11 @@ public final class Exchange {
             }
             request.send(other, second -> {
                 if (isError(second) || isTimeout(second)) {
+                    if (second.problem().orElseThrow() instanceof Cause.ServerError error) {
+                        extra.putAll(new ErrorCompletions(value, onError)
+                                .of(error, false)
+                                .extra());
+                    }
                     // A failure of the second request says nothing about the first one.
                     proceed(first, withOneResponse);
                 } else if (isTimeout(first)) {
@@ -120,7 +125,9 @@ public final class Exchange {
 
     private static boolean isError(Reply<?> reply) {
         Cause cause = reply.problem().orElse(null);
-        return cause instanceof Cause.ErrorMessage || cause instanceof Cause.Described;
+        return cause instanceof Cause.ErrorMessage
+                || cause instanceof Cause.Described
+                || cause instanceof Cause.ServerError;
     }
 
     private <R> void proceed(Reply<R> reply, Consumer<R> next) {

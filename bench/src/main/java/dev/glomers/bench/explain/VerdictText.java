@@ -36,7 +36,7 @@ public final class VerdictText {
         this.verdict = verdict;
         this.workload = part(Checks.WORKLOAD);
         this.scene = scene;
-        this.history = scene.map(known -> known.history().withClients(known.clients()));
+        this.history = scene.map(Scene::historyWithNodes);
         this.areServers = areServers;
     }
 
@@ -70,6 +70,8 @@ public final class VerdictText {
         if (isBad(part(Checks.AVAILABILITY))) {
             headlines.add(ResultMap.isInvalid(workload) ? headlines.size() : 0, availability());
         }
+        Explained.of(part(Checks.SERVER_ERRORS))
+                .ifPresent(errors -> headlines.add(ResultMap.isInvalid(workload) ? headlines.size() : 0, errors));
         Explained.of(part(Checks.STATS)).ifPresent(headlines::add);
         return headlines.isEmpty() ? Explained.of(verdict.results()).stream().toList() : headlines;
     }

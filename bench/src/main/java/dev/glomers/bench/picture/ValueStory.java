@@ -10,6 +10,7 @@ import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.history.ProgramOps;
 import dev.glomers.checkers.picture.FaultInterval;
 import dev.glomers.checkers.picture.MissingValue;
 import dev.glomers.checkers.picture.Scene;
@@ -40,6 +41,9 @@ final class ValueStory {
     private final Scene scene;
     private final MissingValue missing;
     private final List<Message> messages;
+    /** Present if a client program reported the ops. It runs on a node, but that node holds no value. */
+    private final Optional<String> serverOfProgram;
+
     private final String origin;
     private Optional<Op> firstGap = Optional.empty();
     private final Set<String> readers = new LinkedHashSet<>();
@@ -75,6 +79,8 @@ final class ValueStory {
     ValueStory(Scene scene, MessageJournal journal, List<LogLine> lines, MissingValue missing) {
         this.scene = scene;
         this.missing = missing;
+        this.serverOfProgram =
+                ProgramOps.isReported(missing.added()) ? Optional.of(server(scene, journal)) : Optional.empty();
         this.origin = node(missing.added());
         this.faults = scene.faultIntervals();
         this.outages = Outage.of(scene);
@@ -140,7 +146,19 @@ final class ValueStory {
     }
 
     private String node(Op op) {
-        return scene.node(op.process()).orElseGet(() -> "process " + op.shownProcess());
+        return serverOfProgram.or(() -> scene.node(op.process())).orElseGet(() -> "process " + op.shownProcess());
+    }
+
+    /** The node that answered a client program, if only one did. Otherwise the history does not show which it was. */
+    private static String server(Scene scene, MessageJournal journal) {
+        List<String> programs = scene.clients().nodes();
+        List<String> servers = journal.messages().stream()
+                .map(Message::packet)
+                .filter(packet -> programs.contains(packet.dest()) && !programs.contains(packet.src()))
+                .map(Packet::src)
+                .distinct()
+                .toList();
+        return servers.size() == 1 && journal.unseen() == 0 ? servers.get(0) : "the system";
     }
 
     /** When a node or a service first had the value; the largest number if it never did. */

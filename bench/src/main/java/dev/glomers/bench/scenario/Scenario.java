@@ -7,6 +7,7 @@ import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.history.ProgramOps;
+import dev.glomers.checkers.history.RepeatedReads;
 import dev.glomers.checkers.history.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -98,8 +99,11 @@ public record Scenario(
         Op fault = null;
         int place = 0;
         for (Op op : history) {
-            if (op.type() == OpType.INVOKE && !ProgramOps.isReported(op)) {
-                events.add(new Event(0, op.timeNanos(), op.process() % clients, op.f(), op.value(), op.extra(), null));
+            // A test repeats its final reads by itself, for as long as it has to.
+            if (op.type() == OpType.INVOKE && !ProgramOps.isReported(op) && !RepeatedReads.isRepetition(op)) {
+                Op sent = RepeatedReads.asSent(op);
+                events.add(
+                        new Event(0, op.timeNanos(), op.process() % clients, op.f(), op.value(), sent.extra(), null));
             } else if (!op.isClient()) {
                 // The nemesis runs one op at a time, so its ops alternate: begun, done. The event has the place of the
                 // beginning, since clients may have begun ops at the same time.

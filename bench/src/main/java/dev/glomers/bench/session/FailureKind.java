@@ -78,7 +78,7 @@ public record FailureKind(String part, Map<AnomalyKind, Set<String>> anomalies, 
         Map<AnomalyKind, Set<String>> ofWorkload = new LinkedHashMap<>();
         Set<String> otherParts = new TreeSet<>();
         for (Anomaly anomaly : all) {
-            if (anomaly.part().isEmpty() || anomaly.part().equals(Checks.WORKLOAD)) {
+            if (List.of("", Checks.WORKLOAD, Checks.SERVER_ERRORS).contains(anomaly.part())) {
                 Set<String> keys = ofWorkload.computeIfAbsent(anomaly.kind(), kind -> new TreeSet<>());
                 anomaly.keys().forEach(key -> keys.add(Edn.write(key)));
             } else {

@@ -51,6 +51,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a {@link TestPlan} to its {@link TestResult}. An instance is one attempt, in which the nodes, the network and
@@ -80,6 +81,8 @@ public final class Session {
     private final Schedule schedule;
     private final Isolation isolation;
     private final NodeFactory nodes;
+    private final RecentLogs recentLogs;
+    private final Recovery recovery;
 
     private final List<Explanation> observed = new ArrayList<>();
     private Map<String, TestNode> created = new LinkedHashMap<>();
@@ -91,6 +94,10 @@ public final class Session {
 
     /** When the first node was started. */
     private long bootNanos;
+
+    private @Nullable Checked lastChecked;
+
+    private record Checked(History history, Verdict verdict) {}
 
     /**
      * Runs a test and checks its history. A node that crashes or hangs is a result, not an exception.
@@ -129,7 +136,12 @@ public final class Session {
         for (SessionObserver observer : observers) {
             observer.prepare(setup);
         }
-        this.recorder = new SessionRecorder(observers, setup);
+        this.recentLogs = new RecentLogs(this::historyNanos);
+        List<SessionObserver> all = new ArrayList<>(observers);
+        if (plan.hasServers()) {
+            all.add(recentLogs);
+        }
+        this.recorder = new SessionRecorder(all, setup);
         this.loop = setup.loop.orElseGet(
                 () -> plan.clock() == Clock.VIRTUAL ? new VirtualEventLoop() : new RealTimeEventLoop());
         this.startNanos = loop.nowNanos();
@@ -139,6 +151,7 @@ public final class Session {
         this.workload = plan.workload().create(plan.forWorkload(new Seed(plan.seed()).fork("workload")));
         this.isolation = plan.hasServers() ? setup.isolation.ofServers() : setup.isolation;
         this.nodes = new NodeFactory(plan, loop, schedule, isolation.access());
+        this.recovery = new Recovery(plan, workload, setup.hasShortRecovery, this::check);
     }
 
     /** The version of the bench, or {@code development} where the classes are not in a jar. */
@@ -149,6 +162,10 @@ public final class Session {
     /** The time since the session was created, on its clock. */
     public long elapsedNanos() {
         return loop.nowNanos() - startNanos;
+    }
+
+    private long historyNanos() {
+        return loop.nowNanos() - schedule.originNanos();
     }
 
     private TestResult runToResult() throws IOException, InterruptedException {
@@ -182,9 +199,16 @@ public final class Session {
             all.addAll(SilentNodes.of(scene.orElseThrow(), blamed, true, evidence.areServers()));
             all.addAll(warningsAboutTest(history));
         }
-        // A client that is a program chooses the node of each op itself.
-        Verdict verdict = checker()
-                .check(plan.workload().clientProgram().isPresent() ? history : history.withClients(plan.clients()));
+        ServerErrors serverErrors = new ServerErrors(
+                history,
+                recovery.lastingErrors(),
+                recentLogs,
+                workload.tolerance().onServerError());
+        all.addAll(serverErrors.warnings());
+        recovery.warning().ifPresent(all::add);
+        Verdict verdict = serverErrors.addTo(check(history));
+        InterruptedWork.of(verdict, history, recentLogs).ifPresent(observed::add);
+        recovery.explanation().ifPresent(observed::add);
         verdict = new ResultsMap(plan, history, metrics(), all).addTo(verdict);
         verdict = nodes.races().addTo(nodes.assertions().addTo(verdict));
         if (verdict.validity() == Validity.VALID) {
@@ -196,6 +220,17 @@ public final class Session {
             }
         }
         return result(Optional.of(evidence.addTo(verdict, plan.workload().isOfMaelstrom())), all, true);
+    }
+
+    /** The recovery has usually checked the same history already. */
+    private Verdict check(History history) {
+        if (lastChecked == null || lastChecked.history != history) {
+            // A client that is a program chooses the node of each op itself.
+            boolean isOfProgram = plan.workload().clientProgram().isPresent();
+            lastChecked =
+                    new Checked(history, checker().check(isOfProgram ? history : history.withClients(plan.clients())));
+        }
+        return lastChecked.verdict;
     }
 
     private TestResult endedEarly(NodeFailure failure) {
@@ -419,7 +454,7 @@ public final class Session {
         created = nodes.create(wire, recorder, warnings);
         Cluster cluster =
                 new Cluster(plan, loop, network.clients(wire, recorder), created, schedule.initialMembers(), warnings);
-        WorkloadRun run = new WorkloadRun(workload, schedule, cluster, wire, recorder, nodes.mayRunAhead());
+        WorkloadRun run = new WorkloadRun(workload, schedule, cluster, wire, recorder, recovery, nodes.mayRunAhead());
         if (!(loop instanceof RealTimeEventLoop realTime)) {
             return runInVirtualTime(run);
         }
@@ -505,7 +540,8 @@ public final class Session {
         if (mayUseRealClock()) {
             throw storm;
         }
-        if (nodes.areTraced()) {
+        // An application exchanges any number of packets with its database, without a request from a client.
+        if (nodes.areTraced() && !plan.hasServers()) {
             warnings.accept("", String.valueOf(storm.getMessage()));
         }
     }

@@ -17,6 +17,7 @@ public final class SessionSetup {
     boolean recordsSyscalls;
     boolean wantsAllWarnings;
     boolean mayLeaveVirtualTime;
+    boolean hasShortRecovery;
 
     SessionSetup(TestPlan plan, Isolation isolation) {
         this.plan = plan;
@@ -62,6 +63,11 @@ public final class SessionSetup {
     /** Also looks for the warnings that cost time: weaknesses of the workload, and oddities of the history. */
     public void findAllWarnings() {
         wantsAllWarnings = true;
+    }
+
+    /** Gives the system only seconds to settle. That saves CPU time, but a failure may then be a false alarm. */
+    public void shortenRecovery() {
+        hasShortRecovery = true;
     }
 
     /** Lets a test that does not end in virtual time start again on the wall clock, unless it needs its isolation. */

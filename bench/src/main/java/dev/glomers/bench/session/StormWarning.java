@@ -28,6 +28,7 @@ final class StormWarning implements NetworkLog {
     private static final long MAX_PER_SECOND_AND_PAIR = 1_000;
 
     private final Set<String> nodes;
+    private final boolean areServers;
     private final EventLoop loop;
     private final Consumer<EndlessNodes> beginnings;
     private final Count all = new Count();
@@ -45,8 +46,9 @@ final class StormWarning implements NetworkLog {
      * @param beginnings takes the first sign of a storm, which may still end. Later, the event loop throws the
      *     exception
      */
-    StormWarning(Collection<String> nodes, EventLoop loop, Consumer<EndlessNodes> beginnings) {
+    StormWarning(Collection<String> nodes, boolean areServers, EventLoop loop, Consumer<EndlessNodes> beginnings) {
         this.nodes = new TreeSet<>(nodes);
+        this.areServers = areServers;
         this.loop = loop;
         this.beginnings = beginnings;
     }
@@ -89,6 +91,8 @@ final class StormWarning implements NetworkLog {
         return new EndlessNodes(
                 "The nodes have sent each other " + all.betweenNodes + " messages, but exchanged only " + all.ofClients
                         + " with clients",
-                "don't forward values that a node already has");
+                areServers
+                        ? "look for a service that polls or retries without a pause, or set a latency above 0"
+                        : "don't forward values that a node already has");
     }
 }

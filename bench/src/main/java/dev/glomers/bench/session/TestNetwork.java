@@ -29,7 +29,7 @@ record TestNetwork(TestPlan plan, EventLoop loop, Schedule schedule) {
                 plan.latency(),
                 isVirtual ? HopDelay.PIPES : HopDelay.NONE,
                 schedule.deliveryPolicy(),
-                isVirtual ? log.and(new StormWarning(plan.nodes(), loop, onStorm)) : log);
+                isVirtual ? log.and(new StormWarning(plan.nodes(), plan.hasServers(), loop, onStorm)) : log);
         network.connections().add(new Hosts(plan).addresses());
         network.connections().labelWith(ClientProtocols::label);
         if (plan.settings().environment().splitsTcp()) {

@@ -18,6 +18,7 @@ import dev.glomers.checkers.history.History;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * The course of a test: it starts the nodes, sets them up, and runs the clients and the nemesis until the schedule
@@ -31,6 +32,7 @@ record WorkloadRun(
         Cluster cluster,
         Network network,
         SessionRecorder recorder,
+        Recovery recovery,
         boolean nodesMayRunAhead) {
     History execute() throws NodeFailure, InterruptedException {
         Faults faults = schedule.createFaults(network, cluster);
@@ -91,12 +93,20 @@ record WorkloadRun(
         List<TestNode> serving =
                 cluster.plan().clients().nodes().stream().map(cluster::node).toList();
         WorkloadClient anyClient = workload.client().get();
-        interpreter.run(() -> (areCrashesFinal && haveCrashed(serving))
-                || hopeless(anyClient, false).isPresent());
+        BooleanSupplier isHopeless = () -> (areCrashesFinal && haveCrashed(serving))
+                || hopeless(anyClient, false).isPresent();
+        interpreter.run(isHopeless);
+        History history = interpreter.history();
+        if (interpreter.isFinished()) {
+            history = recovery.settle(history, faults.finalGenerator(), more -> {
+                interpreter.continueWith(more, isHopeless);
+                return interpreter.history();
+            });
+        }
         failOn(anyClient.error());
         failOn(hopeless(anyClient, schedule.faults().isEmpty()).map(why -> why.after("No request succeeded: ")));
         recorder.info("Run complete, writing");
-        return interpreter.history();
+        return history;
     }
 
     /** Whether none of these nodes can respond any more: at least one has crashed, and the others are muted. */

@@ -34,8 +34,33 @@ public record Workload(
         Optional<Generator> finalGenerator,
         OpRule rule,
         Checker checker,
-        Map<String, MockServer> mocks) {
+        Map<String, MockServer> mocks,
+        Tolerance tolerance) {
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
+
+    /** A workload with the default tolerance. */
+    public Workload(
+            Supplier<WorkloadClient> client,
+            boolean reusableClients,
+            Function<String, OnError> onError,
+            Duration timeout,
+            Generator generator,
+            Optional<Generator> finalGenerator,
+            OpRule rule,
+            Checker checker,
+            Map<String, MockServer> mocks) {
+        this(
+                client,
+                reusableClients,
+                onError,
+                timeout,
+                generator,
+                finalGenerator,
+                rule,
+                checker,
+                mocks,
+                Tolerance.DEFAULT);
+    }
 
     /** A workload without mocks. */
     public Workload(
@@ -67,7 +92,7 @@ public record Workload(
     }
 
     public Workload withReusableClients() {
-        return new Workload(client, true, onError, timeout, generator, finalGenerator, rule, checker, mocks);
+        return new Workload(client, true, onError, timeout, generator, finalGenerator, rule, checker, mocks, tolerance);
     }
 
     /**
@@ -83,30 +108,64 @@ public record Workload(
     }
 
     private Workload withOnError(Function<String, OnError> meaning) {
-        return new Workload(client, reusableClients, meaning, timeout, generator, finalGenerator, rule, checker, mocks);
+        return new Workload(
+                client, reusableClients, meaning, timeout, generator, finalGenerator, rule, checker, mocks, tolerance);
     }
 
     public Workload withTimeout(Duration perReply) {
         return new Workload(
-                client, reusableClients, onError, perReply, generator, finalGenerator, rule, checker, mocks);
+                client, reusableClients, onError, perReply, generator, finalGenerator, rule, checker, mocks, tolerance);
     }
 
     public Workload withFinalGenerator(Generator last) {
         return new Workload(
-                client, reusableClients, onError, timeout, generator, Optional.of(last), rule, checker, mocks);
+                client,
+                reusableClients,
+                onError,
+                timeout,
+                generator,
+                Optional.of(last),
+                rule,
+                checker,
+                mocks,
+                tolerance);
     }
 
     public Workload withRule(OpRule observed) {
         return new Workload(
-                client, reusableClients, onError, timeout, generator, finalGenerator, observed, checker, mocks);
+                client,
+                reusableClients,
+                onError,
+                timeout,
+                generator,
+                finalGenerator,
+                observed,
+                checker,
+                mocks,
+                tolerance);
     }
 
     public Workload withChecker(Checker other) {
-        return new Workload(client, reusableClients, onError, timeout, generator, finalGenerator, rule, other, mocks);
+        return new Workload(
+                client, reusableClients, onError, timeout, generator, finalGenerator, rule, other, mocks, tolerance);
     }
 
     public Workload withMocks(Map<String, MockServer> servers) {
         return new Workload(
-                client, reusableClients, onError, timeout, generator, finalGenerator, rule, checker, servers);
+                client,
+                reusableClients,
+                onError,
+                timeout,
+                generator,
+                finalGenerator,
+                rule,
+                checker,
+                servers,
+                tolerance);
+    }
+
+    public Workload withTolerance(Tolerance other) {
+        return new Workload(
+                client, reusableClients, onError, timeout, generator, finalGenerator, rule, checker, mocks, other);
     }
 }

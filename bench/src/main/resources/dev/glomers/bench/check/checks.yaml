@@ -69,12 +69,22 @@ checks:
         `{counter: {add: [restock, sell], read: stock, at-least: 0}}`. A read beyond the limit is an anomaly. So is an
         acknowledged add that passes the limit, whichever concurrent and indeterminate adds took effect. Your system
         must therefore refuse an add that it does not carry out, and the request's `refused` must match that response.
+      - >-
+        A counter with a limit needs no `read`. `{counter: {add: call, at-most: 20}}` checks a quota by its accepted
+        requests, and `{counter: {add: sell, initial-value: 50, at-least: 0}}` checks a stock.
+      - >-
+        With `per`, `at-most` is the limit of a rate limiter for each window of time, as in
+        `{counter: {add: call, at-most: 20, per: 1 s}}`, and reads are ignored. By default, any period may have the
+        limit once for each window that it can touch. Fixed windows and token buckets pass, and a small excess needs a
+        test of many windows to show. With `sliding: true`, no period of the window's length may exceed the limit.
     values: >-
       An `add` sends an integer, which may be negative, and a `read` returns an integer. Both must fit into 64 bits.
-    evidence: A read must follow an acknowledged add, and some read must return a value other than the initial one.
+    evidence: >-
+      A read must follow an acknowledged add, and some read must return a value other than the initial one. Without
+      reads, or with `per`, the clients must ask for more than the limit allows.
     misses: >-
       The check does not detect a wrong sum that lies within the bounds that concurrent and indeterminate adds allow.
-    anomalies: [counter-too-low, counter-too-high, counter-out-of-range]
+    anomalies: [counter-too-low, counter-too-high, counter-out-of-range, rate-exceeded]
     node: g-counter
     example: |
       requests:
@@ -676,6 +686,14 @@ options:
     type: integer
     default: no limit
     text: The counter is never above this number.
+  per:
+    type: a time with its unit
+    default: the whole test
+    text: The limit `at-most` applies to the adds in each window of this length.
+  sliding:
+    type: "`true`"
+    default: off
+    text: The limit applies to every period of the window's length, wherever it begins.
   accounts:
     type: names, separated by commas
     default: all accounts that reads show

@@ -15,7 +15,10 @@ class StormWarningTest {
     private final List<String> warnings = new ArrayList<>();
     private final VirtualEventLoop loop = new VirtualEventLoop();
     private final StormWarning log = new StormWarning(
-            List.of("n0", "n1", "n2", "n3", "n4"), loop, storm -> warnings.add(String.valueOf(storm.getMessage())));
+            List.of("n0", "n1", "n2", "n3", "n4"),
+            false,
+            loop,
+            storm -> warnings.add(String.valueOf(storm.getMessage())));
 
     private void send(String src, String dest, int times) {
         for (int i = 0; i < times; i++) {

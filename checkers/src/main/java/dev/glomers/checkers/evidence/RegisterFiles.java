@@ -37,7 +37,7 @@ record RegisterFiles(Scene scene) {
         }
         Optional<LinearizabilityError.Finder> finder = results.values().stream().allMatch(RegisterFiles::isValid)
                 ? Optional.empty()
-                : Optional.of(new LinearizabilityError.Finder(scene.history().withClients(scene.clients())));
+                : Optional.of(new LinearizabilityError.Finder(scene.historyWithNodes()));
         int validCount = 0;
         int invalidCount = 0;
         for (Map.Entry<?, ?> entry : results.entrySet()) {

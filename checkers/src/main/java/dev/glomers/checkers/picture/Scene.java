@@ -3,6 +3,7 @@ package dev.glomers.checkers.picture;
 import dev.glomers.checkers.history.ClientAssignment;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.history.ProgramOps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +40,11 @@ public record Scene(
     /** The node that a process talks to, if the nodes are known. */
     public Optional<String> node(int process) {
         return clients.nodes().isEmpty() ? Optional.empty() : Optional.of(clients.nodeOfProcess(process));
+    }
+
+    /** The history with the node of each op. A client program chooses its nodes itself, so those stay unknown. */
+    public History historyWithNodes() {
+        return history.clientOps().anyMatch(ProgramOps::isReported) ? history : history.withClients(clients);
     }
 
     public List<FaultInterval> faultIntervals() {

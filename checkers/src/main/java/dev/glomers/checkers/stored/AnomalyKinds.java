@@ -28,6 +28,7 @@ import dev.glomers.checkers.elle.LongForkChecker;
 import dev.glomers.checkers.kafka.KafkaKinds;
 import dev.glomers.checkers.linearizable.Linearizability;
 import dev.glomers.checkers.workload.CounterLimitsChecker;
+import dev.glomers.checkers.workload.RateLimitChecker;
 import dev.glomers.checkers.workload.TransfersChecker;
 import java.util.Comparator;
 import java.util.List;
@@ -62,6 +63,7 @@ public final class AnomalyKinds {
             LongForkChecker.class,
             OnceChecker.class,
             OwnerChecker.class,
+            RateLimitChecker.class,
             SameElementsChecker.class,
             SetChecker.class,
             SetFullChecker.class,

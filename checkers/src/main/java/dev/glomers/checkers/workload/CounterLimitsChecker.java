@@ -49,6 +49,18 @@ public record CounterLimitsChecker(long initial, long atLeast, long atMost) impl
         return errors.verdict(Edn.map());
     }
 
+    /** Whether clients sent so much that a server without any limit would have passed one. */
+    public boolean isChallenged(History history) {
+        long sum = initial;
+        for (Op add : history.clientOps().filter(op -> op.isInvocation("add")).toList()) {
+            sum = Math.addExact(sum, CounterBoundsChecker.number(add));
+            if (sum < atLeast || sum > atMost) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private static String added(Op add) {
         return "The request %s with the value %s was acknowledged at %s, which brought the counter to "
                 .formatted(OpText.request(add), add.value(), OpText.time(add));

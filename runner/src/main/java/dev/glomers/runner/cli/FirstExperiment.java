@@ -30,6 +30,8 @@ record FirstExperiment(Path directory) {
               requests:
                 read: {read-only: true, http: GET /, ok: [200, 204, 301, 302, 303, 307, 308, 401, 403, 404, 405], result: $status}
               check: convergence
+              # A response with a 5xx status fails the test, unless a fault explains it.
+              server-errors: fail
             # Without writes, the check has nothing to judge. Remove this line once the workload has some.
             expectations: {verdict: unknown}
             options: {rate: 10, time-limit: 5}

@@ -79,6 +79,9 @@ final class HttpTransport implements Transport<HttpRequestSpec> {
                     : ErrorCode.PRECONDITION_FAILED;
             return new Reply.Failed<>(new Cause.Described(code, response.quoted()));
         }
+        if (outcome instanceof Outcome.Unmatched && response.status() >= 500) {
+            return new Reply.Indeterminate<>(new Cause.ServerError(response.status(), response.quoted()));
+        }
         String problem = outcome instanceof Outcome.WrongBody wrong ? wrong.problem() + " in " : "";
         return new Reply.Indeterminate<>(new Cause.Described(ErrorCode.CRASH, problem + response.quoted()));
     }

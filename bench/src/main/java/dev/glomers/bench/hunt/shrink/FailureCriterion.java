@@ -3,6 +3,7 @@ package dev.glomers.bench.hunt.shrink;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.tracer.TracerFailure;
 import dev.glomers.bench.session.FailureKind;
+import dev.glomers.bench.session.SessionObserver;
 import dev.glomers.bench.session.TestResult;
 import java.util.function.Function;
 
@@ -33,17 +34,17 @@ public record FailureCriterion(Function<TestResult, FailureKind> judge, int need
     }
 
     /** Runs a scenario until it is clear whether enough of its runs fail in this way. */
-    boolean isMetBy(FailureKind kind, ScenarioRun run) {
+    boolean isMetBy(FailureKind kind, ScenarioRun run, SessionObserver... observers) {
         int failed = 0;
         for (int left = runs; failed < needed && failed + left >= needed; left--) {
-            failed += failsOnce(kind, run) ? 1 : 0;
+            failed += failsOnce(kind, run, observers) ? 1 : 0;
         }
         return failed >= needed;
     }
 
-    private boolean failsOnce(FailureKind kind, ScenarioRun run) {
+    private boolean failsOnce(FailureKind kind, ScenarioRun run, SessionObserver... observers) {
         try {
-            return kind.isShownBy(judge.apply(run.play()));
+            return kind.isShownBy(judge.apply(run.play(observers)));
         } catch (TracerFailure e) {
             // A failure of the tracer says nothing about the nodes.
             return false;

@@ -9,6 +9,7 @@ import dev.glomers.bench.session.recording.Recording;
 import dev.glomers.checkers.history.ClientAssignment;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.history.RepeatedReads;
 import dev.glomers.checkers.picture.Finding;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,8 +42,9 @@ record OriginalRun(TestPlan plan, TestResult result, Recording recording) {
         History history = result.historyOrEmpty();
         return ops.stream()
                 .filter(op -> event.client() == clients.clientOf(op.process()))
-                .anyMatch(op ->
-                        event.timeNanos() == history.invocation(op).orElse(op).timeNanos());
+                .anyMatch(op -> RepeatedReads.isRepetition(op)
+                        ? event.f().equals(op.f()) && RepeatedReads.isFinal(event.extra())
+                        : event.timeNanos() == history.invocation(op).orElse(op).timeNanos());
     }
 
     /** Rules that select the messages with at least this delay by their times, and make all others prompt. */

@@ -6,6 +6,8 @@ import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.FailureKind;
 import dev.glomers.bench.session.Session;
+import dev.glomers.bench.session.SessionObserver;
+import dev.glomers.bench.session.SessionSetup;
 import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.session.recording.Recording;
 import java.util.LinkedHashSet;
@@ -38,6 +40,9 @@ public final class Shrinking {
 
     private final SmallestRun smallest;
     private final Passes passes;
+
+    /** Whether trials give servers only seconds to settle. Minutes would take most of each trial's CPU time. */
+    private volatile boolean isHasty;
 
     /**
      * Runs a test until it fails: once in virtual time, and several times in real time.
@@ -84,8 +89,7 @@ public final class Shrinking {
                 new ScenarioRun(kind.isOfAnswers() ? plan.with(TestOption.AVAILABILITY, "") : plan, decided);
         decided.events().forEach(event -> forms.add(form(event)));
         this.corruptsMinority = DiskFaultShrinking.corruptsOnlyMinority(first);
-        this.smallest = new SmallestRun(
-                first, this::isEligible, run -> criterion.isMetBy(kind, run), progress, continues, isExpensive);
+        this.smallest = new SmallestRun(first, this::isEligible, this::fails, progress, continues, isExpensive);
         this.passes = new Passes(original, kind, quietEnding, smallest, isExpensive);
     }
 
@@ -100,6 +104,18 @@ public final class Shrinking {
                 && quietEnding.isIn(events)
                 && hasWholeValues(run)
                 && (!corruptsMinority || DiskFaultShrinking.corruptsOnlyMinority(run));
+    }
+
+    private boolean fails(ScenarioRun run) {
+        if (!isHasty) {
+            return criterion.isMetBy(kind, run);
+        }
+        return criterion.isMetBy(kind, run, new SessionObserver() {
+            @Override
+            public void prepare(SessionSetup setup) {
+                setup.shortenRecovery();
+            }
+        });
     }
 
     private static List<Object> form(Event event) {
@@ -144,6 +160,20 @@ public final class Shrinking {
     /** Shrinks the run until nothing more can be removed, or until it is stopped. */
     public ScenarioRun run() {
         ScenarioRun first = smallest();
+        isHasty = first.plan().hasServers() && first.plan().clock() == TestPlan.Clock.VIRTUAL && kind.isOfAnswers();
+        reduce(first);
+        if (isHasty) {
+            isHasty = false;
+            if (!smallest().equals(first) && !smallest.failsAlike(smallest())) {
+                // What is left is only late, so the search has to wait as long as the test does.
+                smallest.returnTo(first);
+                reduce(first);
+            }
+        }
+        return smallest();
+    }
+
+    private void reduce(ScenarioRun first) {
         if (isExpensive) {
             reduceWithFewTrials();
             // A large step can remove the ops of the simplest violation, and leave those of a longer one.
@@ -154,7 +184,6 @@ public final class Shrinking {
             reduceThoroughly();
         }
         apply(smallest::tidy, passes::turnOffPreemptions);
-        return smallest();
     }
 
     private static void apply(Runnable... passes) {

@@ -92,7 +92,7 @@ final class SmallestRun {
         return continues.test(trials);
     }
 
-    private boolean failsAlike(ScenarioRun run) {
+    boolean failsAlike(ScenarioRun run) {
         try {
             return fails.test(run);
         } catch (ScenarioException e) {
@@ -154,6 +154,12 @@ final class SmallestRun {
         if (smallest.ops() >= earlier.ops()) {
             smallest = earlier;
         }
+    }
+
+    /** Discards all steps since this earlier run. */
+    void returnTo(ScenarioRun earlier) {
+        smallest = earlier;
+        reportProgress();
     }
 
     /** Whether so few ops are left that no further search is worth its trials. */

@@ -11,6 +11,7 @@ import dev.glomers.bench.client.template.UnresolvedVariables;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.Servers;
+import dev.glomers.bench.workload.Tolerance;
 import dev.glomers.bench.workload.Workload;
 import dev.glomers.bench.workload.WorkloadOptions;
 import dev.glomers.bench.workload.generator.Generator;
@@ -42,7 +43,8 @@ record Definition(
         WorkloadChecks checks,
         Map<String, ProtocolRequests<?>> protocols,
         Optional<Servers> servers,
-        List<Mock> mocks)
+        List<Mock> mocks,
+        Tolerance tolerance)
         implements WorkloadDefinition {
 
     Definition {
@@ -75,6 +77,7 @@ record Definition(
         Workload workload = Workload.of(() -> new DefinedClient(this, shared), ops(options), checks.checker(options))
                 .withIdempotent(names(Request::isReadOnly).toArray(String[]::new))
                 .withRule(order())
+                .withTolerance(tolerance)
                 .withMocks(mocked.servers(mistakes));
         return finalOps(options).map(workload::withFinalGenerator).orElse(workload);
     }
@@ -108,7 +111,7 @@ record Definition(
     Definition withFinalRequest(String name) {
         Map<String, Request> changed = new LinkedHashMap<>(requests);
         changed.computeIfPresent(name, (same, request) -> request.alsoAtEnd());
-        return new Definition(keys, setUp, login, changed, checks, protocols, servers, mocks);
+        return new Definition(keys, setUp, login, changed, checks, protocols, servers, mocks, tolerance);
     }
 
     /** Whether a check expects a single value from this request, and not a list. */

@@ -2,6 +2,7 @@ package dev.glomers.bench.input.workload;
 
 import dev.glomers.bench.client.RequestSource;
 import dev.glomers.bench.client.WorkloadKeys;
+import dev.glomers.bench.client.WorkloadValues;
 import dev.glomers.bench.client.database.Database;
 import dev.glomers.bench.client.http.HttpProtocol;
 import dev.glomers.bench.client.http.mock.Mock;
@@ -11,12 +12,15 @@ import dev.glomers.bench.support.Nearest;
 import dev.glomers.bench.support.yaml.KeyTable;
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.workload.Servers;
+import dev.glomers.bench.workload.Tolerance;
+import dev.glomers.bench.workload.Tolerance.OnServerError;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +35,7 @@ record DefinitionReader(Path directory) {
     private static final int MAX_REQUESTS = 500;
     private static final int MAX_VARIABLES = 5_000;
     private static final int MAX_KEYS = 1000;
+    private static final String SERVER_ERRORS = "server-errors";
     private static final String REQUESTS = "the requests of clients, by name";
 
     /** Returns empty if the definition has a mistake. It reads on after a mistake, so as to report all of them. */
@@ -72,6 +77,8 @@ record DefinitionReader(Path directory) {
         Optional<Servers> servers =
                 hasServers ? Optional.of(readServers(workload, mocks, reader.databases())) : Optional.empty();
 
+        Tolerance tolerance = readTolerance(workload, mocks);
+
         Optional<Yaml> check = workload.required("check", "the name of a check, such as check: set-full", "");
         if (check.isEmpty() || written.isEmpty()) {
             return Optional.empty();
@@ -82,8 +89,24 @@ record DefinitionReader(Path directory) {
         if (checks.isEmpty() || requests.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(
-                new Definition(keys, setUp, login, requests, checks.get(), reader.protocols(), servers, mocks));
+        return Optional.of(new Definition(
+                keys, setUp, login, requests, checks.get(), reader.protocols(), servers, mocks, tolerance));
+    }
+
+    private static Tolerance readTolerance(Yaml.Mapping workload, List<Mock> mocks) {
+        OnServerError meaning = WorkloadValues.oneOf(workload, SERVER_ERRORS, List.of("fail", "warn", "ignore"))
+                .map(word -> OnServerError.valueOf(word.toUpperCase(Locale.ROOT)))
+                .orElse(Tolerance.DEFAULT.onServerError());
+        if (mocks.stream().anyMatch(mock -> !mock.response().sometimes().isEmpty())) {
+            if (meaning == OnServerError.FAIL) {
+                workload.key(SERVER_ERRORS)
+                        .warn(
+                                "no server error fails this test, since the faults of a mock can explain each",
+                                "also run the workload without sometimes");
+            }
+            meaning = OnServerError.IGNORE;
+        }
+        return new Tolerance(workload.get("recovery-limit").flatMap(Yaml::asDuration), meaning);
     }
 
     private static Servers readServers(Yaml.Mapping workload, List<Mock> mocks, List<Servers.DatabaseName> databases) {

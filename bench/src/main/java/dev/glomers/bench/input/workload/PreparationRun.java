@@ -62,6 +62,8 @@ final class PreparationRun {
         call.send(exchange.node(), reply -> {
             if (reply instanceof Reply.Succeeded<Response> succeeded) {
                 proceed(request, summary, succeeded.response(), () -> send(index + 1, done));
+            } else if (reply.problem().orElseThrow() instanceof Cause.ServerError error) {
+                exchange.fail(new Cause.ServerError(error.status(), logFailure(request, summary, error.response())));
             } else {
                 String silence = isLogin() ? "no answer" : "there was no response";
                 fail(
@@ -114,10 +116,14 @@ final class PreparationRun {
 
     /** After a login, the op has failed for certain, because its own request is never sent. */
     private void fail(Request request, String summary, String why) {
+        exchange.fail(new Cause.Described(ErrorCode.TEMPORARILY_UNAVAILABLE, logFailure(request, summary, why)));
+    }
+
+    /** Returns the error of the op. */
+    private String logFailure(Request request, String summary, String why) {
         log(request, summary, "failed: " + why);
         String which = request.name().equals(preparation.key()) ? "" : request.name() + ", " + summary + ": ";
-        exchange.fail(new Cause.Described(
-                ErrorCode.TEMPORARILY_UNAVAILABLE, (isLogin() ? "the login failed: " : "") + which + why));
+        return (isLogin() ? "the login failed: " : "") + which + why;
     }
 
     private void log(Request request, String summary, String outcome) {

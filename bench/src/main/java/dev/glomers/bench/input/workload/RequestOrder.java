@@ -2,6 +2,7 @@ package dev.glomers.bench.input.workload;
 
 import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.input.workload.Request.AtEnd;
+import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.generator.OpRule;
 import dev.glomers.bench.workload.generator.Plan;
 import dev.glomers.checkers.edn.Keyword;
@@ -45,6 +46,20 @@ record RequestOrder(Map<String, Request> requests, boolean isKeyed) implements O
                 .filter(request -> request.form() instanceof RequestForm.MockEffects)
                 .map(request -> Plan.invoke(request.name(), null).with(FINAL, true))
                 .toList();
+    }
+
+    /** A request without a value, such as one that drains a queue, gives a check no second write to count. */
+    @Override
+    public boolean isRepeatable(String f) {
+        Request request = requests.get(f);
+        return request != null && (request.isReadOnly() || request.value().draw(new Seed(0), 0, 0, 0) == null);
+    }
+
+    @Override
+    public Plan withNewValue(Op invocation, int client, Seed seed, long unique) {
+        Request request = Objects.requireNonNull(requests.get(invocation.f()));
+        Object value = request.value().draw(seed, unique, invocation.process(), client);
+        return Plan.invoke(request.name(), changed(isKeyed, invocation.value(), old -> value));
     }
 
     /** Changes an op's value, but not its key. */

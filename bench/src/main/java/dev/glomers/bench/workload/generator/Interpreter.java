@@ -67,6 +67,20 @@ public final class Interpreter {
         loop.runUntil(() -> finished || isHopeless.getAsBoolean());
     }
 
+    /** Whether the generator is exhausted, and every op has ended. */
+    public boolean isFinished() {
+        return finished;
+    }
+
+    /** Runs another generator in the same history. Does nothing unless the one before {@link #isFinished}. */
+    public void continueWith(Generator more, BooleanSupplier isHopeless) throws InterruptedException {
+        if (finished) {
+            finished = false;
+            generator = more;
+            run(isHopeless);
+        }
+    }
+
     public History history() {
         return new History(history);
     }

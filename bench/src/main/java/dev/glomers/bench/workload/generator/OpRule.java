@@ -1,5 +1,6 @@
 package dev.glomers.bench.workload.generator;
 
+import dev.glomers.bench.support.Seed;
 import dev.glomers.checkers.history.Op;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,16 @@ public interface OpRule {
      */
     default List<Plan> readsForCheck() {
         return List.of();
+    }
+
+    /** Whether a client may send this final op again, because a repetition writes nothing new. */
+    default boolean isRepeatable(String f) {
+        return false;
+    }
+
+    /** Another op like this invocation, whose value is drawn again with this number as its unique part. */
+    default Plan withNewValue(Op invocation, int client, Seed seed, long unique) {
+        return Plan.invoke(invocation.f(), invocation.value());
     }
 
     /** The op as this client makes it, since the value may name its client. */

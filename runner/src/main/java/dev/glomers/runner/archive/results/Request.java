@@ -5,6 +5,7 @@ import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.history.RepeatedReads;
 import dev.glomers.wire.ErrorCode;
 import java.util.List;
 import java.util.Set;
@@ -31,8 +32,12 @@ record Request(long startNanos, long endNanos, boolean isServed, boolean isIndet
                 .map(invocation -> history.completion(invocation)
                         .map(completion -> of(invocation, completion))
                         .orElseGet(() ->
-                                new Request(invocation.timeNanos(), Long.MAX_VALUE, false, true, invocation.isFinal())))
+                                new Request(invocation.timeNanos(), Long.MAX_VALUE, false, true, isFinal(invocation))))
                 .toList();
+    }
+
+    private static boolean isFinal(Op op) {
+        return op.isFinal() || RepeatedReads.isSuperseded(op);
     }
 
     private static Request of(Op invocation, Op completion) {
@@ -41,7 +46,7 @@ record Request(long startNanos, long endNanos, boolean isServed, boolean isIndet
                 completion.timeNanos(),
                 completion.type() == OpType.OK || completion.type() == OpType.FAIL && isRefusal(completion),
                 completion.type() == OpType.INFO,
-                invocation.isFinal());
+                isFinal(invocation));
     }
 
     private static boolean isRefusal(Op failure) {

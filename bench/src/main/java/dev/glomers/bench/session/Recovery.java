@@ -1,0 +1,331 @@
+package dev.glomers.bench.session;
+
+import dev.glomers.bench.explain.Explanation;
+import dev.glomers.bench.explain.Timeouts;
+import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.scenario.Event;
+import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.sim.Seconds;
+import dev.glomers.bench.support.Seed;
+import dev.glomers.bench.workload.Tolerance;
+import dev.glomers.bench.workload.Workload;
+import dev.glomers.bench.workload.generator.Generator;
+import dev.glomers.bench.workload.generator.Generators;
+import dev.glomers.bench.workload.generator.Plan;
+import dev.glomers.checkers.Anomaly;
+import dev.glomers.checkers.AnomalyKind;
+import dev.glomers.checkers.EmptyResultChecker;
+import dev.glomers.checkers.OnceChecker;
+import dev.glomers.checkers.SameElementsChecker;
+import dev.glomers.checkers.Validity;
+import dev.glomers.checkers.Verdict;
+import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.advice.Warning;
+import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.history.RepeatedReads;
+import dev.glomers.checkers.stored.StoredResults;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Gives a system time to settle after the last op of its schedule, since waiting is cheap in virtual time. A system that
+ * has settled already gets no further request.
+ *
+ * <ol>
+ *   <li>While the checks miss something that may only be late, the clients repeat their final reads, with growing
+ *       pauses. A scenario does not list these repetitions, so it cannot be shrunk to one that gives up too early.
+ *   <li>If a request has got server errors since a fault, a client sends it until these stop. These attempts have new
+ *       values and come after the final reads, so they are not part of the history.
+ * </ol>
+ */
+final class Recovery {
+    /** Covers the default timeouts of most job queues and connection pools. */
+    private static final Duration DEFAULT_LIMIT = Duration.ofMinutes(5);
+
+    private static final long FIRST_PAUSE_NANOS = Duration.ofSeconds(2).toNanos();
+    private static final long LONG_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final long SHORT_PAUSE_NANOS = Duration.ofMillis(100).toNanos();
+    /** Each stale connection of a pool can fail one request, however late that request comes. */
+    private static final int POOLED_CONNECTIONS = 50;
+    /** A single success is not enough, since only one of a server's workers may be broken. */
+    private static final int SUCCESSES_IN_A_ROW = 10;
+    /** Above the values of {@code $unique} that the test has used. */
+    private static final long FIRST_UNIQUE = 1_000_000;
+
+    /** The kinds that can disappear with time, beside those of the category of convergence. */
+    private static final List<AnomalyKind> LATE_EFFECTS =
+            List.of(OnceChecker.LOST_EFFECT, SameElementsChecker.UNMATCHED_ELEMENT);
+
+    private final TestPlan plan;
+    private final Workload workload;
+    private final Function<History, Verdict> checks;
+    private final Seed seed;
+    /** Zero if the test keeps Maelstrom's timing. */
+    private final long limitNanos;
+
+    private final List<ServerErrors.Lasting> lasting = new ArrayList<>();
+    /** When each round of final reads began. */
+    private final List<Long> roundsNanos = new ArrayList<>();
+
+    private long quietSinceNanos;
+    private boolean hasGivenUp;
+    private long nextUnique = FIRST_UNIQUE;
+
+    /** Runs further ops after those of the schedule. */
+    interface Continuation {
+        /** Returns the ops of the whole test so far. */
+        History run(Generator more) throws InterruptedException;
+    }
+
+    /** @param isHasty see {@link SessionSetup#shortenRecovery} */
+    Recovery(TestPlan plan, Workload workload, boolean isHasty, Function<History, Verdict> checks) {
+        this.plan = plan;
+        this.workload = workload;
+        this.checks = checks;
+        this.seed = new Seed(plan.seed()).fork("recovery");
+        boolean waitsByDefault = plan.hasServers()
+                && plan.clock() == TestPlan.Clock.VIRTUAL
+                && !plan.workload().isOfMaelstrom();
+        long wantedNanos = workload.tolerance()
+                .recoveryLimit()
+                .orElse(waitsByDefault ? DEFAULT_LIMIT : Duration.ZERO)
+                .toNanos();
+        this.limitNanos = isHasty
+                ? Math.min(
+                        wantedNanos,
+                        Duration.ofSeconds(Session.RECOVERY_SECONDS).toNanos())
+                : wantedNanos;
+    }
+
+    /**
+     * Returns the history to be judged.
+     *
+     * @param healing ends every kind of fault
+     */
+    History settle(History scheduled, Generator healing, Continuation test) throws InterruptedException {
+        if (limitNanos == 0) {
+            return scheduled;
+        }
+        History history = repeatFinalReads(scheduled, healing, test);
+        if (workload.tolerance().onServerError() != Tolerance.OnServerError.IGNORE) {
+            retryServerErrors(history, healing, test);
+        }
+        return history;
+    }
+
+    private History repeatFinalReads(History scheduled, Generator healing, Continuation test)
+            throws InterruptedException {
+        List<Op> reads = scheduled
+                .clientOps()
+                .filter(op -> op.type() == OpType.INVOKE && isRepeatable(op))
+                .toList();
+        if (reads.isEmpty() || !mayBeLate(scheduled)) {
+            return scheduled;
+        }
+        History all = endFaults(scheduled, healing, test);
+        History history = all.size() == scheduled.size() ? scheduled : all;
+        quietSinceNanos = lastNanos(all, op -> !op.isFinal());
+        roundsNanos.add(reads.get(0).timeNanos());
+        long backoffNanos = FIRST_PAUSE_NANOS;
+        while (mayBeLate(history)) {
+            boolean mayBeStale = roundsNanos.size() <= POOLED_CONNECTIONS
+                    && history.clientOps().anyMatch(op -> op.isFinal() && ServerErrors.isIn(op));
+            long pauseNanos = mayBeStale ? SHORT_PAUSE_NANOS : backoffNanos;
+            backoffNanos = mayBeStale ? backoffNanos : longer(backoffNanos);
+            long leftNanos = quietSinceNanos + limitNanos - lastNanos(all, op -> true);
+            int firstIndex = all.size();
+            if (leftNanos > 0) {
+                all = test.run(after(Math.min(pauseNanos, leftNanos), repetition(reads, roundsNanos.size())));
+            }
+            if (all.size() == firstIndex) {
+                hasGivenUp = true;
+                break;
+            }
+            roundsNanos.add(all.ops().get(firstIndex).timeNanos());
+            history = new History(all.ops().stream()
+                    .map(op -> op.index() < firstIndex && isRepeatable(op) ? RepeatedReads.superseded(op) : op)
+                    .toList());
+        }
+        return history;
+    }
+
+    private boolean isRepeatable(Op op) {
+        return op.isFinal() && workload.rule().isRepeatable(op.f());
+    }
+
+    private Generator repetition(List<Op> reads, long number) {
+        return Generators.eachThread(
+                seed,
+                client -> Generators.sequence(reads.stream()
+                        .filter(read -> plan.clients().clientOf(read.process()) == client)
+                        .map(read -> new Plan(Plan.Kind.OP, 0, OpType.INVOKE, 0, read.f(), read.value(), read.extra()))
+                        .map(read -> Generators.once(read.with(RepeatedReads.REPETITION.name(), number)))
+                        .toList()));
+    }
+
+    /** Whether later final reads could remove an anomaly, or supply evidence that is missing. */
+    private boolean mayBeLate(History history) {
+        Verdict verdict = checks.apply(history);
+        return verdict.validity() != Validity.VALID
+                && (StoredResults.anomalies(verdict, history).stream().anyMatch(Recovery::mayBeLate)
+                        || !history.nemesisOps().isEmpty() && hasRefusedFinalRead(history));
+    }
+
+    private static boolean mayBeLate(Anomaly anomaly) {
+        AnomalyKind kind = anomaly.kind();
+        if (kind.equals(EmptyResultChecker.NONEMPTY_RESULT)) {
+            return anomaly.ops().stream().allMatch(Op::isFinal);
+        }
+        return kind.category() == AnomalyKind.Category.CONVERGENCE || LATE_EFFECTS.contains(kind);
+    }
+
+    /** Whether all clients got an error for one final read. {@link Hangs} deals with reads that time out. */
+    private boolean hasRefusedFinalRead(History history) {
+        Map<String, Boolean> isRefused = new TreeMap<>();
+        history.clientOps()
+                .filter(op -> op.type() != OpType.INVOKE && isRepeatable(op))
+                .forEach(op -> isRefused.merge(
+                        op.f() + " "
+                                + Edn.write(history.invocation(op).orElse(op).value()),
+                        op.type() != OpType.OK && !Timeouts.timedOut(op),
+                        Boolean::logicalAnd));
+        return isRefused.containsValue(true);
+    }
+
+    private void retryServerErrors(History history, Generator healing, Continuation test) throws InterruptedException {
+        List<Op> symptoms = symptoms(history);
+        // A restart can fail, and a warning must not change how a test ends.
+        boolean mayHeal = workload.tolerance().onServerError() == Tolerance.OnServerError.FAIL;
+        if (symptoms.isEmpty() || !mayHeal && !missingEnds(history).isEmpty()) {
+            return;
+        }
+        long healedNanos = lastNanos(endFaults(history, healing, test), op -> !op.isClient());
+        for (Op symptom : symptoms) {
+            retry(history.invocation(symptom).orElse(symptom), symptom, healedNanos, test);
+        }
+    }
+
+    /** The last server error of each request that got one after the last fault, or as its last response. */
+    private static List<Op> symptoms(History history) {
+        List<Op> faults = history.nemesisOps();
+        if (faults.isEmpty()) {
+            return List.of();
+        }
+        Map<String, Op> symptoms = new LinkedHashMap<>();
+        int lastFault = faults.get(faults.size() - 1).index();
+        for (Op op : history.ops().subList(faults.get(0).index(), history.size())) {
+            if (ServerErrors.isIn(op)) {
+                symptoms.put(op.f(), op);
+            } else if (op.type() == OpType.OK) {
+                symptoms.computeIfPresent(op.f(), (f, error) -> error.index() > lastFault ? error : null);
+            }
+        }
+        return List.copyOf(symptoms.values());
+    }
+
+    private void retry(Op request, Op symptom, long healedNanos, Continuation test) throws InterruptedException {
+        int client = plan.clients().clientOf(request.process());
+        int errors = 0;
+        int lastIndex = symptom.index();
+        long pauseNanos = SHORT_PAUSE_NANOS;
+        for (int successes = 0; successes < SUCCESSES_IN_A_ROW; ) {
+            long unique = nextUnique++;
+            Plan attempt = workload.rule().withNewValue(request, client, seed.fork("value " + unique), unique);
+            Generator once = Generators.eachThread(
+                    seed, thread -> thread == client ? Generators.once(attempt) : Generators.none());
+            History all = test.run(after(successes == 0 ? pauseNanos : 0, once));
+            Op last = all.ops().get(all.size() - 1);
+            if (last.index() <= lastIndex) {
+                return; // The test has ended, because its nodes have crashed.
+            }
+            lastIndex = last.index();
+            if (!ServerErrors.isIn(last)) {
+                successes++;
+                continue;
+            }
+            successes = 0;
+            errors++;
+            long leftNanos = healedNanos + limitNanos - last.timeNanos();
+            if (errors > POOLED_CONNECTIONS && leftNanos <= 0) {
+                lasting.add(new ServerErrors.Lasting(
+                        symptom, all.invocation(last).orElse(last), last, errors, last.timeNanos() - healedNanos));
+                return;
+            }
+            if (errors > POOLED_CONNECTIONS) {
+                pauseNanos = Math.min(longer(pauseNanos), leftNanos);
+            }
+        }
+    }
+
+    /** A scenario, or a workload without final reads, can end while a fault is active. */
+    private History endFaults(History history, Generator healing, Continuation test) throws InterruptedException {
+        List<String> ends = missingEnds(history);
+        return ends.isEmpty()
+                ? history
+                : test.run(Generators.nemesis(Generators.filter(end -> ends.contains(end.f()), healing)));
+    }
+
+    private List<String> missingEnds(History history) {
+        Scenario played = Scenario.of(List.of(), plan.seed(), history, plan.concurrency(), List.of(), List.of());
+        return Event.unended(played.events()).keySet().stream().map(Fault::ends).toList();
+    }
+
+    private static Generator after(long pauseNanos, Generator ops) {
+        return Generators.phases(List.of(Generators.sleep(pauseNanos / 1e9), Generators.clients(ops)));
+    }
+
+    private long longer(long pauseNanos) {
+        return Math.min(2 * pauseNanos, Math.max(LONG_PAUSE_NANOS, limitNanos / 10));
+    }
+
+    private static long lastNanos(History history, Predicate<Op> isWanted) {
+        return history.ops().stream()
+                .filter(isWanted)
+                .mapToLong(Op::timeNanos)
+                .max()
+                .orElse(0);
+    }
+
+    List<ServerErrors.Lasting> lastingErrors() {
+        return lasting;
+    }
+
+    /** Says how long the system needed, if the final reads were repeated until it had settled. */
+    Optional<Warning> warning() {
+        if (hasGivenUp || roundsNanos.size() < 2) {
+            return Optional.empty();
+        }
+        return Optional.of(new Warning(
+                Warning.Kind.REMARK,
+                "",
+                "The system needed between %s and %s after the last request or fault to settle, so the final reads were repeated %s."
+                        .formatted(quietAt(2), quietAt(1), Plural.of(roundsNanos.size() - 1L, "time"))));
+    }
+
+    /** Says when the final reads were last sent, if the system had not settled by then. */
+    Optional<Explanation> explanation() {
+        if (!hasGivenUp) {
+            return Optional.empty();
+        }
+        return Optional.of(new Explanation(
+                Explanation.Kind.CAUSE,
+                "The last final reads began at %s, %s after the last request or fault. The workload's recovery-limit sets that time."
+                        .formatted(Seconds.hundredths(roundsNanos.get(roundsNanos.size() - 1)), quietAt(1))));
+    }
+
+    /** For how long the system had been left alone at a round of final reads, counted from the last round. */
+    private String quietAt(int fromEnd) {
+        return Seconds.shown(Math.max(0, roundsNanos.get(roundsNanos.size() - fromEnd) - quietSinceNanos));
+    }
+}
