@@ -76,7 +76,7 @@ public final class Bench {
             return finished.exitCode();
         } catch (IOException | InterruptedException | RuntimeException | Error e) {
             // An uncaught OutOfMemoryError would end the JVM with 1, which means that the test is invalid.
-            Optional<Abort> abort = abort(e, workingDirectory);
+            Optional<Abort> abort = Abort.of(e, workingDirectory);
             if (abort.isEmpty()) {
                 throw unchecked(e);
             }
@@ -85,16 +85,6 @@ public final class Bench {
         } finally {
             out.flush();
         }
-    }
-
-    /** See {@link Abort#of}. This also knows the errors of the command line. */
-    private static Optional<Abort> abort(Throwable thrown, Path workingDirectory) {
-        if (thrown instanceof BadArguments arguments) {
-            Abort.Kind kind =
-                    arguments.exitCode() == CRASHED ? Abort.Kind.UNPLAYABLE_WORKLOAD : Abort.Kind.INVALID_TEST;
-            return Optional.of(new Abort(kind, String.valueOf(arguments.getMessage())));
-        }
-        return Abort.of(thrown, workingDirectory);
     }
 
     private static RuntimeException unchecked(Throwable bug) {
@@ -123,7 +113,7 @@ public final class Bench {
                 return BAD_ARGUMENTS;
             }
             return ((BenchCommand) parsed.subcommand().commandSpec().userObject()).run(directory, out);
-        } catch (BadArguments | InvalidTestException | ParameterException e) {
+        } catch (InvalidTestException | ParameterException e) {
             // Print the warnings first, since they explain most errors.
             words.all().forEach(out::println);
             if (e instanceof ParameterException error) {

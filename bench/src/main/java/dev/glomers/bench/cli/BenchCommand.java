@@ -54,7 +54,7 @@ interface BenchCommand {
     }
 
     /**
-     * Returns the exit code. The directory is absolute, for relative paths. Throws {@link BadArguments} for a flag's
+     * Returns the exit code. The directory is absolute, for relative paths. Throws {@link InvalidTestException} for a flag's
      * wrong value.
      */
     int run(Path directory, PrintStream out) throws IOException, InterruptedException;

@@ -1,6 +1,7 @@
 package dev.glomers.bench.cli;
 
 import dev.glomers.bench.cli.common.CheckFlags;
+import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.input.OptionFlags;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.session.offline.CheckReport;
@@ -8,6 +9,7 @@ import dev.glomers.bench.session.offline.CheckRequest;
 import dev.glomers.bench.session.offline.HistoryCheck;
 import dev.glomers.bench.session.offline.InvalidCheckException;
 import dev.glomers.bench.session.offline.InvalidCheckException.WrongValue;
+import dev.glomers.bench.support.Nearest;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -69,7 +71,8 @@ final class CheckCommand implements BenchCommand {
         Path file = spec.positionalParameters().get(0).getValue();
         String format = Objects.requireNonNullElse(value("--format"), FORMATS.get(0));
         if (!FORMATS.contains(format)) {
-            throw BadArguments.name("--format", format, FORMATS);
+            throw InvalidTestException.ofFlag(
+                    "--format", format, "one of " + String.join(", ", FORMATS), Nearest.hint(format, FORMATS));
         }
         CheckReport report;
         try {
@@ -86,14 +89,14 @@ final class CheckCommand implements BenchCommand {
         return Bench.exitCode(report.verdict().validity());
     }
 
-    private static BadArguments inMaelstromsWords(InvalidCheckException error) {
+    private static InvalidTestException inMaelstromsWords(InvalidCheckException error) {
         if (error.wrongValue().isEmpty()) {
-            return new BadArguments(String.valueOf(error.getMessage()));
+            return new InvalidTestException(String.valueOf(error.getMessage()));
         }
         WrongValue wrong = error.wrongValue().get();
         TestOption.Mistake mistake = wrong.mistake();
         return mistake.expected().isEmpty()
-                ? BadArguments.value(wrong.flag(), mistake.found(), mistake.fix())
-                : BadArguments.value(wrong.flag(), mistake.found(), mistake.expected(), mistake.fix());
+                ? InvalidTestException.ofFlag(wrong.flag(), mistake.found(), mistake.fix())
+                : InvalidTestException.ofFlag(wrong.flag(), mistake.found(), mistake.expected(), mistake.fix());
     }
 }

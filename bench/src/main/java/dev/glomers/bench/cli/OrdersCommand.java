@@ -5,6 +5,7 @@ import dev.glomers.bench.cli.common.Screen;
 import dev.glomers.bench.cli.common.SearchFlags;
 import dev.glomers.bench.hunt.orders.Orders;
 import dev.glomers.bench.input.BenchHints;
+import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.TestFlags;
 import dev.glomers.bench.plan.TestPlan.Clock;
@@ -62,15 +63,18 @@ final class OrdersCommand implements BenchCommand {
         if (flags.scenario(directory)
                 .filter(scenario -> !scenario.events().isEmpty())
                 .isEmpty()) {
-            throw new BadArguments("Expected a scenario with ops, as in bench orders shrunk.txt");
+            throw new InvalidTestException("Expected a scenario with ops, as in bench orders shrunk.txt");
         }
         PreparedTest test = BenchCommand.prepare(flags, spec, directory, out);
         if (test.plan().clock() == Clock.REAL) {
-            throw new BadArguments("bench orders needs virtual time, in which it can decide when each message arrives"
-                    + TracerProgram.ourProblem().map(problem -> ": " + problem).orElse("; leave out --clock real"));
+            throw new InvalidTestException(
+                    "bench orders needs virtual time, in which it can decide when each message arrives"
+                            + TracerProgram.ourProblem()
+                                    .map(problem -> ": " + problem)
+                                    .orElse("; leave out --clock real"));
         }
         if (late < 0) {
-            throw BadArguments.value("--late", late, "Must be a whole number, 0 or more");
+            throw InvalidTestException.ofFlag("--late", late, "Must be a whole number, 0 or more");
         }
         SearchBudget budget = search.budget();
         test.notes().forEach(note -> out.println("Warning: " + note));

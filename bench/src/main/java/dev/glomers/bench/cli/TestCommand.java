@@ -2,6 +2,7 @@ package dev.glomers.bench.cli;
 
 import dev.glomers.bench.cli.screen.ExitCodes;
 import dev.glomers.bench.cli.screen.TestScreen;
+import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.TestFlags;
 import dev.glomers.bench.plan.TestPlan.Clock;
@@ -46,8 +47,9 @@ final class TestCommand implements BenchCommand {
     public int run(Path directory, PrintStream out) throws IOException, InterruptedException {
         PreparedTest read = BenchCommand.prepare(flags, spec, directory, out);
         if (read.scenarioOut().isPresent() && read.plan().clock() == Clock.REAL) {
-            throw new BadArguments("--scenario-out needs virtual time, in which a test is deterministic. Leave out"
-                    + " --clock real, or pass --clock virtual to see why virtual time is not available.");
+            throw new InvalidTestException(
+                    "--scenario-out needs virtual time, in which a test is deterministic. Leave out"
+                            + " --clock real, or pass --clock virtual to see why virtual time is not available.");
         }
         // Our own programs check their arguments themselves.
         List<String> notes = read.plan().hasProcesses() ? words.all() : words.notes();

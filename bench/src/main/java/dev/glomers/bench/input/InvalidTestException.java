@@ -28,12 +28,12 @@ public class InvalidTestException extends IllegalArgumentException {
     }
 
     /** For a value that a flag does not accept. The message begins like Maelstrom's. */
-    static InvalidTestException ofFlag(String flag, Object found, String why) {
+    public static InvalidTestException ofFlag(String flag, Object found, String why) {
         return new InvalidTestException(new WrongValue(flag, found.toString(), why));
     }
 
     /** The same, with the expected values. A fix that is a question comes first, since their list can be long. */
-    static InvalidTestException ofFlag(String flag, String found, String expected, String fix) {
+    public static InvalidTestException ofFlag(String flag, String found, String expected, String fix) {
         if (fix.endsWith("?")) {
             return ofFlag(flag, found, fix + " Must be " + expected);
         }

@@ -1,6 +1,5 @@
 package dev.glomers.bench.input;
 
-import dev.glomers.bench.plan.Launch;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -25,7 +24,4 @@ public sealed interface NodeChoice {
 
     /** The services of an experiment. */
     record Services(SystemFile file) implements NodeChoice {}
-
-    /** Nodes that the caller knows how to start. They take no further arguments. */
-    record Given(Launch launch) implements NodeChoice {}
 }

@@ -83,7 +83,8 @@ public record PreparedTest(
         if (!LinuxContainer.isNeeded() || !plan.hasProcesses() || !wantsVirtualTime) {
             return Optional.empty();
         }
-        Optional<String> problem = handover.attempt(SystemInputs.of(plan).and(NodeInputs.ofFiles(List.of(results))));
+        Optional<String> problem =
+                handover.attempt(SystemInputs.of(plan.roles()).and(NodeInputs.ofFiles(List.of(results))));
         if (problem.isPresent() && !isClockAutomatic) {
             throw InvalidTestException.ofFlag("--clock", "virtual", problem.get());
         }

@@ -1,7 +1,9 @@
 package dev.glomers.bench.input;
 
 import dev.glomers.bench.input.system.SystemDescription;
+import dev.glomers.bench.input.system.SystemInputs;
 import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.process.tracer.NodeInputs;
 import dev.glomers.bench.support.yaml.Location;
 import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.bench.support.yaml.Problems;
@@ -10,7 +12,9 @@ import dev.glomers.bench.support.yaml.YamlReader;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.checkers.history.TextFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,17 +57,25 @@ public final class SystemFile {
         return variants.computeIfAbsent(List.of(arguments, workload.flag()), variant -> read(arguments, workload));
     }
 
+    /** The programs, files and images of the services. Leaves out those with mistakes, which {@link #roles} reports. */
+    public NodeInputs inputs(List<String> arguments) {
+        Problems ignored = new Problems(file.toString());
+        Optional<SystemDescription> system = Files.isReadable(file) ? description(ignored) : Optional.empty();
+        if (system.isEmpty()) {
+            return NodeInputs.ofFiles(List.of(file));
+        }
+        List<Path> files = new ArrayList<>(List.of(file));
+        system.get()
+                .sources()
+                .keySet()
+                .forEach(name -> files.add(system.get().directory().resolve(name)));
+        return NodeInputs.ofFiles(files)
+                .and(SystemInputs.of(system.get().read(settings(arguments, ignored), Optional.empty())));
+    }
+
     private List<Role> read(List<String> arguments, NamedWorkload workload) {
         Problems problems = new Problems(file.toString());
-        List<Role> services = new YamlReader(problems)
-                .read(text(file))
-                .flatMap(yaml -> yaml.asMap("a map with the key services"))
-                .flatMap(root -> SystemDescription.of(file, root)
-                        .or(() -> root.place()
-                                .refuseWhole(
-                                        "neither services nor compose",
-                                        "the services of a system",
-                                        "name an executable")))
+        List<Role> services = description(problems)
                 .map(system -> system.read(settings(arguments, problems), Optional.of(workload)))
                 .orElse(List.of());
         if (!problems.isEmpty()) {
@@ -71,6 +83,18 @@ public final class SystemFile {
                     problems.inOrder().stream().map(Problem::toString).collect(Collectors.joining("\n")));
         }
         return services;
+    }
+
+    private Optional<SystemDescription> description(Problems problems) {
+        return new YamlReader(problems)
+                .read(text(file))
+                .flatMap(yaml -> yaml.asMap("a map with the key services"))
+                .flatMap(root -> SystemDescription.of(file, root)
+                        .or(() -> root.place()
+                                .refuseWhole(
+                                        "neither services nor compose",
+                                        "the services of a system",
+                                        "name an executable")));
     }
 
     private static String text(Path file) {

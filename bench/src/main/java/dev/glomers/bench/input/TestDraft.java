@@ -254,14 +254,12 @@ public final class TestDraft {
         if (choice instanceof NodeChoice.Program program) {
             return BuiltInPrograms.launch(program.name(), arguments);
         }
-        if (choice instanceof NodeChoice.Executable executable) {
-            Optional<Path> own = executable
-                    .directory()
-                    .map(path -> directory.resolve(path).toAbsolutePath().normalize());
-            Path file = own.isPresent() ? executable.file() : findExecutable(executable.file(), directory, notes);
-            return new Launch.AsProcess(file, arguments, own, executable.environment(), directory.toAbsolutePath());
-        }
-        return ((NodeChoice.Given) choice).launch();
+        NodeChoice.Executable executable = (NodeChoice.Executable) choice;
+        Optional<Path> own = executable
+                .directory()
+                .map(path -> directory.resolve(path).toAbsolutePath().normalize());
+        Path file = own.isPresent() ? executable.file() : findExecutable(executable.file(), directory, notes);
+        return new Launch.AsProcess(file, arguments, own, executable.environment(), directory.toAbsolutePath());
     }
 
     private static TestPlan built(PlanBuilder builder) {

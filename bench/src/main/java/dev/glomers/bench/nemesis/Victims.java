@@ -21,11 +21,6 @@ public record Victims(List<String> all, Map<String, List<String>> roles, FaultSc
         }
     }
 
-    /** Every fault may hit each of these nodes. */
-    public static Victims of(List<String> nodes) {
-        return new Victims(nodes, Map.of(), FaultScopes.NONE);
-    }
-
     boolean isLimited(Fault fault) {
         return scopes.scopes().containsKey(fault);
     }

@@ -57,8 +57,4 @@ public record FaultPlan(
     public FaultPlan withTiming(FaultTiming other) {
         return new FaultPlan(kinds, intervalSeconds, other, backlog, disk, scopes, warmupSeconds, leaderLog);
     }
-
-    public FaultPlan withBacklog(int messages) {
-        return new FaultPlan(kinds, intervalSeconds, timing, messages, disk, scopes, warmupSeconds, leaderLog);
-    }
 }

@@ -164,11 +164,6 @@ public sealed interface Launch {
         return new AsProcess(here.resolve(program), arguments, Optional.empty(), new TreeMap<>(), here);
     }
 
-    /** A process in this directory, which is also where a relative path of its program starts. */
-    static AsProcess inDirectory(Path directory, Path program, List<String> arguments) {
-        return new AsProcess(program, arguments, Optional.of(directory), new TreeMap<>(), directory);
-    }
-
     /**
      * A process in a container image, with only the variables that are added to the launch. Its user and its
      * directory are looked up in the image. Its program is only a label, since the tracer starts the command.

@@ -104,16 +104,8 @@ public record TestPlan(
         return toBuilder().faults(other).build();
     }
 
-    public TestPlan withSettings(TestSettings other) {
-        return toBuilder().settings(other).build();
-    }
-
     public TestPlan withSeed(long other) {
         return toBuilder().seed(other).build();
-    }
-
-    public TestPlan withOrigin(Origin other) {
-        return toBuilder().origin(Optional.of(other)).build();
     }
 
     public TestPlan onRealClock() {

@@ -49,10 +49,6 @@ public record TestSettings(Load load, Environment environment, Checking checking
                 boolean preempts) {
             this(latency, machine, network, user, splitsTcp, preempts, false);
         }
-
-        public Environment(Latency latency, Machine machine, NetworkMode network) {
-            this(latency, machine, network, Optional.empty(), false, false);
-        }
     }
 
     /**
@@ -81,21 +77,12 @@ public record TestSettings(Load load, Environment environment, Checking checking
         public static final Limits DEFAULT = new Limits(OptionalInt.empty(), OptionalInt.empty());
     }
 
-    /** These settings with the default limits. */
-    public TestSettings(Load load, Environment environment, Checking checking, Logging logging) {
-        this(load, environment, checking, logging, Limits.DEFAULT);
-    }
-
     public TestSettings withLoad(Load other) {
         return new TestSettings(other, environment, checking, logging, limits);
     }
 
     public TestSettings withEnvironment(Environment other) {
         return new TestSettings(load, other, checking, logging, limits);
-    }
-
-    public TestSettings withChecking(Checking other) {
-        return new TestSettings(load, environment, other, logging, limits);
     }
 
     public TestSettings withRate(double opsPerSecond) {
@@ -115,9 +102,5 @@ public record TestSettings(Load load, Environment environment, Checking checking
                 environment.splitsTcp,
                 environment.preempts,
                 environment.bootsFirst));
-    }
-
-    public TestSettings withAvailability(Availability availability) {
-        return withChecking(new Checking(checking.consistencyModels, checking.strict, availability));
     }
 }

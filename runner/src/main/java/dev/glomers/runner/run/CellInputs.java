@@ -1,6 +1,5 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.bench.input.system.SystemInputs;
 import dev.glomers.bench.process.tracer.NodeInputs;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.NodeSpec;
@@ -16,7 +15,7 @@ public final class CellInputs {
 
     private static NodeInputs of(NodeSpec node) {
         if (node instanceof NodeSpec.Services services) {
-            return SystemInputs.of(services.file().path(), services.arguments());
+            return services.file().inputs(services.arguments());
         }
         return node instanceof NodeSpec.Command command ? NodeInputs.ofProgram(command.program()) : NodeInputs.NONE;
     }

@@ -32,6 +32,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
@@ -87,9 +88,15 @@ final class PlanSchemaTest {
                 .withNamedIn(directory);
         roles.add(Role.backing("postgres", 1, image, new Readiness.Immediate()));
         roles.add(Role.backing(
-                "script", 1, Launch.inDirectory(directory, Path.of("./run"), List.of()), new Readiness.Immediate()));
+                "script",
+                1,
+                new Launch.AsProcess(Path.of("./run"), List.of(), Optional.of(directory), new TreeMap<>(), directory),
+                new Readiness.Immediate()));
         Origin origin = new Origin(directory.resolve("system.yaml"), "a=1", true, List.of("--store.count", "1"), "");
-        TestPlan plan = TestPlan.builder(workload).roles(roles).build().withOrigin(origin);
+        TestPlan plan = TestPlan.builder(workload)
+                .roles(roles)
+                .origin(Optional.of(origin))
+                .build();
 
         StoredPlan.write(PreparedTest.of(plan), directory);
 

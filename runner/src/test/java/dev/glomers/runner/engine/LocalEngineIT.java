@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.input.NodeChoice;
 import dev.glomers.bench.input.PreparedTest;
-import dev.glomers.bench.input.TestDraft;
+import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.TestOption;
+import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.run.Cells;
 import java.io.IOException;
@@ -38,12 +38,10 @@ final class LocalEngineIT {
     @TempDir
     private Path folder = Path.of("");
 
-    private static final PreparedTest TASK = new TestDraft()
-            .workload("echo")
-            .node(new NodeChoice.Given(new Launch.InThisJvm(List.of("echo", "--loud", "yes"), () -> node -> {})))
-            .values(Map.of(TestOption.NODE_COUNT, "1"))
+    private static final PreparedTest TASK = PreparedTest.of(TestPlan.builder(WorkloadLoader.find("echo", Path.of("")))
+            .equalNodes(new Launch.InThisJvm(List.of("echo", "--loud", "yes"), () -> node -> {}), List.of("n0"))
             .seed(7)
-            .describe(Path.of(""));
+            .build());
 
     private static final MemoryLimits MEMORY = MemoryLimits.shareOf(8192);
     private static final Path SHORTCUTS = Path.of("/shortcuts");

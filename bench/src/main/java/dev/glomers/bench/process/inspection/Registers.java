@@ -40,10 +40,6 @@ public final class Registers {
         return get(architecture == Architecture.X86_64 ? "rsp" : "sp");
     }
 
-    public long framePointer() {
-        return get(architecture == Architecture.X86_64 ? "rbp" : "x29");
-    }
-
     /** The address of the thread-local storage: {@code fs_base} or {@code tpidr_el0}. */
     public long threadPointer() {
         return threadPointer;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.input.SystemFile;
 import dev.glomers.bench.process.image.ArchiveBuilder;
 import dev.glomers.bench.process.image.Image;
 import dev.glomers.bench.process.image.Images;
@@ -27,7 +28,7 @@ class SystemInputsTest {
 
     private NodeInputs inputs(String service, String... arguments) throws IOException {
         Path file = Files.writeString(directory.resolve("system.yaml"), "services: {db: " + service + "}");
-        return SystemInputs.of(file, List.of(arguments));
+        return new SystemFile(file).inputs(List.of(arguments));
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.input.TestDraft;
 import dev.glomers.bench.junit.Regressions;
 import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.node.Node;
 import dev.glomers.node.Protocol;
 import dev.glomers.wire.Json;
@@ -89,9 +90,12 @@ final class RegressionIT {
 
     private Regression.Decision decide(String text, Supplier<Protocol> protocol) throws IOException {
         Path file = Files.writeString(directory.resolve("kept.txt"), text);
-        PreparedTest test = SavedTests.load(
-                file, directory, new TestDraft().node(new NodeChoice.Given(new Launch.InThisJvm(List.of(), protocol))));
-        return Regression.decide(test).orElseThrow();
+        PreparedTest test = SavedTests.load(file, directory, new TestDraft().node(new NodeChoice.Program("echo")));
+        TestPlan plan = test.plan().toBuilder()
+                .equalNodes(
+                        new Launch.InThisJvm(List.of(), protocol), test.plan().nodes())
+                .build();
+        return Regression.decide(test.withPlan(plan)).orElseThrow();
     }
 
     private static void assertDecided(boolean hasPassed, String warning, Regression.Decision decision) {

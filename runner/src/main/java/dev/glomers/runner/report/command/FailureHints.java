@@ -42,11 +42,12 @@ public final class FailureHints {
             return List.of();
         }
         boolean showsFailure = cell.status() != CellStatus.VALID && cell.status() != CellStatus.UNKNOWN;
+        RecordedArguments recorded = RecordedArguments.of(cell.argv());
         return of(
                 directory,
                 showsFailure
-                        && isOfProcesses(cell.argv())
-                        && !TestHints.isNodeGone(cell.argv())
+                        && recorded.isOfProcesses()
+                        && !recorded.isNodeGone()
                         && !Replay.hasDiffered(cell.replay())
                         && SavedTests.isInVirtualTime(directory));
     }
@@ -58,12 +59,13 @@ public final class FailureHints {
      */
     public static List<Hint> of(HuntFailure find, Path finds) {
         Path file = finds.resolve(find.name() + (find.small() == null ? ".json" : ".txt"));
+        RecordedArguments recorded = RecordedArguments.of(find.argv());
         // Only the experiment knows the limit that a valid test has missed.
         boolean isRepeatable = find.status() != CellStatus.VALID
                 && find.isVirtual()
-                && find.argv().contains("--seed")
+                && recorded.has("--seed")
                 && !Replay.hasDiffered(find.replay());
-        List<Hint> hints = new ArrayList<>(of(file, isRepeatable && isOfProcesses(find.argv())));
+        List<Hint> hints = new ArrayList<>(of(file, isRepeatable && recorded.isOfProcesses()));
         if (isRepeatable && find.small() != null) {
             hints.add(keep(file));
         }
@@ -72,10 +74,6 @@ public final class FailureHints {
 
     public static Hint keep(Path scenario) {
         return hint("Keep it as a regression test", "keep", scenario);
-    }
-
-    private static boolean isOfProcesses(List<String> argv) {
-        return !argv.contains("--program");
     }
 
     /** @param canDebug only processes can be debugged, and only if a replay in virtual time repeats the failure */

@@ -1,6 +1,5 @@
 package dev.glomers.runner.report.command;
 
-import dev.glomers.bench.input.compat.DisguisedNodes;
 import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.program.Launchers;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,15 +26,12 @@ record HarnessCommand(
         List<String> flags,
         List<String> nodeArguments) {
     static HarnessCommand of(CellRecord cell, RunInvocation start) {
-        List<String> argv = cell.argv();
-        int end = argv.contains("--") ? argv.indexOf("--") : argv.size();
-        List<String> nodeArguments = new ArrayList<>(argv.subList(Math.min(end + 1, argv.size()), argv.size()));
-        List<String> flags = new ArrayList<>(argv.subList(3, end));
-        Optional<String> program = take(flags, "--program");
-        Optional<String> executable = take(flags, "--bin");
-        take(flags, "--seed");
-        boolean isSystem = flags.contains("--system")
-                || executable.filter(DisguisedNodes::isSystem).isPresent();
+        RecordedArguments recorded = RecordedArguments.of(cell.argv());
+        List<String> words =
+                recorded.without("--program").without("--bin").without("--seed").flags();
+        List<String> nodeArguments = new ArrayList<>(recorded.ofNode());
+        Optional<String> program = recorded.value("--program");
+        Optional<String> executable = recorded.value("--bin");
         boolean launched = executable
                 .filter(path ->
                         path.endsWith(RerunCommands.LAUNCHER) || path.endsWith(RerunCommands.LAUNCHER_IN_PACKAGE))
@@ -44,16 +41,14 @@ record HarnessCommand(
             executable = Optional.empty();
         }
         return new HarnessCommand(
-                start, argv.subList(0, 3), program, executable, isSystem, cell.seed(), flags, nodeArguments);
-    }
-
-    private static Optional<String> take(List<String> flags, String option) {
-        int place = flags.indexOf(option);
-        if (place < 0 || place + 1 == flags.size()) {
-            return Optional.empty();
-        }
-        flags.remove(place);
-        return Optional.of(flags.remove(place));
+                start,
+                words.subList(0, 3),
+                program,
+                executable,
+                recorded.isOfSystem(),
+                cell.seed(),
+                words.subList(3, words.size()),
+                nodeArguments);
     }
 
     boolean isForMaelstrom(Supplier<List<String>> faults) {
@@ -75,12 +70,13 @@ record HarnessCommand(
         if (seed != null) {
             node.addAll(List.of("--seed", seed.toString()));
         }
-        List<String> argv = command(node, Optional.empty());
+
         if (!isExecutableHere()) {
             return "";
         }
-        if (TestHints.canConvert(argv)) {
-            return start.command(Launchers.GLOMERS, TestHints.test(argv));
+        Optional<List<String>> words = command(node, Optional.empty()).forGlomers();
+        if (words.isPresent()) {
+            return start.command(Launchers.GLOMERS, words.get());
         }
         return start.manifest().engine().equals("embedded") ? TestHints.replay(cell) : "";
     }
@@ -91,7 +87,8 @@ record HarnessCommand(
                 .map(directory -> Launchers.seenFrom(directory, Launchers.NODE))
                 .orElse(Launchers.NODE);
         Optional<String> path = executable.or(() -> program.map(name -> launcher));
-        List<String> command = command(path.map(it -> List.of("--bin", it)).orElse(List.of()), program);
+        List<String> command = command(path.map(it -> List.of("--bin", it)).orElse(List.of()), program)
+                .words();
         return isExecutableHere() && !flags.contains("--cwd")
                 ? start.enter() + "\"$MAELSTROM_HOME\"/maelstrom " + Launchers.shell(command)
                 : "";
@@ -104,7 +101,8 @@ record HarnessCommand(
         }
         List<String> node = List.of("--program", program.get(), "--seed", seed.toString());
         return Optional.of("docker run --rm --user \"$(id -u):$(id -g)\" -v \"$PWD:/work\" --entrypoint bench "
-                + Launchers.shell(List.of(start.image())) + " " + Launchers.shell(command(node, Optional.empty())));
+                + Launchers.shell(List.of(start.image())) + " "
+                + Launchers.shell(command(node, Optional.empty()).words()));
     }
 
     /** Whether another executable's path existed not only in the container, or only during the run. */
@@ -113,18 +111,13 @@ record HarnessCommand(
         return executable
                         .filter(path -> path.startsWith(RerunCommands.FOLDER_IN_IMAGE))
                         .isEmpty()
-                && !TestHints.isNodeGone(command(node, Optional.empty()));
+                && !command(node, Optional.empty()).isNodeGone();
     }
 
-    private List<String> command(List<String> node, Optional<String> firstNodeArgument) {
-        List<String> command = new ArrayList<>(test);
-        command.addAll(node);
-        command.addAll(flags);
-        if (firstNodeArgument.isPresent() || !nodeArguments.isEmpty()) {
-            command.add("--");
-        }
-        firstNodeArgument.ifPresent(command::add);
-        command.addAll(nodeArguments);
-        return command;
+    private RecordedArguments command(List<String> node, Optional<String> firstNodeArgument) {
+        return new RecordedArguments(
+                Stream.of(test, node, flags).flatMap(List::stream).toList(),
+                Stream.concat(firstNodeArgument.stream(), nodeArguments.stream())
+                        .toList());
     }
 }

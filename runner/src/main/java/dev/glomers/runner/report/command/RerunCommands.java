@@ -122,9 +122,10 @@ public record RerunCommands(String engine, String note, String glomers, String h
         RunInvocation start = new RunInvocation(hunt.run(), directory);
         // Only the experiment knows the limit that a valid test has missed.
         if (hunt.run().engine().equals("embedded") && find.status() != CellStatus.VALID) {
-            return TestHints.canConvert(find.argv())
-                    ? start.command(Launchers.GLOMERS, TestHints.test(find.argv()))
-                    : TestHints.replay(Hunt.findsFolder(directory).resolve(find.name() + ".json"));
+            return RecordedArguments.of(find.argv())
+                    .forGlomers()
+                    .map(words -> start.command(Launchers.GLOMERS, words))
+                    .orElse(TestHints.replay(Hunt.findsFolder(directory).resolve(find.name() + ".json")));
         }
         List<String> seed = new ArrayList<>(List.of("--from", Long.toString(find.seed()), "--seeds", "1"));
         if (!find.conditions().isEmpty()) {
@@ -137,7 +138,7 @@ public record RerunCommands(String engine, String note, String glomers, String h
     public static Optional<String> shrink(CellRecord cell, RunManifest manifest, Path directory) {
         if (manifest.engine().equals("embedded")) {
             String command = TestHints.command("shrink", Archive.cellFolder(directory, cell.id()), List.of());
-            return TestHints.isNodeGone(cell.argv()) ? Optional.empty() : Optional.of(command);
+            return RecordedArguments.of(cell.argv()).isNodeGone() ? Optional.empty() : Optional.of(command);
         }
         // The bench can't reproduce a test of another engine, so it has to find a failure of its own first.
         RunInvocation start = new RunInvocation(manifest, directory);

@@ -1,0 +1,88 @@
+package dev.glomers.runner.report.command;
+
+import dev.glomers.bench.input.compat.DisguisedNodes;
+import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.process.program.DirectoryShell;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The arguments of a harness, as the record of a cell or of a hunt's failure has them. Printed commands start from these
+ * and not from a plan, since Maelstrom and earlier releases stored none, and {@code glomers clean} removes it.
+ *
+ * @param flags {@code test -w WORKLOAD}, and all further words before {@code --}
+ * @param ofNode the words after {@code --}
+ */
+record RecordedArguments(List<String> flags, List<String> ofNode) {
+    static RecordedArguments of(List<String> argv) {
+        int end = argv.indexOf("--");
+        return end < 0
+                ? new RecordedArguments(argv, List.of())
+                : new RecordedArguments(argv.subList(0, end), argv.subList(end + 1, argv.size()));
+    }
+
+    List<String> words() {
+        return ofNode.isEmpty()
+                ? flags
+                : Stream.of(flags, List.of("--"), ofNode).flatMap(List::stream).toList();
+    }
+
+    boolean has(String flag) {
+        return flags.contains(flag);
+    }
+
+    Optional<String> value(String flag) {
+        int index = flags.indexOf(flag);
+        return index < 0 || index + 1 == flags.size() ? Optional.empty() : Optional.of(flags.get(index + 1));
+    }
+
+    /** The same arguments without a flag and its value. */
+    RecordedArguments without(String flag) {
+        List<String> rest = new ArrayList<>(flags);
+        if (value(flag).isPresent()) {
+            rest.subList(flags.indexOf(flag), flags.indexOf(flag) + 2).clear();
+        }
+        return new RecordedArguments(rest, ofNode);
+    }
+
+    boolean isOfProcesses() {
+        return !has("--program");
+    }
+
+    boolean isOfSystem() {
+        return has("--system")
+                || value("--bin").filter(DisguisedNodes::isSystem).isPresent();
+    }
+
+    /** Whether the directory of the node existed only during the run, as that of a revision of Git does. */
+    boolean isNodeGone() {
+        Optional<Path> directory = value("--cwd").map(Path::of);
+        if (value("--bin").equals(Optional.of(DirectoryShell.PROGRAM.toString())) && !ofNode.isEmpty()) {
+            directory = DisguisedNodes.withoutShell(Launch.process(DirectoryShell.PROGRAM, ofNode))
+                    .directory();
+        }
+        return directory.isPresent() && !Files.isDirectory(directory.get());
+    }
+
+    /** The arguments of {@code glomers test} for the same test. Empty for nodes that it takes only from files. */
+    Optional<List<String>> forGlomers() {
+        if (isOfSystem() || has("--cwd") || has("--env") || has("--nodes")) {
+            return Optional.empty();
+        }
+        List<String> words = new ArrayList<>(without("--scenario").flags);
+        Collections.replaceAll(words, "--bin", "--node");
+        if (has("--scenario")) {
+            words.add(1, value("--scenario").orElseThrow());
+        } else if (words.size() > 2 && WorkloadLoader.names().contains(words.get(2))) {
+            // A file keeps its -w, since it may be an experiment in which the workload is written out.
+            words.remove("-w");
+        }
+        return Optional.of(new RecordedArguments(words, ofNode).words());
+    }
+}
