@@ -5,19 +5,73 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsid
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.Arrays;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** The dependencies between the runner's packages, as ARCHITECTURE.md describes them. */
 final class ArchitectureIT {
     private static final String RUNNER = "dev.glomers.runner.";
+    private static final String BENCH = "dev.glomers.bench.";
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("dev.glomers.runner");
+
+    /**
+     * The surface of the bench: the runner uses nothing else of it. A name is a type or a package, and includes the
+     * subpackages only if it ends with two dots. Before you add a name, try to move the logic into the bench.
+     */
+    private static final List<String> SURFACE = List.of(
+            // Tools, and the machine on which tests run.
+            "support..",
+            "process.os",
+            "process.load",
+            "process.program",
+            "process.TestThreads",
+            "process.cache.StartupCache",
+            "process.image.{Image,Images}",
+            "process.tracer.{Handover,LinuxContainer,NamespaceSupport,NodeInputs,TracerFailure,TracerProgram}",
+            // Describing a test.
+            "plan",
+            "input",
+            "input.compat",
+            "input.compose",
+            "input.system.{CommandReader,SystemDescription}",
+            "input.workload.{CaseWorkload,WorkloadLoader}",
+            "nemesis.{Fault,FaultScopes}",
+            "scenario.{Scenario,ScenarioException}",
+            "workload.{NamedWorkload,WorkloadOptions,Workloads}",
+            // Running it.
+            "session.{Session,SessionObserver}",
+            "session.output",
+            "session.recording.Recording",
+            "simulation",
+            "cli.common",
+            "cli.screen",
+            // Its result, which may come from a store.
+            "session.{AssertionCoverage,FailureKind,Status,TestEvidence,TestMetrics,TestResult}",
+            "session.stored",
+            "session.offline",
+            "check.{MemoryErrors,StoredHistory,StoredSpacetime}",
+            "check.evidence.{BasisText,TestChecks,VerdictBasis}",
+            "explain.{ActiveFaults,Explanation,FailedOps}",
+            "nemesis.FaultEffects",
+            "picture.Spacetime",
+            // Finding, keeping and examining a failure.
+            "hunt..",
+            "process.SearchBudget",
+            "session.regression",
+            "session.divergence",
+            "session.debug..");
 
     /** Asserts that a package, with its subpackages, uses no packages of the runner except these. */
     private static void assertUsesOnly(String name, String... allowed) {
@@ -68,15 +122,35 @@ final class ArchitectureIT {
         assertOnlyUsedBy("cli", RUNNER + "cli..");
     }
 
-    /** The runner calls the bench through its Java types. Only the two command lines share flags and usage errors. */
+    private static boolean isIn(JavaClass type, String entry) {
+        if (entry.endsWith("..")) {
+            return resideInAPackage(BENCH + entry).test(type);
+        }
+        String names = (BENCH + entry)
+                .replace(".", "\\.")
+                .replace('{', '(')
+                .replace(',', '|')
+                .replace('}', ')');
+        return type.getPackageName().matches(names) || type.getName().matches(names + "(\\$.*)?");
+    }
+
     @Test
-    void theRunnerDoesNotUseTheCommandLineOfTheBench() {
-        noClasses()
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage("dev.glomers.bench.cli")
-                .check(CLASSES);
-        assertOnlyUsedBy("cli", "dev.glomers.bench.cli.common..");
+    void theRunnerUsesOnlyTheSurfaceOfTheBench() {
+        SortedSet<String> violations = new TreeSet<>();
+        for (JavaClass type : CLASSES) {
+            for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
+                JavaClass target = dependency.getTargetClass().getBaseComponentType();
+                if (target.getName().startsWith(BENCH) && SURFACE.stream().noneMatch(entry -> isIn(target, entry))) {
+                    violations.add(type.getName() + " uses " + target.getName());
+                }
+            }
+        }
+        assertEquals("", String.join("\n", violations));
+    }
+
+    @Test
+    void onlyTheTwoCommandLinesShareFlagsAndUsageErrors() {
+        assertOnlyUsedBy("cli", BENCH + "cli.common..");
     }
 
     @Test

@@ -86,11 +86,6 @@ public final class Launchers {
         return Optional.empty();
     }
 
-    /** The jar that runs; empty if these are classes in a directory. */
-    public static Optional<Path> jar() {
-        return codeSource().filter(Files::isRegularFile);
-    }
-
     /** Options for another JVM that prints the same commands. */
     public static List<String> properties() {
         return List.of("-Dglomers.bin=" + BIN, "-Dglomers.checkout=" + CHECKOUT);

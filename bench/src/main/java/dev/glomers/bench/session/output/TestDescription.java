@@ -9,7 +9,6 @@ import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.edn.Symbol;
-import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Map;
@@ -18,10 +17,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Describes a test with Jepsen's keys, as at the beginning of jepsen.log. {@code bench check} reads it there. */
-public final class TestDescription {
+final class TestDescription {
     /** The options that are written under their own names. The others have keys of another form. */
-    public static final Set<TestOption> PLAIN = Collections.unmodifiableSet(
-            EnumSet.complementOf(EnumSet.of(TestOption.NODE_COUNT, TestOption.CONCURRENCY, TestOption.LATENCY_DIST)));
+    private static final Set<TestOption> PLAIN =
+            EnumSet.complementOf(EnumSet.of(TestOption.NODE_COUNT, TestOption.CONCURRENCY, TestOption.LATENCY_DIST));
 
     private TestDescription() {}
 
