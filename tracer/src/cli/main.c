@@ -22,6 +22,7 @@
 #include "machine/mounts.h"
 #include "machine/shared_files.h"
 #include "machine/used_files.h"
+#include "net/name_server.h"
 #include "net/namespace.h"
 #include "record/compare.h"
 #include "record/record.h"
@@ -217,6 +218,7 @@ int main(int argc, char **argv) {
     if (options.host_name) seal_machine(&options);
     if (options.disk_directory) simulate_disk_in(options.disk_directory);
     if (options.needs_test_network || options.needs_loopback) enter_namespace(options.needs_test_network);
+    if (options.image) offer_name_server(write_hosts);
     if (options.host_name || has_namespace) enter_ipc_namespace();
     find_kernel_file_systems();
     if (options.image) confine_image();

@@ -9,6 +9,7 @@
 #include "core/resume.h"
 #include "isolation/unix_sockets.h"
 #include "net/address.h"
+#include "net/name_server.h"
 #include "net/namespace.h"
 #include "net/ports.h"
 #include "net/sockets.h"
@@ -81,6 +82,7 @@ static struct verdict check_ip_destination(struct thread *t, const struct socket
         if (!has_test_network) exit_for_network();
         return (struct verdict){0};
     }
+    if (reach_name_server(to)) return (struct verdict){0};
     uint16_t port = port_of(to);
     if (needs_namespace() ? port && is_own_socket(t, to) : is_loopback(to) && is_own_port(port))
         return (struct verdict){0};

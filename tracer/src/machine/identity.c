@@ -51,7 +51,7 @@ void on_uname(struct thread *t) {
 
 static void write_host_name(FILE *to) { fprintf(to, "%s\n", host_name); }
 
-static void write_hosts(FILE *to) {
+void write_hosts(FILE *to) {
     fprintf(to, "127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n%s %s\n", host_address, host_name);
     FILE *more = more_hosts_path ? fopen(more_hosts_path, "re") : NULL;
     if (!more) return;

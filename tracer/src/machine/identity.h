@@ -4,9 +4,14 @@
 
 #include "shared/state.h"
 
+#include <stdio.h>
+
 // Seals the machine under this host name, or exits if the name is invalid. `address` is the node's IPv4 address, and
 // `more_hosts` is a file with further lines for /etc/hosts. Both may be null.
 void seal_identity(const char *name, const char *address, const char *more_hosts);
+
+// Writes the text that the machine has in /etc/hosts.
+void write_hosts(FILE *to);
 
 // Returns the path that a program must open in place of `path`, or null if the file needs no substitute or the machine
 // is not sealed. A path in /proc must contain real ids. The result is valid until the next call.

@@ -255,6 +255,16 @@ static void open_machine_directory(const char *directory) {
     stamping.since = s.st_mtim;
 }
 
+static void add_files_of_docker(void) {
+    // Programs open substitutes for the first two, but may check that they exist.
+    for (const char **file = (const char *[]){"/etc/hosts", "/etc/hostname", "/.dockerenv", NULL}; *file; file++)
+        if (faccessat(AT_FDCWD, *file, F_OK, AT_SYMLINK_NOFOLLOW)) close(create_in_image(*file, false));
+    unlink("/etc/resolv.conf");
+    FILE *resolver = fopen("/etc/resolv.conf", "wxe");
+    if (!resolver || fputs("nameserver " NAME_SERVER "\noptions ndots:0\n", resolver) < 0 || fclose(resolver))
+        fail("/etc/resolv.conf");
+}
+
 void enter_image(const char *root, const char *directory) {
     char tracer[PATH_MAX], name[LINK_SIZE];
     int device_fds[DEVICE_COUNT];
@@ -275,9 +285,7 @@ void enter_image(const char *root, const char *directory) {
     bind_in_image(sys, "/sys");
     make_read_only("/sys");
     mount_devices(device_fds);
-    // Programs open substitutes for the first two, but may check that they exist.
-    for (const char **file = (const char *[]){"/etc/hosts", "/etc/hostname", "/etc/resolv.conf", NULL}; *file; file++)
-        if (faccessat(AT_FDCWD, *file, F_OK, AT_SYMLINK_NOFOLLOW)) close(create_in_image(*file, false));
+    add_files_of_docker();
     if (!mkdir("/tmp", 0700)) chmod("/tmp", 01777);
     mount_tmpfs_in_image("/run/glomers", "mode=755");
     add_own_mount("/run/glomers");

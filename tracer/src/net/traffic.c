@@ -1,6 +1,7 @@
 // Moves traffic between the node's kernel and the controller. traffic.h describes the interface.
 #include "net/traffic.h"
 
+#include "net/name_server.h"
 #include "net/namespace.h"
 #include "net/packets.h"
 #include "net/tcp.h"
@@ -16,6 +17,7 @@ bool receive_packets(void) {
     if (!has_test_network) return false;
     udp_emit_datagrams();
     bool may_continue = tcp_exchange_packets();
+    may_continue |= answer_name_queries();
     shared->fd_epoch += may_continue;
     return may_continue;
 }

@@ -12,6 +12,9 @@ enum { REPLACED_FILE_COUNT = 6, MAX_PATH_LENGTH = 256 };
 // A node in an image finds the tracer's own executable here. cli/service.h says what that does.
 #define SERVICE_STARTER GIVEN_DIRECTORIES "start"
 
+// A node in an image has its DNS server here, as a container has.
+#define NAME_SERVER "127.0.0.11"
+
 // JVMs look for each other in a directory with this prefix. The user's name follows.
 #define JVM_DIRECTORY "/tmp/hsperfdata_"
 
