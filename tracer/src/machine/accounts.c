@@ -5,13 +5,18 @@
 #include "core/memory.h"
 #include "core/resume.h"
 #include "core/threads.h"
+#include "machine/file_status.h"
 
 #include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
+#include <unistd.h>
 
 #define UNCHANGED UINT32_MAX
 
@@ -38,24 +43,34 @@ void give_first_account(struct thread *t) {
     t->process->groups = first_groups;
 }
 
-void apply_set_user_id(struct thread *t) {
+static bool program_has_mode(struct thread *t, mode_t bit) {
     char path[32];
     struct stat s;
-    if (!shared->sealed.simulates_accounts) return;
     snprintf(path, sizeof path, "/proc/%d/exe", t->tid);
-    if (!stat(path, &s) && (s.st_mode & S_ISUID)) t->account.user.effective = t->account.user.saved = 0;
+    return !stat(path, &s) && (s.st_mode & bit);
+}
+
+void apply_set_user_id(struct thread *t) {
+    if (!shared->sealed.simulates_accounts) return;
+    if (program_has_mode(t, S_ISUID)) t->account.user.effective = 0;
+    t->account.user.saved = t->account.user.effective;
+    t->account.group.saved = t->account.group.effective;
 }
 
 static bool may_become(const struct id_set *own, uint32_t id) {
-    return id == UNCHANGED || !own->effective || id == own->real || id == own->effective || id == own->saved;
+    return id == UNCHANGED || id == own->real || id == own->effective || id == own->saved;
 }
 
-// Servers check that they cannot become root again. Groups may always change, because setpriv changes them after the
-// user, with a capability that it has kept.
+// setpriv changes the group after the user, with a capability that it has kept. The group of a set-group-ID program
+// is not known, so it may take any.
+static bool may_take_any_group(struct thread *t) {
+    return program_has_mode(t, S_ISGID) || inject_syscall(t, SYS_prctl, (uint64_t[6]){PR_GET_KEEPCAPS}) > 0;
+}
+
+// Servers check that they cannot get root's user or group back.
 static long set_ids(struct thread *t, struct id_set *own, struct id_set wanted) {
-    bool is_allowed =
-        may_become(own, wanted.real) && may_become(own, wanted.effective) && may_become(own, wanted.saved);
-    if (own == &t->account.user && !is_allowed) return -EPERM;
+    bool has_ids = may_become(own, wanted.real) && may_become(own, wanted.effective) && may_become(own, wanted.saved);
+    if (t->account.user.effective && !has_ids && (own == &t->account.user || !may_take_any_group(t))) return -EPERM;
     if (wanted.real != UNCHANGED) own->real = wanted.real;
     if (wanted.effective != UNCHANGED) own->effective = wanted.effective;
     if (wanted.saved != UNCHANGED) own->saved = wanted.saved;
@@ -122,10 +137,34 @@ static long simulate_call(struct thread *t) {
 
 void on_account_call(struct thread *t) { return_from_syscall(t, simulate_call(t)); }
 
+// Opens the file that a syscall of the chown family names, with O_PATH.
+static int open_named_file(struct thread *t) {
+    char name[PATH_MAX] = "", path[PATH_MAX + 48];
+    long number = syscall_number(t);
+    bool is_at = number == SYS_fchownat, has_fd = is_at || number == SYS_fchown;
+    if (number != SYS_fchown) read_string(t, syscall_arg(t, is_at), name, sizeof name);
+    path_for_tracer(t, has_fd ? (int) syscall_arg(t, 0) : AT_FDCWD, name, path, sizeof path);
+    bool is_link = *name && (is_at ? syscall_arg(t, 4) & AT_SYMLINK_NOFOLLOW : number == SYS_lchown);
+    return open(path, O_PATH | O_CLOEXEC | (is_link ? O_NOFOLLOW : 0));
+}
+
+// Servers such as Dovecot check that their chown has worked. Root's own ids are not kept: `cp -a` passes them for a
+// file that only appears to be root's.
+static void remember_owner(struct thread *t, uint32_t user, uint32_t group) {
+    int fd = open_named_file(t);
+    struct known_file *file = entry_of_file(fd);
+    if (file && user != UNCHANGED) file->user = user;
+    if (file && group != UNCHANGED) file->group = group;
+    if (fd >= 0) close(fd);
+}
+
 void on_chown(struct thread *t) {
     uint64_t args[6];
     for (int i = 0; i < 6; i++) args[i] = syscall_arg(t, i);
     int user_index = syscall_number(t) == SYS_fchownat ? 2 : 1;
+    uint32_t user = (uint32_t) args[user_index], group = (uint32_t) args[user_index + 1];
     args[user_index] = args[user_index + 1] = UNCHANGED;
-    return_from_syscall(t, inject_syscall(t, syscall_number(t), args));
+    long error = inject_syscall(t, syscall_number(t), args);
+    if (!error && !t->account.user.effective) remember_owner(t, user, group);
+    return_from_syscall(t, error);
 }

@@ -125,6 +125,13 @@ static struct known_file *look_up(int fd, const struct file_status *status) {
     return file ? &file->known : find_file(status->device, status->inode);
 }
 
+struct known_file *entry_of_file(int fd) {
+    struct stat s;
+    if (fstat(fd, &s)) return NULL;
+    struct file_status status = parse_status(&s, false);
+    return identify(look_up(fd, &status), fd, "");
+}
+
 uint64_t inode_of_entry(int directory, const char *name, uint64_t device, uint64_t inode, bool may_be_new) {
     int fd = device == shared->sealed.volume_device ? openat(directory, name, O_PATH | O_NOFOLLOW | O_CLOEXEC) : -1;
     const struct shared_file *of_volume = find_shared_file(fd);
@@ -202,7 +209,7 @@ void return_file_status(struct thread *t, int path_index) {
     if (has_changed && fd < 0) fd = open_examined_file(t, path_index, &status);
     if (has_changed) file = record_change(fd, &status, file);
     virtualize_status(&result, is_statx, file);
-    virtualize_owner(&result, is_statx, t);
+    virtualize_owner(&result, is_statx, file, t);
     if (has_changed) store_mtime(fd, file);
     if (fd >= 0) close(fd);
     write_memory(t, address, &result, size);

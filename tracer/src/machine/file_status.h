@@ -53,3 +53,6 @@ void on_fstat(struct thread *t);
 
 // Handles statfs and fstatfs, and resumes the thread.
 void on_statfs(struct thread *t);
+
+// Returns the entry of an open file, or null if `fd` is not valid.
+struct known_file *entry_of_file(int fd);

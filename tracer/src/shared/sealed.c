@@ -38,6 +38,7 @@ struct known_file *add_file(uint64_t device, uint64_t inode) {
     file->inode = inode;
     file->number = file->last_use = number;
     file->generation = 0;
+    file->user = file->group = 0;
     file->real_mtime = file->mtime = 0;
     file->next = *bucket_of(inode);
     // The entry is linked last, because the thread may be killed at any instruction.
@@ -134,12 +135,12 @@ void virtualize_status(void *result, bool is_statx, const struct known_file *fil
     }
 }
 
-void virtualize_owner(void *result, bool is_statx, const struct thread *t) {
+void virtualize_owner(void *result, bool is_statx, const struct known_file *file, const struct thread *t) {
     if (!shared->sealed.simulates_accounts) return;
     struct stat *s = result;
     struct statx *x = result;
-    *(is_statx ? &x->stx_uid : &s->st_uid) = t->account.user.effective;
-    *(is_statx ? &x->stx_gid : &s->st_gid) = t->account.group.effective;
+    *(is_statx ? &x->stx_uid : &s->st_uid) = file->user ? file->user : t->account.user.effective;
+    *(is_statx ? &x->stx_gid : &s->st_gid) = file->group ? file->group : t->account.group.effective;
 }
 
 int status_arg_index(long number) {

@@ -34,13 +34,14 @@ struct known_file {
     uint64_t generation;     // This tells files apart that had the same inode. It is 0 if it is unknown.
     int64_t real_mtime;      // While the file has this time on the host,
     int64_t mtime;           // programs see this one.
+    uint32_t user, group;    // The ids that chown has given it, or 0 for those of the thread that examines it
     uint32_t next;           // This is the index of the next file in the chain, or 0.
 };
 
 // Holds the state of a sealed machine.
 struct sealed_machine {
     bool is_enabled;
-    bool simulates_accounts;            // Files appear to belong to the thread that examines them.
+    bool simulates_accounts;            // machine/accounts.h says to whom files then appear to belong.
     bool watches_files;                 // The tracer watches files that programs may write.
     bool lists_used_files;              // The shim must leave all calls with paths to the tracer.
     int64_t real_start;                 // A file with this real time or a later one has changed during the run.
@@ -86,8 +87,8 @@ void virtualize_status(void *result, bool is_statx, const struct known_file *fil
 
 struct thread;
 
-// Makes a thread the owner in the result of its stat call, if accounts are simulated.
-void virtualize_owner(void *result, bool is_statx, const struct thread *t);
+// Replaces the owner in the result of a thread's stat call, if accounts are simulated.
+void virtualize_owner(void *result, bool is_statx, const struct known_file *file, const struct thread *t);
 
 // Returns the index of the argument in which a syscall returns the status of a file, or -1 if it does not.
 int status_arg_index(long number);

@@ -40,7 +40,7 @@ static bool finish_status(const struct syscall *call) {
     const struct known_file *file = find_file(status.device, status.inode);
     if (has_unseen_change(&status, file)) return false;
     virtualize_status(result, is_statx, file);
-    virtualize_owner(result, is_statx, shared->current);
+    virtualize_owner(result, is_statx, file, shared->current);
     return true;
 }
 
