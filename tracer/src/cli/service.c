@@ -3,6 +3,7 @@
 
 #include "core/virtual_pids.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -11,6 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -25,10 +27,12 @@ struct service {
     char **command;
     char *image_directory;  // The working directory, or null outside an image.
     char **files;           // NAME=TEXT for each file, followed by null.
+    char **tmpfs_mounts;    // The directories to empty before a restart, followed by null.
     char *init;
     char **check;      // The words of the readiness command, followed by null.
     char *ready_text;  // Without a check, a service that has this text runs only once.
     bool restarts_on_failure, restarts_always;
+    bool is_process_one;
     bool may_exit;  // The node stays idle after the command has exited with 0.
 };
 
@@ -50,10 +54,13 @@ static char *take(char *argument) {
 static void parse_service(int argc, char **argv, struct service *service) {
     char **file = service->files = calloc((size_t) argc, sizeof(char *));
     char **word = service->check = calloc((size_t) argc, sizeof(char *));
-    if (!file || !word) stop("read", "the options");
-    for (int option; (option = getopt(argc, argv, "+I:f:i:w:t:r:x")) > 0;) {
+    char **mount = service->tmpfs_mounts = calloc((size_t) argc, sizeof(char *));
+    if (!file || !word || !mount) stop("read", "the options");
+    for (int option; (option = getopt(argc, argv, "+I:1e:f:i:w:t:r:x")) > 0;) {
         switch (option) {
         case 'I': service->image_directory = take(optarg); break;
+        case '1': service->is_process_one = true; break;
+        case 'e': *mount++ = take(optarg); break;
         case 'f': *file++ = take(optarg); break;
         case 'i': service->init = take(optarg); break;
         case 'w': *word++ = take(optarg); break;
@@ -116,22 +123,48 @@ static _Noreturn void execute(char **command, int error_fd) {
     _exit(error == ENOENT ? NOT_FOUND : NOT_STARTED);
 }
 
-// With DISCARDED, the log still says if the command cannot start.
-enum streams { INHERITED, LOGGED, DISCARDED, SILENT };
+// Only the tracer gives out such high ids.
+static bool is_traced(void) { return getpid() > MAX_REAL_PID; }
 
-// Returns the exit code of a command.
-static int run(char **command, enum streams streams) {
+// In its own session, a command that signals its process group reaches neither the supervisor nor the readiness check.
+// On the wall clock, the controller needs that group to end the node.
+static void leave_session(void) {
+    if (is_traced()) setsid();
+}
+
+static _Noreturn void execute_service(const struct service *service) {
+    // The tracer gives the id 1 to the process of the supervisor that makes this call.
+    if (service->is_process_one) prctl(PR_SET_CHILD_SUBREAPER, 1);
+    execute(service->command, STDERR_FILENO);
+}
+
+static int wait_for_exit_code(pid_t child, const char *program) {
     int status;
+    if (child < 0 || waitpid(child, &status, 0) < 0) stop("run", program);
+    return WIFEXITED(status) ? WEXITSTATUS(status) : SIGNALED + WTERMSIG(status);
+}
+
+// With DISCARDED, the log still says if the command cannot start.
+enum streams { LOGGED, DISCARDED, SILENT };
+
+// Returns the exit code of a script or a check.
+static int run(char **command, enum streams streams) {
     pid_t child = fork();
     if (!child) {
         int error_fd = fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 0), null = open("/dev/null", O_RDWR | O_CLOEXEC);
-        if (streams != INHERITED) dup2(null, STDIN_FILENO);
-        if (streams == DISCARDED || streams == SILENT) dup2(null, STDERR_FILENO);
-        if (streams != INHERITED) dup2(STDERR_FILENO, STDOUT_FILENO);
+        dup2(null, STDIN_FILENO);
+        if (streams != LOGGED) dup2(null, STDERR_FILENO);
+        dup2(STDERR_FILENO, STDOUT_FILENO);
         execute(command, streams == SILENT ? null : error_fd);
     }
-    if (child < 0 || waitpid(child, &status, 0) < 0) stop("run", command[0]);
-    return WIFEXITED(status) ? WEXITSTATUS(status) : SIGNALED + WTERMSIG(status);
+    return wait_for_exit_code(child, command[0]);
+}
+
+static int run_service(const struct service *service) {
+    pid_t child = fork();
+    if (child) return wait_for_exit_code(child, service->command[0]);
+    leave_session();
+    execute_service(service);
 }
 
 // The checks run in an orphan, so that the service does not find a child that it has not started.
@@ -143,6 +176,7 @@ static void check_in_background(const struct service *service) {
         return;
     }
     if (fork()) _exit(0);
+    leave_session();
     if (service->image_directory) {
         for (int successes = 0; successes < SUCCESSES_IN_IMAGE;) {
             sleep(1);
@@ -157,32 +191,64 @@ static void check_in_background(const struct service *service) {
     _exit(0);
 }
 
-// Only the tracer gives out such high ids, and it keeps the signal within the node. On the wall clock, the same call
-// would reach all processes of the user.
+// The tracer keeps the signal within the node. On the wall clock, the same call would reach all processes of the user.
 static void kill_other_processes(void) {
-    if (getpid() > MAX_REAL_PID) kill(-1, SIGKILL);
+    if (is_traced()) kill(-1, SIGKILL);
+}
+
+// Mounts below the directory keep their files, because removing a mount point fails with EBUSY.
+// NOLINTNEXTLINE(misc-no-recursion): the depth is that of the tree.
+static void empty_directory(int parent, const char *name) {
+    DIR *directory = fdopendir(openat(parent, name, O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    if (!directory) return;
+    int fd = dirfd(directory);
+    for (struct dirent *entry; (entry = readdir(directory));) {
+        const char *child = entry->d_name;
+        if (!strcmp(child, ".") || !strcmp(child, "..") || !unlinkat(fd, child, 0)) continue;
+        if (!unlinkat(fd, child, AT_REMOVEDIR) || errno != ENOTEMPTY) continue;
+        empty_directory(fd, child);
+        unlinkat(fd, child, AT_REMOVEDIR);
+    }
+    closedir(directory);
+}
+
+static void write_files(const struct service *service) {
+    for (char **file = service->files; *file; file++) {
+        char *name = strndup(*file, strcspn(*file, "="));
+        if (!name) stop("write", *file);
+        const char *rest = *file + strlen(name);
+        if (*name == '/') create_parents(name);
+        write_file(name, *rest ? rest + 1 : "");
+        free(name);
+    }
+}
+
+// A tmpfs may have held the working directory, or some of the service's files.
+static void reset_tmpfs_mounts(const struct service *service) {
+    empty_directory(AT_FDCWD, "/dev/shm");
+    for (char **mount = service->tmpfs_mounts; *mount; mount++) empty_directory(AT_FDCWD, *mount);
+    enter_directory(service->image_directory);
+    write_files(service);
 }
 
 // Returns the exit code of the command's last run. As in a container, no process of one run lives to see the next.
 static int supervise(const struct service *service) {
     for (;;) {
-        int code = run(service->command, INHERITED);
+        int code = run_service(service);
         bool restarts = code ? service->restarts_on_failure : service->restarts_always;
         if (restarts || service->image_directory) kill_other_processes();
         if (!restarts) return code;
+        // The controller counts these lines.
+        fprintf(stderr, "The restart policy applies to the exit status %d.\n", code);
         sleep(1);
+        if (service->image_directory) reset_tmpfs_mounts(service);
         if (*service->check) check_in_background(service);
     }
 }
 
 static void prepare(const struct service *service) {
     if (service->image_directory) enter_directory(service->image_directory);
-    for (char **file = service->files; *file; file++) {
-        char *text = *file;
-        char *name = strsep(&text, "=");
-        if (*name == '/') create_parents(name);
-        write_file(name, text ? text : "");
-    }
+    write_files(service);
     if (service->init && !has_mark(".initialized")) {
         int code = run((char *[]){"/bin/sh", "-ec", service->init, NULL}, LOGGED);
         if (code) exit(code);
@@ -197,7 +263,7 @@ int start_service(int argc, char **argv) {
     prepare(&service);
     bool is_one_shot = service.ready_text && !*service.check;
     if (*service.check) check_in_background(&service);
-    if (!is_one_shot && !service.restarts_on_failure && !service.may_exit) execute(service.command, STDERR_FILENO);
+    if (!is_one_shot && !service.restarts_on_failure && !service.may_exit) execute_service(&service);
     if (!is_one_shot || !has_mark(".finished")) {
         int code = supervise(&service);
         if (code || !(is_one_shot || service.may_exit)) return code;

@@ -25,6 +25,7 @@ struct group_list {
 struct process {
     pid_t pid, ppid;               // These are the kernel's ids of the process and of its parent.
     bool is_alive;                 // Otherwise the slot is free.
+    bool is_subreaper;             // It adopts the orphans among its descendants.
     int pidfd;                     // The tracer copies file descriptors through this pidfd.
     int mem_fd;                    // This is /proc/PID/mem.
     uint64_t random_state;         // The random bytes of the process come from this state.

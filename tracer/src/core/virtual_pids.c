@@ -17,6 +17,9 @@
 static pid_t *real_pids;
 static int count;
 
+// The kernel's id of the process whose virtual id is INIT_PID, or 0
+static pid_t process_one;
+
 // The first virtual id is the tracer's.
 static int first_vpid(void) { return 5000000 + (int) (seed % 1000) * 1000; }
 
@@ -30,14 +33,22 @@ int assign_vpid(pid_t pid) {
     if (!(count & (count - 1))) real_pids = realloc(real_pids, 2 * count * sizeof *real_pids);
     if (!real_pids) fail("realloc");
     real_pids[count] = pid;
+    if (pid == process_one) process_one = 0;
     return first_vpid() + count++;
+}
+
+void assign_init_pid(pid_t pid) { process_one = pid; }
+
+// The parent of process 1 still knows it by this id.
+static int vpid_at_birth(pid_t pid) {
+    for (int i = count; i-- > 0;)
+        if (real_pids[i] == pid) return first_vpid() + i;
+    return first_vpid();
 }
 
 int to_virtual_pid(pid_t pid) {
     if (pid <= 0 || pid > MAX_REAL_PID) return pid;
-    for (int i = count; i-- > 0;)
-        if (real_pids[i] == pid) return first_vpid() + i;
-    return first_vpid();
+    return pid == process_one ? INIT_PID : vpid_at_birth(pid);
 }
 
 bool runs_supervisor(pid_t pid) {
@@ -60,7 +71,7 @@ pid_t to_former_pid(int id) {
     if (id == INIT_PID) return find_init();
     if (id <= 0 || (id <= MAX_REAL_PID && is_own_pid(id))) return id;
     int i = id - first_vpid();
-    return i > 0 && i < count && to_virtual_pid(real_pids[i]) == id ? real_pids[i] : UNUSED_PID;
+    return i > 0 && i < count && vpid_at_birth(real_pids[i]) == id ? real_pids[i] : UNUSED_PID;
 }
 
 // The tracer hears nothing of a process after its exit, and the host's init reaps an orphan at any moment. So a zombie

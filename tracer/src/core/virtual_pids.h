@@ -15,6 +15,9 @@ enum {
 // Assigns the next virtual id to a new thread or process, and returns it.
 int assign_vpid(pid_t pid);
 
+// Makes INIT_PID the virtual id of the process with this id of the kernel.
+void assign_init_pid(pid_t pid);
+
 // Returns the virtual id for an id of the kernel. Processes outside the run, such as the leader of the process group,
 // all get the tracer's virtual id. Any value that cannot be an id of the kernel is returned unchanged.
 int to_virtual_pid(pid_t pid);

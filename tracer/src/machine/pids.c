@@ -25,9 +25,18 @@
 
 void on_getpid(struct thread *t) {
     if (redirect_to_shim(t)) return;
-    return_from_syscall(t, syscall_number(t) == SYS_getpid   ? t->vpid
-                           : syscall_number(t) == SYS_gettid ? t->vtid
-                                                             : to_virtual_pid(t->process->ppid));
+    if (syscall_number(t) == SYS_getppid)
+        return_from_syscall(t, t->vpid == INIT_PID ? 0 : to_virtual_pid(t->process->ppid));
+    else return_from_syscall(t, syscall_number(t) == SYS_getpid ? t->vpid : t->vtid);
+}
+
+void on_set_subreaper(struct thread *t) {
+    t->process->is_subreaper = syscall_arg(t, 1);
+    if (runs_supervisor(t->process->pid)) {
+        assign_init_pid(t->process->pid);
+        t->vpid = t->vtid = INIT_PID;
+    }
+    resume_thread(t);
 }
 
 int negate_id(int id) { return id == INT_MIN ? UNUSED_PID : -id; }

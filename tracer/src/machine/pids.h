@@ -10,6 +10,9 @@
 // Handles getpid, gettid and getppid.
 void on_getpid(struct thread *t);
 
+// Handles the prctl by which a process adopts orphans. A process of the supervisor becomes process 1 with it.
+void on_set_subreaper(struct thread *t);
+
 // Returns the id of the process group that a negative id names.
 int negate_id(int id);
 

@@ -112,6 +112,22 @@ static void notify_parent(struct process *parent) {
         if (t->process == parent && t->state == BLOCKED && t->reason == WAIT_CHILD) make_ready(t, RESUME_RESTART, 0);
 }
 
+static struct process *find_parent(const struct process *child) {
+    for (struct process *p = processes; p < processes + process_count; p++)
+        if (p->is_alive && p->pid == child->ppid) return p;
+    return NULL;
+}
+
+// The kernel has given the children of an exited process to the nearest subreaper, including those that are zombies.
+static void notify_ancestors(const struct process *exited) {
+    struct process *parent = find_parent(exited), *reaper = parent;
+    while (reaper && !reaper->is_subreaper) reaper = find_parent(reaper);
+    for (struct process *p = processes; reaper && p < processes + process_count; p++)
+        if (p->ppid == exited->pid) p->ppid = reaper->pid;
+    if (parent) notify_parent(parent);
+    if (reaper && reaper != parent && reaper->is_alive) notify_parent(reaper);
+}
+
 void on_exit_event(struct thread *t, int status) {
     struct process *p = t->process;
     bool was_exiting = t->state == EXITING;
@@ -130,8 +146,7 @@ void on_exit_event(struct thread *t, int status) {
             if (other->process == p && other->state != EXITED) remove_thread(other);
         if (p == processes) exit_status = status;
         if (p->reported_status) *p->reported_status = status;
-        for (struct process *parent = processes; parent < processes + process_count; parent++)
-            if (parent->is_alive && parent->pid == p->ppid) notify_parent(parent);
+        notify_ancestors(p);
     } else if (WIFSIGNALED(status)) {
         // A fatal signal terminates the whole process.
         return mark_siblings_exiting(t);

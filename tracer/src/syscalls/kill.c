@@ -58,7 +58,14 @@ static long send_signal(struct thread *t, const struct sending *sending) {
     return result;
 }
 
+// Linux protects process 1 from the signals for which it is not prepared.
+static bool is_ignored_by_init(pid_t init, int signal) {
+    struct thread *leader = find_thread(init);
+    return leader && signal && signal != SIGCONT && !is_caught_or_blocked(leader, signal);
+}
+
 static long send_to_process(struct thread *t, pid_t pid, int signal) {
+    if (to_virtual_pid(pid) == INIT_PID && is_ignored_by_init(pid, signal)) return 0;
     return send_signal(t, &(struct sending){SYS_kill, {(uint64_t) pid, (uint64_t) signal}, pid, signal, false});
 }
 
@@ -80,12 +87,6 @@ static long send_to_group(struct thread *t, pid_t group, int signal) {
         if (result) result = error;
     }
     return result;
-}
-
-// Linux protects process 1 from the signals for which it is not prepared.
-static bool is_ignored_by_init(pid_t init, int signal) {
-    struct thread *leader = find_thread(init);
-    return leader && signal && signal != SIGCONT && !is_caught_or_blocked(leader, signal);
 }
 
 static long send_through_pidfd(struct thread *t, struct sending *sending) {

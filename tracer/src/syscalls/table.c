@@ -311,6 +311,7 @@ static const struct conditional_rule {
     {SYS_ioctl, 1, EQUALS, FS_IOC_SETFLAGS, on_file_attributes},
     {SYS_ioctl, 1, EQUALS, FICLONE, on_clone_ioctl},
     {SYS_ioctl, 1, EQUALS, FICLONERANGE, on_clone_ioctl},
+    {SYS_prctl, 0, EQUALS, PR_SET_CHILD_SUBREAPER, on_set_subreaper},
     {SYS_clone, 0, HAS_ANY_BIT, CLONE_UNTRACED, on_untraced_clone},
     {SYS_rt_sigaction, 0, EQUALS, SIGSEGV, on_set_fault_action},
     {SYS_sendto, 4, HAS_ANY_BIT, ~0u, on_connect_or_send},

@@ -6,6 +6,7 @@ import dev.glomers.bench.plan.Stop;
 import dev.glomers.bench.plan.Supervision;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.image.Container;
+import dev.glomers.bench.process.image.Volume;
 import dev.glomers.bench.process.program.NodeCommand;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import java.nio.file.Path;
@@ -23,9 +24,12 @@ final class Supervisor {
 
     static NodeCommand command(Launch.AsProcess launch, Readiness readiness, Clock clock) {
         Stop stop = launch.supervision().stop();
-        boolean isProcessOne = launch.container().isPresent() && !stop.hasInitProcess();
         return withoutStop(launch, readiness, clock)
-                .stoppedBy(new NodeCommand.StopSignal(stop.signalNumber(), isProcessOne));
+                .stoppedBy(new NodeCommand.StopSignal(stop.signalNumber(), isProcessOne(launch)));
+    }
+
+    private static boolean isProcessOne(Launch.AsProcess launch) {
+        return launch.container().isPresent() && !launch.supervision().stop().hasInitProcess();
     }
 
     private static NodeCommand withoutStop(Launch.AsProcess launch, Readiness readiness, Clock clock) {
@@ -75,6 +79,14 @@ final class Supervisor {
         if (launch.container().isPresent()) {
             Collections.addAll(
                     options, "-I", launch.directory().map(Path::toString).orElse("/"));
+            for (Volume volume : launch.container().get().volumes()) {
+                if (volume instanceof Volume.Tmpfs) {
+                    Collections.addAll(options, "-e", volume.target());
+                }
+            }
+        }
+        if (isProcessOne(launch)) {
+            options.add("-1");
         }
         Supervision supervision = launch.supervision();
         supervision.files().forEach((name, text) -> Collections.addAll(options, "-f", name + "=" + text));

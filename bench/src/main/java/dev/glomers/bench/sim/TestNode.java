@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -24,11 +25,18 @@ import org.jspecify.annotations.Nullable;
  * @see <a href="https://github.com/jepsen-io/maelstrom/blob/main/src/maelstrom/process.clj">maelstrom.process</a>
  */
 public final class TestNode implements AskedNode {
+    /** The supervisor logs this, with the status and a period, before it starts the node's command again. */
+    private static final String RESTART_LINE = "The restart policy applies to the exit status ";
+
+    /** A few failures are usual for a service that exits until its database is up. */
+    private static final int FAILURES_OF_A_CRASH_LOOP = 10;
+
     private final String id;
     private final Network network;
     private final NodeContext context;
     private final NodeObservations observed = new NodeObservations();
     private final Map<String, BiConsumer<RunningNode, Boolean>> machineFaults = new TreeMap<>();
+    private final AtomicInteger failedRuns = new AtomicInteger();
     private volatile @Nullable String awaitedText;
     private boolean isServer;
     private @Nullable ClientListener client;
@@ -73,6 +81,10 @@ public final class TestNode implements AskedNode {
 
     private void watch(NodeLog log, String line) {
         log.line(line);
+        if (line.contains(RESTART_LINE)) {
+            failedRuns.addAndGet(line.endsWith(RESTART_LINE + "0.") ? 0 : 1);
+            return;
+        }
         String text = awaitedText;
         if (text != null && line.contains(text)) {
             awaitedText = null;
@@ -284,6 +296,12 @@ public final class TestNode implements AskedNode {
 
     /** Ends the node, and removes it from the network. Returns its first crash, if it had one in any life. */
     public Optional<NodeFailure> stop() {
+        int failures = failedRuns.getAndSet(0);
+        if (failures >= FAILURES_OF_A_CRASH_LOOP) {
+            warn(new Advice(
+                    "exited with an error " + failures + " times, and its restart policy started it again each time",
+                    "read the node's log, since the test may have run without this service"));
+        }
         network.detach(id);
         endLife();
         return Optional.ofNullable(crash);

@@ -1,6 +1,5 @@
 package dev.glomers.bench.simulation;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -12,8 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,18 +36,12 @@ class ServiceImagesIT {
                         && NamespaceSupport.ofThisMachine().hasMounts(),
                 "no namespaces");
         assumeTrue(!Files.getFileStore(directory).type().equals("overlay"), "an overlay cannot hold another one");
-        String libraries = new String(
-                new ProcessBuilder("ldd", "/bin/sh").start().getInputStream().readAllBytes(), UTF_8);
-        ArchiveBuilder layer = new ArchiveBuilder();
-        for (String file : Pattern.compile("/\\S+")
-                .matcher("/bin/sh " + libraries)
-                .results()
-                .map(MatchResult::group)
-                .toList()) {
-            layer.file(file.substring(1), Files.readAllBytes(Path.of(file)));
-        }
-        image = layer.writeImage(
-                directory.resolve("shell.tar"), ArchiveBuilder.ARCHITECTURE, "{\"Entrypoint\": [\"/missing\"]}");
+        image = new ArchiveBuilder()
+                .programs("/bin/sh")
+                .writeImage(
+                        directory.resolve("shell.tar"),
+                        ArchiveBuilder.ARCHITECTURE,
+                        "{\"Entrypoint\": [\"/missing\"]}");
         Files.writeString(Files.createDirectory(directory.resolve("conf")).resolve("setting"), "mounted\n");
     }
 

@@ -1,6 +1,7 @@
 package dev.glomers.bench.process.image;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.airlift.compress.zstd.ZstdOutputStream;
 import java.io.ByteArrayOutputStream;
@@ -9,6 +10,10 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -25,6 +30,21 @@ public final class ArchiveBuilder {
 
     public ArchiveBuilder file(String name, String text) throws IOException {
         return file(name, text.getBytes(UTF_8));
+    }
+
+    /** Adds these programs of this machine with their libraries. Skips the test if one is missing. */
+    public ArchiveBuilder programs(String... programs) throws IOException {
+        Set<String> files = new TreeSet<>(List.of(programs));
+        for (String program : programs) {
+            assumeTrue(Files.exists(Path.of(program)), program + " is missing");
+            String libraries = new String(
+                    new ProcessBuilder("ldd", program).start().getInputStream().readAllBytes(), UTF_8);
+            Pattern.compile("/\\S+").matcher(libraries).results().forEach(library -> files.add(library.group()));
+        }
+        for (String file : files) {
+            file(file.substring(1), Files.readAllBytes(Path.of(file)));
+        }
+        return this;
     }
 
     public ArchiveBuilder file(String name, byte[] content) throws IOException {
