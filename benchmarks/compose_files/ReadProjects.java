@@ -21,8 +21,9 @@ final class ReadProjects {
     private ReadProjects() {}
 
     public static void main(String[] arguments) throws IOException {
-        for (String project : List.of(arguments).subList(1, arguments.length)) {
-            Path experiment = Path.of(arguments[0], Path.of(project).getFileName() + "-test.yaml");
+        for (int i = 1; i < arguments.length; i++) {
+            String project = arguments[i];
+            Path experiment = Path.of(arguments[0], "project-" + i + ".yaml");
             StringWriter init = new StringWriter();
             StringWriter dryRun = new StringWriter();
             boolean isAccepted = glomers(init, "init", project, experiment.toString())
