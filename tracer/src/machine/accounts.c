@@ -158,6 +158,11 @@ static void remember_owner(struct thread *t, uint32_t user, uint32_t group) {
     if (fd >= 0) close(fd);
 }
 
+void on_set_dumpable(struct thread *t) {
+    if (shared->sealed.simulates_accounts && !syscall_arg(t, 1)) return_from_syscall(t, 0);
+    else resume_thread(t);
+}
+
 void on_chown(struct thread *t) {
     uint64_t args[6];
     for (int i = 0; i < 6; i++) args[i] = syscall_arg(t, i);

@@ -19,5 +19,9 @@ void apply_set_user_id(struct thread *t);
 // Handles getuid, setresgid, setgroups and the other syscalls that read or change a thread's ids.
 void on_account_call(struct thread *t);
 
+// Handles PR_SET_DUMPABLE, with which programs such as sudo protect their memory. The process stays dumpable, because
+// in an image the tracer lacks the capability to copy the file descriptors of any other.
+void on_set_dumpable(struct thread *t);
+
 // Handles the syscalls of the chown family, which fail as usual for a wrong path, but change only the simulated owner.
 void on_chown(struct thread *t);

@@ -44,6 +44,7 @@
 #include <sys/ioctl.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
+#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -307,6 +308,7 @@ static const struct conditional_rule {
     {SYS_preadv2, 5, HAS_ANY_BIT, RWF_NOWAIT, fail_with_eopnotsupp},
 
     {SYS_mmap, 3, HAS_ANY_BIT, MAP_SHARED, on_shared_mmap},
+    {SYS_prctl, 0, EQUALS, PR_SET_DUMPABLE, on_set_dumpable},
     {SYS_ioctl, 1, EQUALS, FS_IOC_GETFLAGS, on_file_attributes},
     {SYS_ioctl, 1, EQUALS, FS_IOC_SETFLAGS, on_file_attributes},
     {SYS_ioctl, 1, EQUALS, FICLONE, on_clone_ioctl},
@@ -411,6 +413,7 @@ static void add_conditional_rules(struct filter *f) {
     for (size_t i = 0; i < COUNT(conditional_rules); i++) {
         const struct conditional_rule *rule = &conditional_rules[i];
         if (rule->handle == on_shared_mmap && !is_disk_simulated()) continue;
+        if (rule->handle == on_set_dumpable && !shared->sealed.simulates_accounts) continue;
         add_test(f, BPF_JEQ, rule->number, 4);
         add_load(f, offsetof(struct seccomp_data, args) + sizeof(uint64_t) * rule->arg_index);
         add_test(f, rule->match == HAS_ANY_BIT ? BPF_JSET : BPF_JEQ, rule->value, 1);

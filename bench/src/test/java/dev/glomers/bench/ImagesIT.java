@@ -9,6 +9,7 @@ import dev.glomers.bench.cli.Bench;
 import dev.glomers.bench.process.image.ArchiveBuilder;
 import dev.glomers.bench.process.tracer.NamespaceSupport;
 import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.process.volume.StepsImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,6 +59,7 @@ class ImagesIT {
                 new ArchiveBuilder().file("entrypoint", ENTRYPOINT).file("etc/passwd", "app:x:70:70::/:/bin/sh\n");
         layer.file("bin/root-id", Files.readAllBytes(Path.of("/usr/bin/id")), "4755")
                 .fifo("pipe")
+                .fifo("data/pipe")
                 .compressedWithZstd();
         for (String file : files) {
             layer.file(file.substring(1), Files.readAllBytes(Path.of(file)));
@@ -119,7 +121,7 @@ class ImagesIT {
                   job:
                     image: app.tar
                     user: app
-                    entrypoint: [sh, -ec, 'test -p /pipe; test -u /bin/root-id; echo $(id -u) $(root-id -u) $(root-id -ru)']
+                    entrypoint: [sh, -ec, 'test -p /pipe; test -p /data/pipe; test -u /bin/root-id; echo $(id -u) $(root-id -u) $(root-id -ru)']
                     ready: {exits: true}
                   app: {image: app.tar, volumes: ["./conf:/conf"], serves-clients: true}
                 """);
@@ -158,6 +160,17 @@ class ImagesIT {
         assertTrue(
                 run.text("node-logs/read.job.log").contains("overridden inline\n"), run.text("node-logs/read.job.log"));
         assertTrue(run.text("plan.json").contains("SIGQUIT"));
+    }
+
+    @Test
+    void aProgramThatProtectsItsMemoryLikeSudoCanUseTheNetwork() throws IOException, InterruptedException {
+        StepsImage.write(directory);
+        BenchRun run = test("""
+                  job: {image: steps.tar, command: [undumpable, call], ready: {exits: true}}
+                  app: {image: app.tar, volumes: ["./conf:/conf"], serves-clients: true}
+                """);
+
+        assertEquals(Bench.VALID, run.exitCode(), run::toString);
     }
 
     @Test

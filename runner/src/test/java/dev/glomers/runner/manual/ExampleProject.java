@@ -109,6 +109,8 @@ record ExampleProject(Path directory) {
             Files.createDirectories(directory.resolve(path.replace("*", "alice")));
         } else if (path.equals("compose.yaml")) {
             write(path, COMPOSE_FILE);
+        } else if (key.equals("env-files")) {
+            write(path, "TAG=17\n");
         } else if (key.equals("scenario")) {
             write(path, "seed 1\n");
         } else if (key.equals("workload") && path.endsWith(".yaml")) {

@@ -12,6 +12,7 @@
 #include <sys/file.h>
 #include <sys/inotify.h>
 #include <sys/mman.h>
+#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/un.h>
@@ -104,6 +105,7 @@ static int step(const char *name, const char *first, const char *second) {
     if (IS("watch")) return watch(first);
     if (IS("stat")) return show_status(first);
     if (IS("list")) return list(first);
+    if (IS("undumpable")) return prctl(PR_SET_DUMPABLE, 0);
     if (IS("pause")) return pause();
     abort();
 }
