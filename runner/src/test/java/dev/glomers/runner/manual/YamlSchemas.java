@@ -107,6 +107,10 @@ final class YamlSchemas {
                         .toList()));
         definitions.put("server-request", byProtocol("http-request", false));
         definitions.put("server-setup", byProtocol("http-setup", true));
+        definitions.put(
+                "setup-step",
+                SchemaNotation.anyOf(
+                        List.of(SchemaNotation.parse("server-setup"), SchemaNotation.enumOf(List.of("login")))));
         definitions.put("server-login", byProtocol("login", true));
         definitions.put("captured", parse("string | capture"));
         definitions.put("isolation", enumOf(List.of("read-committed", "repeatable-read", "serializable")));

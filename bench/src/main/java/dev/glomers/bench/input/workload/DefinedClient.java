@@ -90,9 +90,28 @@ final class DefinedClient implements WorkloadClient {
             exchange.ok(null);
             return;
         }
-        new PreparationRun(setUp, sender, shared.mistakes, exchange).start(shared.constants, captured -> {
+        int size = setUp.requests().size();
+        int beforeLogin = setUp.loginAfter().orElse(size);
+        Map<String, @Nullable Object> variables = new TreeMap<>(shared.constants);
+        setUp(setUp.part(0, beforeLogin), variables, exchange, () -> {
+            if (beforeLogin == size) {
+                exchange.ok(null);
+                return;
+            }
+            // What the login captures stays with this client, which logs in as the first one does.
+            variables.putAll(Template.sender(0, 0, 0));
+            new PreparationRun(definition.login(), sender, shared.mistakes, exchange).start(variables, own -> {
+                variables.putAll(own);
+                setUp(setUp.part(beforeLogin, size), variables, exchange, () -> exchange.ok(null));
+            });
+        });
+    }
+
+    private void setUp(Preparation part, Map<String, @Nullable Object> variables, Exchange exchange, Runnable next) {
+        new PreparationRun(part, sender, shared.mistakes, exchange).start(variables, captured -> {
             shared.captured.putAll(captured);
-            exchange.ok(null);
+            variables.putAll(captured);
+            next.run();
         });
     }
 

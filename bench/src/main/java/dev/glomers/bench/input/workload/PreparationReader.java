@@ -4,6 +4,7 @@ import dev.glomers.bench.client.ClientProtocol;
 import dev.glomers.bench.client.RequestSource;
 import dev.glomers.bench.client.WorkloadKeys;
 import dev.glomers.bench.client.http.HttpProtocol;
+import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.bench.support.yaml.KeyTable;
 import dev.glomers.bench.support.yaml.Yaml;
@@ -13,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -56,7 +58,7 @@ final class PreparationReader {
         boolean sendsMessages = reader.usualProtocol() == ClientProtocols.MESSAGES;
         if (written == null
                 || !sendsMessages && !(written instanceof Yaml.Mapping single && !single.has(Capture.KEY))) {
-            return new Preparation(Preparation.SETUP, readAll(Preparation.SETUP, RequestReader.CONSTANTS), false);
+            return readAll(Preparation.SETUP, RequestReader.CONSTANTS);
         }
         Optional<Request> request = written.asMap("a map of send and reply").flatMap(map -> {
             checkKeysOfSetUp(map);
@@ -67,25 +69,34 @@ final class PreparationReader {
     }
 
     Preparation readLogin() {
-        return new Preparation(
-                Preparation.LOGIN, readAll(Preparation.LOGIN, DefinitionReader.variablesFor(Set.of(), false)), false);
+        return readAll(Preparation.LOGIN, DefinitionReader.variablesFor(Set.of(), false));
     }
 
     /** Reads a list of requests, or a single one. Each can use what the earlier ones have captured. */
-    private List<Request> readAll(String key, Collection<String> variables) {
+    private Preparation readAll(String key, Collection<String> variables) {
         Yaml written = workload.get(key).orElse(null);
         if (written == null) {
-            return List.of();
+            return new Preparation(key, List.of(), false);
         }
         boolean isList = written instanceof Yaml.Sequence;
         String expected = "a map of http, send and capture";
         List<Yaml> items = isList ? written.asList("a list of requests") : List.of(written);
         if (items.size() > MAX_REQUESTS) {
             written.refuse(items.size() + " requests", "at most " + MAX_REQUESTS, "");
-            return List.of();
+            return new Preparation(key, List.of(), false);
         }
         List<Request> requests = new ArrayList<>();
+        OptionalInt loginAfter = OptionalInt.empty();
         for (int i = 0; i < items.size(); i++) {
+            boolean isLogin =
+                    items.get(i) instanceof Yaml.Scalar word && word.text().equals(Preparation.LOGIN);
+            if (isLogin && isList && key.equals(Preparation.SETUP)) {
+                if (!workload.has(Preparation.LOGIN) || loginAfter.isPresent()) {
+                    items.get(i).refuse("a request", "a setup can log in once, if the workload has the key login");
+                }
+                loginAfter = OptionalInt.of(requests.size());
+                continue;
+            }
             Yaml.Mapping map = items.get(i)
                     .asMap(isList ? expected : expected + ", or a list of such maps")
                     .orElse(null);
@@ -110,12 +121,31 @@ final class PreparationReader {
             }
             Set<String> known = new LinkedHashSet<>(variables);
             known.addAll(captured);
+            if (loginAfter.isPresent()) {
+                known.addAll(variablesOfLogin());
+            }
             String name = isList ? key + "[" + i + "]" : key;
             reader.read(name, RequestSource.Purpose.PREPARATION, map, known, Map.of())
                     .ifPresent(requests::add);
             addCaptures(map);
         }
-        return requests;
+        return new Preparation(key, requests, false, loginAfter);
+    }
+
+    /** The variables that a client has once it has logged in. */
+    private List<String> variablesOfLogin() {
+        List<String> names = new ArrayList<>(Template.OF_OP);
+        names.add(Preparation.LOGIN);
+        Optional<Yaml> login = workload.get(Preparation.LOGIN);
+        for (Yaml request : login.orElse(null) instanceof Yaml.Sequence list
+                ? list.items()
+                : login.stream().toList()) {
+            if (request instanceof Yaml.Mapping map
+                    && map.get(Capture.KEY).orElse(null) instanceof Yaml.Mapping captures) {
+                names.addAll(captures.entries().keySet());
+            }
+        }
+        return names;
     }
 
     private void addCaptures(Yaml.Mapping request) {
