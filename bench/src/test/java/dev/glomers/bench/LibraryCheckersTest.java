@@ -80,6 +80,7 @@ class LibraryCheckersTest {
             case ONCE -> new Example(List.of("request | 1 | 1", "effects | nil | [1]"), "effects | nil | [1 1]");
             case SAME ->
                 new Example(List.of("request | 1 | 1", "first | nil | [1]", "second | nil | [1]"), "second | nil | []");
+            case CRUD -> new Example(List.of("create | :a | 1", "list | nil | [:a]"), "list | nil | []");
             case NONE -> new Example(List.of("write | 1 | 1", "read | nil | []"), "read | nil | [1]");
             case FRESH ->
                 new Example(

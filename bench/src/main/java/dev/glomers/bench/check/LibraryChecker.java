@@ -30,6 +30,7 @@ public enum LibraryChecker {
     SAME(EffectChecks.SAME),
     NONE(EffectChecks.NONE),
     IDEMPOTENT(EffectChecks.IDEMPOTENT),
+    CRUD(CrudCheck.CRUD),
     LONG_FORK(TransactionChecks.LONG_FORK),
     CAUSAL_REVERSE(CollectionChecks.CAUSAL_REVERSE),
     LIST_APPEND(TransactionChecks.LIST_APPEND),

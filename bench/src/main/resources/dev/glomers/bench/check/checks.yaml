@@ -389,6 +389,30 @@ checks:
         append: {value: $0..999, twice: true, send: {type: log, entry: $value}, reply: {place: int}}
       check: idempotent
 
+  crud:
+    summary: What was created can be read and listed, and what was deleted is gone.
+    guarantee: >-
+      An item can be read and is listed from its creation to its deletion, and not afterwards. No two items have the same
+      id or the same name at the same time. [`glomers init`](../guides/http-service.md#start-from-openapi) writes this check
+      for the collections of a REST API.
+    details:
+      - >-
+        Several creations may send the same name, to test a unique field or an idempotency key. The check then requires
+        only that the name never has two items.
+    values: >-
+      A `create` sends a name and returns the item's id. `read`, `update` and `delete` follow with `after`, and are about
+      the item that their client has created last. A `read` returns the name or null, and an `update` must not change the
+      name. A `list` returns all names, and has `at-end: only`.
+    evidence: A `create` must be acknowledged. If the workload has a `list`, one must succeed.
+    misses: The check ignores the other fields of an item, and the items that no `create` has sent.
+    anomalies: [lost-element, resurrected-element, duplicate-value, duplicate-id]
+    node: log
+    example: |
+      requests:
+        create: {value: note-$unique, send: {type: log, entry: $value}, reply: {place: int}}
+        list: {read-only: true, at-end: only, send: {type: read}, reply: {entries: [text]}}
+      check: crud
+
   long-fork:
     summary: All readers see writes to different keys in one order.
     guarantee: >-

@@ -270,6 +270,12 @@ final class CheckTable {
                             defect -> twoLists(defect == FORGETS ? 0 : 1))
                     .distinct(),
             other(
+                            "crud",
+                            List.of(takes("create", "VALUE"), reads("list").with("at-end: only")),
+                            () -> collection(Integer.MAX_VALUE),
+                            defect -> collection(defect == FORGETS ? 0 : 1))
+                    .only(Values.INTEGERS, Values.STRINGS),
+            other(
                             "leader",
                             takes("leader").with("result: {leader: $reply.value.leader, term: $reply.value.term}"),
                             () -> election(1),
@@ -386,6 +392,18 @@ final class CheckTable {
             }
             int length = call.role().equals("first") ? values.size() : Math.min(copied, values.size());
             return Response.of(new ArrayList<>(values.subList(0, length)));
+        };
+    }
+
+    /** Lists only the first items. */
+    private static StandIn collection(int listed) {
+        List<@Nullable Object> names = new ArrayList<>();
+        return call -> {
+            if (call.role().equals("create")) {
+                names.add(call.value());
+                return Response.of((long) names.size());
+            }
+            return Response.of(new ArrayList<>(names.subList(0, Math.min(listed, names.size()))));
         };
     }
 }
