@@ -26,7 +26,7 @@ final class ReadProjects {
             Path experiment = Path.of(arguments[0], "project-" + i + ".yaml");
             StringWriter init = new StringWriter();
             StringWriter dryRun = new StringWriter();
-            boolean isAccepted = glomers(init, "init", project, experiment.toString())
+            boolean isAccepted = glomers(init, "init", project, experiment.toString(), "--openapi=none")
                     && glomers(dryRun, "run", experiment.toString(), "--dry-run", "--results", arguments[0]);
             System.out.println(JsonMapper.shared()
                     .writeValueAsString(Map.of(

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -22,20 +24,53 @@ import java.util.stream.Collectors;
  * @param directory the absolute directory of the new file. The user's paths are relative to the current one
  */
 record FirstExperiment(Path directory) {
+    /** The request of an experiment that has no real workload yet. */
+    static final String PLACEHOLDER_REQUEST =
+            "read: {read-only: true, http: GET /, ok: [200, 204, 301, 302, 303, 307, 308, 401, 403, 404, 405], result: $status}";
+
     private static final String HTTP_WORKLOAD = """
             # This workload only shows that the service starts and responds. To find bugs, replace it with requests that
             # write and read your data, and with a check of what must hold: see docs/guides/http-service.md.
             workload:
               port: %s
               requests:
-                read: {read-only: true, http: GET /, ok: [200, 204, 301, 302, 303, 307, 308, 401, 403, 404, 405], result: $status}
+                PLACEHOLDER
               check: convergence
               # A response with a 5xx status fails the test, unless a fault explains it.
               server-errors: fail
             # Without writes, the check has nothing to judge. Remove this line once the workload has some.
             expectations: {verdict: unknown}
             options: {rate: 10, time-limit: 5}
-            """;
+            """.replace("PLACEHOLDER", PLACEHOLDER_REQUEST);
+
+    private static final String ABOUT_FAULTS = "# To add faults, remove the # from the next line.";
+    private static final Pattern UNUSED_FAULTS = Pattern.compile("# faults: \\{kill: (.+), rolling-restart: .+}");
+
+    /** Changes the lines that only suit the placeholder, unless the user has changed them. */
+    static String forHunting(String experiment) {
+        List<String> lines = new ArrayList<>();
+        for (String line : experiment.lines().toList()) {
+            Matcher faults = UNUSED_FAULTS.matcher(line);
+            boolean isOurs = HTTP_WORKLOAD.lines().anyMatch(line::equals);
+            if (line.matches("question: Does the (service|system) respond to requests\\?")) {
+                lines.add("question: Does the API keep its data under concurrent requests and faults?");
+            } else if (isOurs && line.startsWith("options:")) {
+                lines.add(
+                        "options: {rate: 100, concurrency: 12, time-limit: 5, latency: 1, latency-dist: exponential}");
+            } else if (faults.matches()) {
+                lines.add("cases:");
+                lines.add("  - {name: concurrency}");
+                lines.add(
+                        "  - {name: kills, faults: {kill: [" + faults.group(1) + "]}, options: {nemesis-interval: 1}}");
+            } else if (line.equals(ABOUT_FAULTS)
+                    && UNUSED_FAULTS.matcher(experiment).find()) {
+                lines.add("# To kill the database too, add its name to the list.");
+            } else if (!isOurs || !line.matches("(#|expectations:).*")) {
+                lines.add(line);
+            }
+        }
+        return String.join("\n", lines) + "\n";
+    }
 
     String ofNode(List<String> command, String workload) {
         return """
@@ -105,8 +140,7 @@ record FirstExperiment(Path directory) {
     }
 
     private static String faults(String service) {
-        return "# To add faults, remove the # from the next line.\n# faults: {kill: " + service + ", rolling-restart: "
-                + service + "}\n";
+        return ABOUT_FAULTS + "\n# faults: {kill: " + service + ", rolling-restart: " + service + "}\n";
     }
 
     /** A word that names a file becomes its path from the experiment. */

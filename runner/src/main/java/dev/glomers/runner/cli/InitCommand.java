@@ -30,10 +30,15 @@ import picocli.CommandLine.Parameters;
         Write a first experiment for a Compose file, a service or a node.
 
         Without an argument, the experiment is for the Compose files that `docker compose` takes in this directory. It
-        leaves out the services that cannot be simulated, and says which. An existing file is never overwritten.
+        leaves out the services that cannot be simulated, and says which.
+
+        If the service has an OpenAPI description, this starts the system in the simulator, tries its requests, and writes
+        a workload of those that work. If you must first add a login, run the command again afterwards. It never changes
+        an experiment that already has requests of its own.
         """, footer = """
         glomers init
         glomers init compose.yaml
+        glomers init --openapi docs/api.yaml --resource orders
         glomers init --service "python3 shop.py" --port 8000
         glomers init --node ./my-node --workload broadcast
         """)
@@ -78,10 +83,32 @@ final class InitCommand extends GlomersCommand {
     @Option(names = "--workload", paramLabel = "NAME", description = "The node gets this workload. Default: echo.")
     private @Nullable String workload;
 
+    @Option(
+            names = "--openapi",
+            paramLabel = "FILE",
+            description =
+                    "The OpenAPI description is this file, or at this path of the service. With none, the system does"
+                            + " not start. Default: search the usual places.")
+    private @Nullable String openapi;
+
+    @Option(
+            names = "--resource",
+            paramLabel = "NAME",
+            description =
+                    "Test the collection with this name or path in the description. Repeat the option for several."
+                            + " Default: up to three related ones.")
+    private List<String> resources = new ArrayList<>();
+
     @Override
     protected ExitCode run() {
         sortPaths();
         checkOptions();
+        FirstWorkload firstWorkload = new FirstWorkload(file, Optional.ofNullable(openapi), resources, out());
+        boolean mayGenerate = node == null && !"none".equals(openapi);
+        if (mayGenerate && firstWorkload.isPending()) {
+            out().println("Continuing with " + file + ", which has no requests of its own yet.");
+            return firstWorkload.generate();
+        }
         FirstExperiment experiment =
                 new FirstExperiment(file.toAbsolutePath().normalize().resolveSibling(""));
         List<Problem> problems;
@@ -99,6 +126,9 @@ final class InitCommand extends GlomersCommand {
             problems.forEach(problem -> err().println(Terminal.multiline(problem.toString())));
             out().println("Wrote " + file + ". Solve these problems, and then run: " + command);
             return ExitCode.BAD_INPUT;
+        }
+        if (mayGenerate) {
+            return firstWorkload.generate();
         }
         out().println("Wrote " + file + ". Run it with: " + command);
         return ExitCode.MET;
@@ -165,6 +195,7 @@ final class InitCommand extends GlomersCommand {
         }
         UserError.require(port == null || port >= 1 && port <= MAX_PORT, "--port", port, "1 to " + MAX_PORT);
         UserError.require(port == null || node == null, "--port", port, "no port beside --node");
+        UserError.require(node == null || resources.isEmpty(), "--node", node, "no --resource beside it");
         UserError.require(workload == null || node != null, "--workload", workload, "a workload only beside --node");
         UserError.require(file.toString().matches(".*\\.ya?ml"), "FILE", file, "a name that ends with .yaml");
         composeFiles.forEach(

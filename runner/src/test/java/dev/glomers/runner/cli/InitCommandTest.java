@@ -26,11 +26,12 @@ final class InitCommandTest {
     void theReaderAcceptsWhatItWritesAndASecondCallKeepsTheFile(String kind, @TempDir Path directory)
             throws IOException {
         Path file = directory.resolve("first.yaml");
-        assertEquals(0, glomers("init", file.toString(), kind, "sh -c 'echo \"a: [b]\" # c' true"), output::toString);
+        String command = "sh -c 'echo \"a: [b]\" # c' true";
+        assertEquals(0, glomers("init", file.toString(), kind, command, "--openapi=none"), output::toString);
         String text = Files.readString(file);
         assertTrue(text.contains("[sh, -c, \"echo \\\"a: [b]\\\" # c\", \"true\"]"), text);
 
-        assertEquals(2, glomers("init", file.toString(), kind, "sh"));
+        assertEquals(2, glomers("init", file.toString(), kind, "sh", "--openapi=none"));
         assertEquals(text, Files.readString(file));
     }
 
@@ -52,7 +53,7 @@ final class InitCommandTest {
 
     private String init(Path directory, String project) throws IOException {
         Path file = directory.resolve("first.yaml");
-        assertEquals(0, glomers("init", project, file.toString()), output::toString);
+        assertEquals(0, glomers("init", project, file.toString(), "--openapi=none"), output::toString);
         return Files.readString(file);
     }
 

@@ -1,0 +1,116 @@
+package dev.glomers.runner.cli;
+
+import dev.glomers.bench.input.InvalidTestException;
+import dev.glomers.bench.plan.FaultPlan;
+import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.support.ShellWords;
+import dev.glomers.bench.support.yaml.Problem;
+import dev.glomers.runner.cli.common.ExitCode;
+import dev.glomers.runner.cli.common.Home;
+import dev.glomers.runner.cli.common.Terminal;
+import dev.glomers.runner.experiment.ExperimentReader;
+import dev.glomers.runner.experiment.ExperimentReader.ReadResult;
+import dev.glomers.runner.experiment.openapi.ExperimentText;
+import dev.glomers.runner.experiment.openapi.WorkloadGeneration;
+import dev.glomers.runner.experiment.openapi.WorkloadGeneration.Result;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The second step of {@code glomers init}: replaces the placeholder in an experiment with a workload from the service's
+ * OpenAPI description.
+ *
+ * @param source the value of {@code --openapi}
+ */
+record FirstWorkload(Path file, Optional<String> source, List<String> resources, PrintWriter out) {
+    /** Whether the file is an experiment that still has the request which {@code init} wrote. */
+    boolean isPending() {
+        return placeholder().isPresent();
+    }
+
+    private Optional<ExperimentText> placeholder() {
+        try {
+            return ExperimentText.of(Files.readString(file), FirstExperiment.PLACEHOLDER_REQUEST);
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    ExitCode generate() {
+        String name = ShellWords.quoted(file);
+        String again = "glomers init" + (name.equals("experiment.yaml") ? "" : " " + name)
+                + source.map(each -> " --openapi " + ShellWords.quoted(each)).orElse("")
+                + resources.stream()
+                        .map(each -> " --resource " + ShellWords.quoted(each))
+                        .collect(Collectors.joining());
+        Result result = result();
+        if (result instanceof Result.Generated generated) {
+            try {
+                Files.writeString(file, FirstExperiment.forHunting(generated.experiment()));
+            } catch (IOException e) {
+                throw new UncheckedIOException("Failed to write " + file + ": " + e.getMessage(), e);
+            }
+            say(generated.summary());
+            say("Wrote " + file + ". Search for bugs with: glomers hunt " + name);
+            return ExitCode.MET;
+        }
+        if (result instanceof Result.NeedsLogin login) {
+            say("The service needs a login: " + login.refusal());
+            say("Add this below workload: in " + file + ", and replace the words in capitals:\n");
+            login.lines().forEach(line -> say("  " + line));
+            say("\nIf the user must register first, add that request as setup: (see docs/reference/workload.md).");
+            say("Then run this again, which keeps your lines: " + again);
+            return ExitCode.BAD_INPUT;
+        }
+        if (result instanceof Result.Failed failed) {
+            say(failed.why());
+            say(file + " has no workload from the description yet. To try again, run: " + again);
+            return ExitCode.BAD_INPUT;
+        }
+        say(((Result.NoDescription) result).why());
+        say("Wrote " + file + ". Run it with: glomers run " + name);
+        return ExitCode.MET;
+    }
+
+    private Result result() {
+        ExperimentText text = placeholder().orElseThrow();
+        Path directory = file.toAbsolutePath().normalize().resolveSibling("");
+        return new WorkloadGeneration(text, directory, this::plan, this::say).run(source, resources);
+    }
+
+    private TestPlan plan() throws WorkloadGeneration.NotRunning {
+        Optional<String> problem = TracerProgram.ourProblem();
+        if (problem.isPresent()) {
+            throw new WorkloadGeneration.NotRunning("Virtual time is not available here: " + problem.get() + ".");
+        }
+        ReadResult read = new ExperimentReader(Home.find().experiments()).read(file);
+        if (read instanceof ReadResult.Rejected rejected) {
+            throw new WorkloadGeneration.NotRunning(
+                    rejected.problems().stream().map(Problem::toString).collect(Collectors.joining("\n")));
+        }
+        try {
+            TestPlan plan = ((ReadResult.Accepted) read)
+                    .experiment()
+                    .cells()
+                    .get(0)
+                    .test(1)
+                    .onThisMachine()
+                    .plan();
+            return plan.toBuilder().faults(FaultPlan.NONE).build();
+        } catch (InvalidTestException e) {
+            throw new WorkloadGeneration.NotRunning(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void say(String text) {
+        out.println(Terminal.multiline(text));
+        out.flush();
+    }
+}

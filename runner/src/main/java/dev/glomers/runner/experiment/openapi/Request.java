@@ -1,0 +1,36 @@
+package dev.glomers.runner.experiment.openapi;
+
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A request of the generated workload.
+ *
+ * @param check the check that examines it
+ * @param role its role in that check
+ * @param keys as the workload has them
+ */
+record Request(String name, Check check, String role, Map<String, Object> keys) {
+    /** @param field tells apart the checks of one resource that have the same name */
+    record Check(String name, String field) {
+        static final Check CRUD = new Check("crud", "");
+        static final Check UNIQUE_IDS = new Check("unique-ids", "");
+
+        /** A lost update brings back an overwritten value, so a read of that field is stale. */
+        static Check ofField(String field) {
+            return new Check("fresh", field);
+        }
+
+        boolean isOfField() {
+            return !field.isEmpty();
+        }
+    }
+
+    Optional<String> after() {
+        return Optional.ofNullable((String) keys.get("after"));
+    }
+
+    boolean isFinal() {
+        return "only".equals(keys.get("at-end"));
+    }
+}

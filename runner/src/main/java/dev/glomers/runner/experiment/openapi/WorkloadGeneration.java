@@ -1,0 +1,276 @@
+package dev.glomers.runner.experiment.openapi;
+
+import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.simulation.Outcome;
+import dev.glomers.bench.simulation.RunningSimulation;
+import dev.glomers.bench.simulation.Simulation;
+import dev.glomers.checkers.history.TextFile;
+import dev.glomers.runner.support.UserError;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds a service's description, tries its requests, and confirms the checks in a {@link SequentialRun}. Each step starts
+ * the system anew in the simulator, so no request leaves it.
+ */
+public final class WorkloadGeneration {
+    private static final int MAX_BYTES = 32 << 20;
+    private static final int MAX_SEQUENTIAL_RUNS = 3;
+    /** How long a proxy may answer in place of a service that is still starting. */
+    private static final int MAX_WAIT_SECONDS = 120;
+
+    private final ExperimentText experiment;
+    private final Path directory;
+    private final PlanSource plans;
+    private final Consumer<String> progress;
+    /** Keys that all of the workloads need. */
+    private final List<String> common = new ArrayList<>();
+
+    private @Nullable TestPlan plan;
+
+    /** How the generation ended. */
+    public sealed interface Result {
+        /** @param summary a sentence */
+        record Generated(String experiment, String summary) implements Result {}
+
+        /** @param lines the keys that the workload lacks */
+        record NeedsLogin(String refusal, List<String> lines) implements Result {}
+
+        record NoDescription(String why) implements Result {}
+
+        record Failed(String why) implements Result {}
+    }
+
+    /** The system did not start or respond, or it crashed. */
+    public static final class NotRunning extends Exception {
+        private static final long serialVersionUID = 1;
+
+        public NotRunning(String why) {
+            super(why);
+        }
+    }
+
+    /** Provides a test of the experiment without faults. This may build and pull images. */
+    public interface PlanSource {
+        TestPlan get() throws NotRunning;
+    }
+
+    /** @param progress gets a sentence before each step */
+    public WorkloadGeneration(ExperimentText experiment, Path directory, PlanSource plans, Consumer<String> progress) {
+        this.experiment = experiment;
+        this.directory = directory;
+        this.plans = plans;
+        this.progress = progress;
+    }
+
+    /**
+     * @param source a file, or a path of the service; empty to search the usual places
+     * @param names the resources to test; empty to choose some
+     */
+    public Result run(Optional<String> source, List<String> names) {
+        boolean isExpected =
+                source.isPresent() || !names.isEmpty() || experiment.has("login") || experiment.has("headers");
+        try {
+            Optional<Description> description = source.isPresent() ? Optional.of(named(source.get())) : search();
+            if (description.isEmpty()) {
+                String why =
+                        "Found no OpenAPI description. If the service has one, name it with --openapi FILE or --openapi /PATH.";
+                return isExpected ? new Result.Failed(why) : new Result.NoDescription(why);
+            }
+            isExpected = true;
+            return generate(description.get(), names);
+        } catch (NotRunning e) {
+            String why = "The system does not run in the simulator yet:\n"
+                    + String.valueOf(e.getMessage()).indent(2).stripTrailing();
+            return isExpected ? new Result.Failed(why) : new Result.NoDescription(why);
+        }
+    }
+
+    private Description named(String source) throws NotRunning {
+        Optional<Description> description;
+        if (Files.isRegularFile(Path.of(source))) {
+            description = read(Path.of(source));
+        } else {
+            UserError.require(
+                    source.matches("/[\\w./?=&~-]*"),
+                    "--openapi",
+                    source,
+                    "a file, or a path of the service such as /openapi.json");
+            description = download(List.of(source));
+        }
+        return description.orElseThrow(() -> UserError.badValue(
+                "--openapi", "no description at " + source, "Swagger 2 or OpenAPI 3, in JSON or YAML"));
+    }
+
+    private Optional<Description> search() throws NotRunning {
+        for (Path file : DescriptionSearch.files(directory)) {
+            Optional<Description> description = read(file);
+            if (description.isPresent()) {
+                progress.accept("Found an OpenAPI description in " + directory.relativize(file) + ".");
+                return description;
+            }
+        }
+        return download(DescriptionSearch.USUAL_PATHS);
+    }
+
+    private static Optional<Description> read(Path file) {
+        try {
+            return Description.parse(TextFile.read(file, MAX_BYTES));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<Description> download(List<String> paths) throws NotRunning {
+        progress.accept("Starting the system, to ask it for an OpenAPI description.");
+        List<Endpoint> endpoints =
+                paths.stream().map(DescriptionSearch::endpoint).toList();
+        return probe(endpoints, probe -> {
+            for (Endpoint endpoint : endpoints) {
+                Probe.Response response = probe.send(endpoint, List.of());
+                Optional<Description> description =
+                        response.isOk() ? Description.parse(response.text()) : Optional.empty();
+                if (description.isPresent()) {
+                    progress.accept("Found one at " + endpoint.path() + ".");
+                    return description;
+                }
+            }
+            return Optional.<Description>empty();
+        });
+    }
+
+    private Result generate(Description description, List<String> names) throws NotRunning {
+        Resources resources = Resources.of(description);
+        if (resources.testable().isEmpty()) {
+            return new Result.Failed(
+                    "The description has no collection in which a POST creates items, apart from accounts and administration.");
+        }
+        List<List<Resource>> named =
+                names.stream().map(name -> meanings(name, resources)).toList();
+        progress.accept("Trying its requests, one at a time.");
+        List<Endpoint> endpoints = resources.all().stream()
+                .flatMap(ResourceTrial::endpoints)
+                .distinct()
+                .toList();
+        Draft draft = probe(endpoints, probe -> Draft.explore(resources, named, probe));
+        if (draft.sections().isEmpty()) {
+            return refusal(draft, description);
+        }
+        for (int run = 0; run < MAX_SEQUENTIAL_RUNS && !draft.requests().isEmpty(); run++) {
+            progress.accept("Confirming that the checks hold without concurrency and faults.");
+            SequentialRun sequence = new SequentialRun(draft.requests());
+            List<String> keys = new ArrayList<>(common);
+            if (!experiment.has("server-errors")) {
+                keys.add("server-errors: fail");
+            }
+            keys.addAll(draft.lines());
+            String text = experiment.with(draft.setupLines(), keys);
+            Map<String, String> culprits = sequence.culprits(drive(text, sequence::drive));
+            if (culprits.isEmpty()) {
+                return new Result.Generated(text, summary(draft));
+            }
+            draft = draft.without(culprits);
+        }
+        return new Result.Failed("The requests fail even one at a time. These were left out:\n"
+                + draft.sections().stream()
+                        .flatMap(section -> section.omissions().stream())
+                        .collect(Collectors.joining("\n"))
+                        .indent(2)
+                        .stripTrailing());
+    }
+
+    private static List<Resource> meanings(String name, Resources resources) {
+        List<Resource> meanings = resources.named(name);
+        if (meanings.isEmpty()) {
+            String known = resources.testable().stream()
+                    .map(Resource::name)
+                    .distinct()
+                    .sorted()
+                    .collect(Collectors.joining(", "));
+            throw UserError.badValue("--resource", name, "one of " + known);
+        }
+        return meanings;
+    }
+
+    private Result refusal(Draft draft, Description description) {
+        // An application with sessions redirects to its login page.
+        Optional<Setup.Unusable> denied = draft.failures().stream()
+                .filter(failure -> List.of(302, 401, 403).contains(failure.status))
+                .findFirst();
+        if (denied.isPresent() && !experiment.has("login") && !experiment.has("headers")) {
+            return new Result.NeedsLogin(String.valueOf(denied.get().getMessage()), LoginLines.of(description));
+        }
+        String reasons = draft.failures().stream().map(Exception::getMessage).collect(Collectors.joining("\n"));
+        return new Result.Failed(
+                "No request could create an item:\n" + reasons.indent(2).stripTrailing()
+                        + (denied.isPresent() ? "\nCheck the workload's login and headers." : ""));
+    }
+
+    private static String summary(Draft draft) {
+        String names = draft.sections().stream()
+                .filter(section -> !section.requests().isEmpty())
+                .map(section -> section.resource().name())
+                .collect(Collectors.joining(", "));
+        return "The workload has " + draft.requests().size() + " requests about " + names + ".";
+    }
+
+    private <T> T probe(List<Endpoint> endpoints, Function<Probe, T> trial) throws NotRunning {
+        List<Endpoint> all = new ArrayList<>(endpoints);
+        Endpoint anyRead = endpoints.stream()
+                .filter(each -> each.method().equals("GET") && each.parameters().isEmpty())
+                .findFirst()
+                .orElse(DescriptionSearch.endpoint("/"));
+        if (!all.contains(anyRead)) {
+            all.add(anyRead);
+        }
+        AtomicReference<T> result = new AtomicReference<>();
+        AtomicReference<Probe.Response> first = new AtomicReference<>();
+        drive(experiment.with(List.of(), Probe.workload(all)), simulation -> {
+            Probe probe = new Probe(all, simulation.clients().get(0));
+            Probe.Response response = probe.send(anyRead, List.of());
+            while (List.of(502, 503, 504).contains(response.status())
+                    && simulation.elapsed().toSeconds() < MAX_WAIT_SECONDS) {
+                simulation.runFor(Duration.ofSeconds(1));
+                response = probe.send(anyRead, List.of());
+                if (response.isOk() && !experiment.has("ready") && common.isEmpty()) {
+                    common.add("ready: {http: " + YamlText.flow(anyRead.toString()) + ", within: " + MAX_WAIT_SECONDS
+                            + " s}");
+                }
+            }
+            first.set(response);
+            result.set(response.status() == 0 ? null : trial.apply(probe));
+        });
+        T value = result.get();
+        if (value == null) {
+            throw new NotRunning(anyRead + " " + first.get());
+        }
+        return value;
+    }
+
+    private Outcome drive(String text, Consumer<RunningSimulation> script) throws NotRunning {
+        if (plan == null) {
+            plan = plans.get();
+        }
+        TestPlan test = plan.toBuilder()
+                .workload(WorkloadLoader.ofText(
+                        plan.workload().name(), plan.workload().flag(), text, directory))
+                .build();
+        Outcome outcome = Simulation.of(test).clients(SequentialRun.CLIENTS).drive(script);
+        if (outcome instanceof Outcome.Crashed crashed) {
+            throw new NotRunning(crashed.why());
+        }
+        return outcome;
+    }
+}
