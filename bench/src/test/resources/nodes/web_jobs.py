@@ -47,7 +47,9 @@ class Jobs(BaseHTTPRequestHandler):
         return message
 
     def do_GET(self):
-        if not self.has_failed():
+        if self.path == "/pending":
+            self.reply(200, threading.active_count() - 1)
+        elif not self.has_failed():
             with open(DONE) as done:
                 self.reply(200, [int(line) for line in done])
 

@@ -132,6 +132,21 @@ class WebVerdictsIT {
     }
 
     @Test
+    void aQueryMayBecomeEmptyLateOnlyIfItIsOnlySentAtTheEnd() throws IOException {
+        String pending = """
+                  requests:
+                    submit: {value: $unique, http: POST /jobs, send: $value}
+                    pending: {read-only: true, at-end: %s, http: GET /pending, reply: int}
+                  check: {none: {read: pending, write: submit}}
+                """;
+        assertShows(test("late", pending.formatted("only")), Bench.VALID, "The system needed");
+
+        BenchRun always = test("late", pending.formatted("also"));
+        assertShows(always, Bench.INVALID, "must come back empty");
+        assertFalse(always.completions().stream().anyMatch(RepeatedReads::isRepetition));
+    }
+
+    @Test
     void aSystemThatHasSettledIsReadOnce() throws IOException {
         BenchRun run = test("correct", STRICT_JOBS);
         assertShows(run, Bench.VALID);

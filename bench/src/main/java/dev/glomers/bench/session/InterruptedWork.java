@@ -54,7 +54,7 @@ final class InterruptedWork {
                             && mention.matcher(line.text()).find())
                     .reduce((first, second) -> second);
             if (last.isPresent()) {
-                return Optional.of("%s, %s after %s had logged: %s"
+                return Optional.of("%s, %s after %s had logged \"%s\"."
                         .formatted(
                                 struck,
                                 millis(fault.timeNanos() - last.get().timeNanos()),

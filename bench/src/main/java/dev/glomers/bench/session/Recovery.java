@@ -80,6 +80,7 @@ final class Recovery {
 
     private long quietSinceNanos;
     private boolean hasGivenUp;
+    private boolean hasSettled;
     private long nextUnique = FIRST_UNIQUE;
 
     /** Runs further ops after those of the schedule. */
@@ -157,6 +158,7 @@ final class Recovery {
                     .map(op -> op.index() < firstIndex && isRepeatable(op) ? RepeatedReads.superseded(op) : op)
                     .toList());
         }
+        hasSettled = checks.apply(history).validity() == Validity.VALID;
         return history;
     }
 
@@ -177,16 +179,21 @@ final class Recovery {
     /** Whether later final reads could remove an anomaly, or supply evidence that is missing. */
     private boolean mayBeLate(History history) {
         Verdict verdict = checks.apply(history);
-        return verdict.validity() != Validity.VALID
-                && (StoredResults.anomalies(verdict, history).stream().anyMatch(Recovery::mayBeLate)
-                        || !history.nemesisOps().isEmpty() && hasRefusedFinalRead(history));
+        if (verdict.validity() == Validity.VALID) {
+            return false;
+        }
+        List<Anomaly> anomalies = StoredResults.anomalies(verdict, history);
+        // A query that also runs before the end must always be empty, so its earlier results remain anomalies.
+        List<Op> nonempty = anomalies.stream()
+                .filter(anomaly -> anomaly.kind().equals(EmptyResultChecker.NONEMPTY_RESULT))
+                .flatMap(anomaly -> anomaly.ops().stream())
+                .toList();
+        return anomalies.stream().map(Anomaly::kind).anyMatch(Recovery::canDisappear)
+                || !nonempty.isEmpty() && nonempty.stream().allMatch(Op::isFinal)
+                || !history.nemesisOps().isEmpty() && hasRefusedFinalRead(history);
     }
 
-    private static boolean mayBeLate(Anomaly anomaly) {
-        AnomalyKind kind = anomaly.kind();
-        if (kind.equals(EmptyResultChecker.NONEMPTY_RESULT)) {
-            return anomaly.ops().stream().allMatch(Op::isFinal);
-        }
+    private static boolean canDisappear(AnomalyKind kind) {
         return kind.category() == AnomalyKind.Category.CONVERGENCE || LATE_EFFECTS.contains(kind);
     }
 
@@ -303,7 +310,7 @@ final class Recovery {
 
     /** Says how long the system needed, if the final reads were repeated until it had settled. */
     Optional<Warning> warning() {
-        if (hasGivenUp || roundsNanos.size() < 2) {
+        if (!hasSettled || roundsNanos.size() < 2) {
             return Optional.empty();
         }
         return Optional.of(new Warning(

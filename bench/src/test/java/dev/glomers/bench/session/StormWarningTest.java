@@ -37,6 +37,16 @@ class StormWarningTest {
     }
 
     @Test
+    void serversGetNoAdviceThatIsMeantForGossip() {
+        StormWarning ofServers = new StormWarning(
+                List.of("app", "db"), true, loop, storm -> warnings.add(String.valueOf(storm.getMessage())));
+        for (int i = 0; i < 10_000; i++) {
+            ofServers.sent(new Packet("app", "db", "{}".getBytes(StandardCharsets.UTF_8)));
+        }
+        assertTrue(warnings.get(0).contains("polls or retries without a pause"), warnings.get(0));
+    }
+
+    @Test
     void endsATestWithMoreMessagesInASecondThanAnybodyNeeds() throws Exception {
         for (int second = 0; second < 10; second++) {
             send("n0", "n1", 99_999);
