@@ -118,7 +118,8 @@ final class TrialBoot implements AutoCloseable {
         try {
             cluster.start();
         } catch (NodeFailure e) {
-            return Optional.of(e.warning().node() + " did not become ready");
+            return Optional.of(
+                    (e.warning().node().isEmpty() ? "a node" : e.warning().node()) + " did not become ready");
         }
         advance(loop, loop.nowNanos() + settling.toNanos());
         Map<String, String> earlier = processes();

@@ -279,6 +279,11 @@ public final class Simulation {
         return set("splitTcp", TestOption.SPLIT_TCP, true);
     }
 
+    /** Includes the first boot of services in images, in place of its cached files. See docs/reference/images.md. */
+    public Simulation firstBoot() {
+        return set("firstBoot", TestOption.FIRST_BOOT, true);
+    }
+
     /** Preempts the threads of nodes that are processes, to find races. See docs/guides/races.md. */
     public Simulation preempt() {
         return set("preempt", TestOption.PREEMPT, true);

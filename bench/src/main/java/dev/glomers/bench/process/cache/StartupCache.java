@@ -84,7 +84,9 @@ public final class StartupCache {
             tryLock("0".repeat(64)).ifPresent(StartupCache::release);
             // An overlay marks the directories that it has replaced with an extended attribute.
             Files.setAttribute(directory, "user:glomers", new byte[] {1});
-            return Files.isWritable(directory);
+            // An overlay, such as the root of a container, refuses the whiteouts of another one.
+            return Files.isWritable(directory)
+                    && !Files.getFileStore(directory).type().equals("overlay");
         } catch (IOException | UnsupportedOperationException e) {
             return false;
         }
