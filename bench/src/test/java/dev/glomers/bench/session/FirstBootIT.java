@@ -92,7 +92,7 @@ class FirstBootIT {
     void laterTestsBeginWithAllFilesOfTheFirstBootAndHaveTheSameHistory() throws IOException {
         writeSystem(
                 "list:/seed read:/data/a read:/layer stat:/data/a unlink:/seed/file rmdir:/seed mkdir:/seed write:/layer:x"
-                        + " write:/data/a:x pause",
+                        + " write:/data/a:x stat:/bin/a unlink:/bin/a unlink:/bin/b pause",
                 service("setup", "write:/v/rows:x write:/conf/setting:+", ONE_SHOT),
                 "read:/v/rows read:/conf/setting stat:/v/rows");
 
@@ -103,7 +103,13 @@ class FirstBootIT {
 
         assertTrue(cold.text("jepsen.log").contains(FROM_CACHE), cold.text("jepsen.log"));
         String secondBoot = log(cold, "db").split("The test begins with its files", -1)[1];
-        for (String step : List.of("list:/seed: \n", "read:/data/a: 'x'", "read:/layer: 'x'", " of 0\n")) {
+        for (String step : List.of(
+                "list:/seed: \n",
+                "read:/data/a: 'x'",
+                "read:/layer: 'x'",
+                "stat:/bin/a: ENOENT",
+                "unlink:/bin/b: ENOENT",
+                " of 0\n")) {
             assertTrue(secondBoot.contains(step), secondBoot);
         }
         assertTrue(
@@ -161,7 +167,7 @@ class FirstBootIT {
     @CsvSource(delimiter = '|', textBlock = """
             mkdir:/data/once exit-if-failed pause |                    | in a second boot, db
             mkdir:/data/once exit-if-failed pause | ', restart: always' | in a second boot, db did not keep running
-            serve read pause                      |                    | db may keep only in memory what setup has sent it
+            serve read write:/data/app.log:x pause |                    | db may keep only in memory what setup has sent it
             """)
     void aSystemThatARestartWouldChangeBootsInEachTest(String db, String moreKeys, String reason) throws IOException {
         String setup = db.startsWith("serve") ? "sleep:100 call send:row" : "sleep:1";

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * The files that the nodes of a test keep from one life to the next: their storage, their /tmp, their changes to images and mounts,
@@ -27,6 +28,9 @@ public record SystemFiles(Map<String, Path> storage, Path temporary) {
 
     /** Copying more would take as long as most systems need for their first boot. */
     private static final long MAX_BYTES = 1L << 30;
+
+    /** The paths of logs and locks, which change even if a server keeps all that matters in memory. */
+    private static final Pattern NO_STATE = Pattern.compile("(?i)(^|[/._-])logs?($|[/._-])|[.](out|err|pid|lock)$");
 
     private static final String STORAGE = "storage";
     private static final String TEMPORARY = "temporary";
@@ -95,12 +99,14 @@ public record SystemFiles(Map<String, Path> storage, Path temporary) {
         }
     }
 
-    /** Whether a node has changed a file in its storage, which has its own volumes, since this virtual time. */
+    /** Whether a node has changed a file other than a log in its storage, which has its own volumes, since this virtual time. */
     public boolean hasStoredSince(String node, long nanos) throws IOException {
         Path directory = storage.get(node);
         FileTime since = FileTime.from(EPOCH.plusNanos(nanos));
         return directory != null
                 && FileTree.of(directory).entries().stream()
-                        .anyMatch(file -> file.isRegular() && file.time().compareTo(since) >= 0);
+                        .anyMatch(file -> file.isRegular()
+                                && !NO_STATE.matcher(file.path().toString()).find()
+                                && file.time().compareTo(since) >= 0);
     }
 }

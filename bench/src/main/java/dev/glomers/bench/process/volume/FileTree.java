@@ -1,5 +1,6 @@
 package dev.glomers.bench.process.volume;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 
@@ -166,7 +167,7 @@ public record FileTree(Path root, List<Entry> entries, List<Path> unreadable) {
         List<Entry> copied = new ArrayList<>();
         for (Entry entry : entries) {
             Path copy = target.resolve(entry.path());
-            Path first = entry.isRegular() ? firstNames.get(entry.inode()) : null;
+            Path first = !entry.isDirectory() && !entry.isLink() ? firstNames.get(entry.inode()) : null;
             if (first != null) {
                 Files.createLink(copy, first);
             } else if (create(entry, target)) {
@@ -189,6 +190,22 @@ public record FileTree(Path root, List<Entry> entries, List<Path> unreadable) {
         }
     }
 
+    /**
+     * Java would open the device to copy it. Any user may create this one.
+     *
+     * @param scratch an unused path whose name no locale can garble
+     */
+    private static void createWhiteout(Path file, Path scratch) throws IOException {
+        Process mknod = new ProcessBuilder("mknod", scratch.toAbsolutePath().toString(), "c", "0", "0")
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(mknod.getInputStream().readAllBytes(), UTF_8);
+        if (mknod.onExit().join().exitValue() != 0) {
+            throw new IOException(output.strip());
+        }
+        Files.move(scratch, file);
+    }
+
     /** Returns false if the original has been deleted since the scan. */
     private boolean create(Entry entry, Path target) throws IOException {
         Path copy = target.resolve(entry.path());
@@ -196,6 +213,8 @@ public record FileTree(Path root, List<Entry> entries, List<Path> unreadable) {
         try {
             if ((entry.mode() & TYPE_BITS) == FIFO) {
                 Fifos.create(copy, target.resolve(".fifo-" + UUID.randomUUID()));
+            } else if ((entry.mode() & TYPE_BITS) == CHARACTER_DEVICE) {
+                createWhiteout(copy, target.resolve(".whiteout-" + UUID.randomUUID()));
             } else if (!entry.isDirectory() || !Files.isDirectory(copy, NOFOLLOW_LINKS)) {
                 Files.copy(original, copy, NOFOLLOW_LINKS, COPY_ATTRIBUTES);
             }

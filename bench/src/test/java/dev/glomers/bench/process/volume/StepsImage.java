@@ -15,7 +15,7 @@ import java.nio.file.Path;
 public final class StepsImage {
     private StepsImage() {}
 
-    /** Returns the archive. The image also has the file {@code /seed/file}. */
+    /** Returns the archive. The image also has the files {@code /seed/file}, {@code /bin/a} and {@code /bin/b}. */
     public static Path write(Path directory) throws IOException, InterruptedException {
         assumeTrue(
                 TracerProgram.ourProblem().isEmpty()
@@ -33,6 +33,8 @@ public final class StepsImage {
         return new ArchiveBuilder()
                 .file("steps", Files.readAllBytes(directory.resolve("steps")))
                 .file("seed/file", "image")
+                .file("bin/a", "")
+                .file("bin/b", "")
                 .writeImage(
                         directory.resolve("steps.tar"), ArchiveBuilder.ARCHITECTURE, "{\"Entrypoint\": [\"/steps\"]}");
     }
