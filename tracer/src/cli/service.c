@@ -23,6 +23,10 @@ enum { NOT_STARTED = 126, NOT_FOUND = 127, SIGNALED = 128 };
 // The entrypoints of database images first run a temporary server, which passes their health checks for a moment.
 enum { SUCCESSES_IN_IMAGE = 3, MICROS_BETWEEN_CHECKS = 200000 };
 
+// By default, Docker gives up on a health check after this time. A check may need longer, so the next one gets twice
+// that.
+enum { CHECK_TIMEOUT_SECONDS = 30 };
+
 struct service {
     char **command;
     char *image_directory;  // The working directory, or null outside an image.
@@ -147,14 +151,15 @@ static int wait_for_exit_code(pid_t child, const char *program) {
 // With DISCARDED, the log still says if the command cannot start.
 enum streams { LOGGED, DISCARDED, SILENT };
 
-// Returns the exit code of a script or a check.
-static int run(char **command, enum streams streams) {
+// Returns the exit code of a script or a check. A timeout of 0 is none.
+static int run(char **command, enum streams streams, unsigned timeout_seconds) {
     pid_t child = fork();
     if (!child) {
         int error_fd = fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 0), null = open("/dev/null", O_RDWR | O_CLOEXEC);
         dup2(null, STDIN_FILENO);
         if (streams != LOGGED) dup2(null, STDERR_FILENO);
         dup2(STDERR_FILENO, STDOUT_FILENO);
+        alarm(timeout_seconds);
         execute(command, streams == SILENT ? null : error_fd);
     }
     return wait_for_exit_code(child, command[0]);
@@ -178,13 +183,15 @@ static void check_in_background(const struct service *service) {
     if (fork()) _exit(0);
     leave_session();
     if (service->image_directory) {
-        for (int successes = 0; successes < SUCCESSES_IN_IMAGE;) {
+        for (unsigned successes = 0, timeout = CHECK_TIMEOUT_SECONDS; successes < SUCCESSES_IN_IMAGE;) {
             sleep(1);
-            successes = run(service->check, DISCARDED) ? 0 : successes + 1;
+            int code = run(service->check, DISCARDED, timeout);
+            successes = code ? 0 : successes + 1;
+            if (code == SIGNALED + SIGALRM) timeout *= 2;
         }
     } else {
         // A program that is missing is reported only once.
-        for (enum streams streams = DISCARDED; run(service->check, streams); streams = SILENT)
+        for (enum streams streams = DISCARDED; run(service->check, streams, 0); streams = SILENT)
             usleep(MICROS_BETWEEN_CHECKS);
     }
     fprintf(stderr, "%s\n", service->ready_text);
@@ -250,7 +257,7 @@ static void prepare(const struct service *service) {
     if (service->image_directory) enter_directory(service->image_directory);
     write_files(service);
     if (service->init && !has_mark(".initialized")) {
-        int code = run((char *[]){"/bin/sh", "-ec", service->init, NULL}, LOGGED);
+        int code = run((char *[]){"/bin/sh", "-ec", service->init, NULL}, LOGGED, 0);
         if (code) exit(code);
         set_mark(".initialized");
     }

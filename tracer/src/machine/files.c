@@ -87,7 +87,8 @@ void on_open(struct thread *t) {
     find_open_target(t, index, flags, &target);
     if (target.error || is_hidden_path(target.path))
         return return_from_syscall(t, target.error ? -target.error : -ENOENT);
-    const char *path = find_substitute(t, target.path);
+    bool changes_hosts = has_own_hosts_file && flags & O_ACCMODE && !strcmp(target.path, "/etc/hosts");
+    const char *path = changes_hosts ? NULL : find_substitute(t, target.path);
     if (!path && flags & (O_ACCMODE | O_TRUNC) && is_host_setting(target.path)) return return_from_syscall(t, -EROFS);
     before_open(t, index ? (int) syscall_arg(t, 0) : AT_FDCWD, syscall_arg(t, index), flags);
     if (path || target.has_virtual_id) return open_instead(t, index, flags, path ? path : target.path);

@@ -27,6 +27,8 @@
 
 static const char *host_name, *host_address, *more_hosts_path;
 
+bool has_own_hosts_file;
+
 void seal_identity(const char *name, const char *address, const char *more_hosts) {
     bool is_valid = *name && strlen(name) <= HOST_NAME_MAX;
     for (const char *c = name; *c; c++) is_valid &= isalnum((unsigned char) *c) || strchr("-_.", *c);
@@ -51,17 +53,22 @@ void on_uname(struct thread *t) {
 
 static void write_host_name(FILE *to) { fprintf(to, "%s\n", host_name); }
 
-void write_hosts(FILE *to) {
-    fprintf(to, "127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n%s %s\n", host_address, host_name);
-    FILE *more = more_hosts_path ? fopen(more_hosts_path, "re") : NULL;
+static void append_hosts(FILE *to, const char *path) {
+    FILE *more = fopen(path, "re");
     if (!more) return;
     // With a second line for this host, its name would resolve to the same address twice.
     char own_line[INET_ADDRSTRLEN + HOST_NAME_MAX + 2], *line = NULL;
     snprintf(own_line, sizeof own_line, "%s %s\n", host_address, host_name);
     for (size_t size = 0; getline(&line, &size, more) > 0;)
-        if (strcmp(line, own_line)) fputs(line, to);
+        if (strcmp(line, own_line)) fprintf(to, "%.*s\n", (int) strcspn(line, "\n"), line);
     free(line);
     fclose(more);
+}
+
+void write_hosts(FILE *to) {
+    fprintf(to, "127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n%s %s\n", host_address, host_name);
+    if (has_own_hosts_file) append_hosts(to, "/etc/hosts");
+    if (more_hosts_path) append_hosts(to, more_hosts_path);
 }
 
 // The machine id stays the same after a restart.

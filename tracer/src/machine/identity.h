@@ -10,6 +10,9 @@
 // `more_hosts` is a file with further lines for /etc/hosts. Both may be null.
 void seal_identity(const char *name, const char *address, const char *more_hosts);
 
+// In an image, a program can write to the real /etc/hosts, whose lines then appear among those of the test.
+extern bool has_own_hosts_file;
+
 // Writes the text that the machine has in /etc/hosts.
 void write_hosts(FILE *to);
 

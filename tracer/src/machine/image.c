@@ -8,6 +8,7 @@
 #include "base/user_namespace.h"
 #include "disk/disk.h"
 #include "machine/file_status.h"
+#include "machine/identity.h"
 #include "machine/mounts.h"
 #include "machine/shared_files.h"
 
@@ -256,6 +257,8 @@ static void open_machine_directory(const char *directory) {
 }
 
 static void add_files_of_docker(void) {
+    unlink("/etc/hosts");
+    has_own_hosts_file = true;
     // Programs open substitutes for the first two, but may check that they exist.
     for (const char **file = (const char *[]){"/etc/hosts", "/etc/hostname", "/.dockerenv", NULL}; *file; file++)
         if (faccessat(AT_FDCWD, *file, F_OK, AT_SYMLINK_NOFOLLOW)) close(create_in_image(*file, false));

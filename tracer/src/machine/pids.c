@@ -19,6 +19,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
+#include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <time.h>
 #include <unistd.h>
@@ -151,10 +152,21 @@ void on_timer_create(struct thread *t) {
     resume_with_copy(t, 1, &event, sizeof event);
 }
 
+// A program of root gets the whole bounding set. If that is more than its caller has kept, Linux turns the
+// randomization of addresses on again, although no_new_privs withholds the capabilities.
+static void shrink_bounding_set(struct thread *t) {
+    struct __user_cap_data_struct wanted;
+    if (geteuid() || !read_memory(t, syscall_arg(t, 1), &wanted, sizeof wanted)) return;
+    uint32_t kept = wanted.permitted | wanted.inheritable;
+    for (unsigned capability = 0; capability < 32; capability++)
+        if (!(kept >> capability & 1)) inject_syscall(t, SYS_prctl, (uint64_t[6]){PR_CAPBSET_DROP, capability});
+}
+
 void on_capabilities(struct thread *t) {
     uint64_t header = syscall_arg(t, 0), at = header + offsetof(struct __user_cap_header_struct, pid);
     int vpid;
-    if (!read_memory(t, at, &vpid, sizeof vpid) || to_real_pid(vpid) == vpid) return resume_thread(t);
+    if (!read_memory(t, at, &vpid, sizeof vpid)) return resume_thread(t);
+    if (syscall_number(t) == SYS_capset) shrink_bounding_set(t);
     // The header cannot be copied, because the kernel may write the version that it prefers into it.
     write_memory(t, at, &(int){to_real_pid(vpid)}, sizeof vpid);
     long result = inject_syscall(t, syscall_number(t), (uint64_t[6]){header, syscall_arg(t, 1)});

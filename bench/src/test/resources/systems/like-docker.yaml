@@ -67,6 +67,22 @@ services:
         ($$(, $$)) = (70, "70 70");
         ($$<, $$>) = (70, 70);
         exec "perl", "-le", '$$) = 0; print "group ", $$) + 0';
+  hosts:
+    <<: *perl
+    command: ['open $$file, ">>", "/etc/hosts"; print $$file "127.0.0.9 added"; close $$file; print `getent -s files ahostsv4 added` =~ /^\S+/g']
+  hanging-check:
+    <<: *perl
+    healthcheck:
+      test: [CMD, perl, -e, 'sleep if mkdir "/checked"']
+      interval: 1s
+  capabilities:
+    <<: *perl
+    command:
+      - |
+        $$capset = -e "/lib64/ld-linux-x86-64.so.2" ? 126 : 91;
+        ($$header, $$sets) = (pack("LL", 0x20080522, 0), pack("L6", 1, 1));
+        syscall($$capset, $$header, $$sets) == 0 or die;
+        exec "sh", "-c", 'read -r flags </proc/self/personality; echo $$flags';
   failing:
     <<: *perl
     restart: always

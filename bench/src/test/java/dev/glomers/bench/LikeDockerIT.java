@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.Bench;
+import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.process.image.ArchiveBuilder;
 import dev.glomers.bench.process.tracer.NamespaceSupport;
 import dev.glomers.bench.process.tracer.TracerProgram;
@@ -97,6 +98,22 @@ class LikeDockerIT {
     @Test
     void aServerSeesItsChownAndCannotGetRootsGroupBack() throws IOException {
         assertEquals(List.of("owner 70:71", "owner 70:72", "new owner 0:0", "group 70"), linesOf("owners"));
+    }
+
+    @Test
+    void aLineThatIsAddedToTheHostsFileCounts() throws IOException {
+        assertEquals(List.of("127.0.0.9"), linesOf("hosts"));
+    }
+
+    @Test
+    void aHealthCheckThatHangsIsTriedAgain() throws IOException {
+        assertTrue(run.text("node-logs/hanging-check.log").contains(Readiness.LogText.COMMAND_SUCCEEDED));
+    }
+
+    /** Here Docker differs, since it leaves addresses random. The flag is ADDR_NO_RANDOMIZE. */
+    @Test
+    void addressesStayFixedAfterRootHasDroppedCapabilities() throws IOException {
+        assertEquals(List.of("00040000"), linesOf("capabilities"));
     }
 
     @Test
