@@ -23,6 +23,7 @@ public final class Mistakes {
     private final Map<String, Counted> counted = new TreeMap<>();
 
     private boolean sawValidResponse;
+    private Optional<Advice> certain = Optional.empty();
 
     /** The first error of each request to a database, by the request's name. */
     private final Map<String, String> errors = new LinkedHashMap<>();
@@ -55,6 +56,11 @@ public final class Mistakes {
         errors.putIfAbsent(request, error);
     }
 
+    /** Records an {@link #error} that no fault can explain. The user sees the first one. */
+    public void recordCertain(Advice advice) {
+        certain = certain.or(() -> Optional.of(advice));
+    }
+
     public void recordWorking(String request) {
         working.add(request);
     }
@@ -82,6 +88,9 @@ public final class Mistakes {
     }
 
     public Optional<Advice> error() {
+        if (certain.isPresent()) {
+            return certain;
+        }
         Map<String, String> all = new LinkedHashMap<>(errors);
         // Faults can explain a refused connection, unless the server never accepted one.
         unreached.forEach((request, server) -> {

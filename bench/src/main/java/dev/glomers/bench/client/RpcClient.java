@@ -89,6 +89,11 @@ public final class RpcClient {
                                 : rpc.outcome(node, sent, body.get())));
     }
 
+    /** Keeps the node from being muted if it responds after a timeout. */
+    public void allowLateReplies(String node) {
+        network.allowLateReplies(node);
+    }
+
     private void receive(Packet packet) {
         Message message = packet.message();
         if (call != null

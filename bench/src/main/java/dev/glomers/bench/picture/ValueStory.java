@@ -41,7 +41,7 @@ final class ValueStory {
     private final Scene scene;
     private final MissingValue missing;
     private final List<Message> messages;
-    /** Present if a client program reported the ops. It runs on a node, but that node holds no value. */
+    /** Present if a program of the user carried out the ops. It runs on a node, but that node holds no value. */
     private final Optional<String> serverOfProgram;
 
     private final String origin;
@@ -79,8 +79,9 @@ final class ValueStory {
     ValueStory(Scene scene, MessageJournal journal, List<LogLine> lines, MissingValue missing) {
         this.scene = scene;
         this.missing = missing;
-        this.serverOfProgram =
-                ProgramOps.isReported(missing.added()) ? Optional.of(server(scene, journal)) : Optional.empty();
+        boolean isOfProgram =
+                ProgramOps.isReported(missing.added()) || missing.added().isMarked(ProgramOps.CALLED_IN);
+        this.serverOfProgram = isOfProgram ? Optional.of(server(scene, journal)) : Optional.empty();
         this.origin = node(missing.added());
         this.faults = scene.faultIntervals();
         this.outages = Outage.of(scene);
@@ -154,6 +155,7 @@ final class ValueStory {
         List<String> programs = scene.clients().nodes();
         List<String> servers = journal.messages().stream()
                 .map(Message::packet)
+                .filter(packet -> !packet.involvesClient())
                 .filter(packet -> programs.contains(packet.dest()) && !programs.contains(packet.src()))
                 .map(Packet::src)
                 .distinct()

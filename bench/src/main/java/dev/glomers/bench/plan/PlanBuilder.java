@@ -2,7 +2,6 @@ package dev.glomers.bench.plan;
 
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.workload.NamedWorkload;
-import dev.glomers.bench.workload.Servers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +107,7 @@ public final class PlanBuilder {
      */
     public TestPlan build() {
         List<Role> all = new ArrayList<>(roles);
-        for (String mock : workload.servers().map(Servers::mocks).orElse(List.of())) {
+        for (String mock : workload.mocks()) {
             if (!all.contains(Role.mock(mock))) {
                 all.add(Role.mock(mock));
             }

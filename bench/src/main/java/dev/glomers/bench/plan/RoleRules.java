@@ -1,10 +1,11 @@
 package dev.glomers.bench.plan;
 
 import dev.glomers.bench.process.program.NodeVariables;
+import dev.glomers.bench.workload.Functions;
 import dev.glomers.bench.workload.NamedWorkload;
-import dev.glomers.bench.workload.Servers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -18,7 +19,7 @@ final class RoleRules {
         if (roles.stream().noneMatch(Role::servesClients)) {
             throw new IllegalArgumentException("No role serves clients. Create at least one with Role.serving.");
         }
-        List<String> mocks = workload.servers().map(Servers::mocks).orElse(List.of());
+        List<String> mocks = workload.mocks();
         Set<String> names = new TreeSet<>();
         int nodeCount = 0;
         for (Role role : roles) {
@@ -41,6 +42,13 @@ final class RoleRules {
                     && workload.clientProgram().isEmpty()) {
                 throw new IllegalArgumentException("The role " + role.name() + " gets Maelstrom's messages from the"
                         + " clients, so its readiness must be MaelstromInit. For a server, use an HTTP workload.");
+            }
+            Optional<String> client = workload.functions().flatMap(Functions::client);
+            if (role.servesClients() && client.isPresent() && !client.get().equals(role.name())) {
+                throw new IllegalArgumentException(
+                        "The workload names the service " + client.get() + " as its client, but its calls would go to "
+                                + role.name()
+                                + ". Define that service, or remove the key client if the functions run on the nodes under test.");
             }
             nodeCount += role.isMock() ? 0 : role.count();
         }

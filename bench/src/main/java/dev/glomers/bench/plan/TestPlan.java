@@ -195,9 +195,9 @@ public record TestPlan(
         Map<String, List<String>> byRole = new TreeMap<>();
         nodeRoles().forEach(role -> byRole.put(role.name(), nodesOf(role)));
         FaultScopes scopes = faults.scopes();
-        if (workload.clientProgram().isPresent()) {
+        if (workload.clientService().isPresent()) {
             scopes = scopes.withDefaultRoles(nodeRoles().stream()
-                    .filter(role -> !isClientProgram(role))
+                    .filter(role -> !role.servesClients())
                     .map(Role::name)
                     .toList());
         }

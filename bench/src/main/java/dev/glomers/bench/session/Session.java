@@ -226,7 +226,7 @@ public final class Session {
     private Verdict check(History history) {
         if (lastChecked == null || lastChecked.history != history) {
             // A client that is a program chooses the node of each op itself.
-            boolean isOfProgram = plan.workload().clientProgram().isPresent();
+            boolean isOfProgram = plan.workload().clientService().isPresent();
             lastChecked =
                     new Checked(history, checker().check(isOfProgram ? history : history.withClients(plan.clients())));
         }

@@ -14,6 +14,7 @@ import java.util.function.Function;
  * @param selfTest returns warnings about the bugs that the workload cannot detect with the given options
  * @param servers what an HTTP workload says about the system under test; empty if the workload sends messages
  * @param clientProgram present if the workload sends nothing itself, because the user's program is the client
+ * @param functions present if the requests call functions of the user
  */
 public record NamedWorkload(
         String name,
@@ -22,7 +23,20 @@ public record NamedWorkload(
         Function<WorkloadOptions, Workload> source,
         Function<WorkloadOptions, List<Advice>> selfTest,
         Optional<Servers> servers,
-        Optional<ClientProgram> clientProgram) {
+        Optional<ClientProgram> clientProgram,
+        Optional<Functions> functions) {
+    /** A workload that calls no functions. */
+    public NamedWorkload(
+            String name,
+            String flag,
+            Optional<String> definition,
+            Function<WorkloadOptions, Workload> source,
+            Function<WorkloadOptions, List<Advice>> selfTest,
+            Optional<Servers> servers,
+            Optional<ClientProgram> clientProgram) {
+        this(name, flag, definition, source, selfTest, servers, clientProgram, Optional.empty());
+    }
+
     /** A workload whose requests Glomers sends. */
     public NamedWorkload(
             String name,
@@ -41,7 +55,19 @@ public record NamedWorkload(
     }
 
     public NamedWorkload withFlag(String other) {
-        return new NamedWorkload(name, other, definition, source, selfTest, servers, clientProgram);
+        return new NamedWorkload(name, other, definition, source, selfTest, servers, clientProgram, functions);
+    }
+
+    /** The service that runs the user's client program or functions, and so is no part of the system under test. */
+    public Optional<String> clientService() {
+        return clientProgram.map(ClientProgram::service).or(() -> functions.flatMap(Functions::client));
+    }
+
+    /** The host names of the servers that the workload mocks. */
+    public List<String> mocks() {
+        return servers.map(Servers::mocks)
+                .or(() -> functions.map(Functions::mocks))
+                .orElse(List.of());
     }
 
     public boolean isOfMaelstrom() {

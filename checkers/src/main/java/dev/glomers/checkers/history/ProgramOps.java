@@ -22,6 +22,9 @@ public final class ProgramOps {
     /** Each op that a program has decided, which is any but {@link #RUN}, names the program's node in this entry. */
     public static final Keyword NODE = Keyword.of("reported-by");
 
+    /** A successful op names in this entry the node that ran its function, if that node is no part of the system. */
+    public static final Keyword CALLED_IN = Keyword.of("called-in");
+
     /** After a failure, this entry of {@link #EXIT} has the program's last lines. */
     public static final Keyword OUTPUT = Keyword.of("output");
 

@@ -72,7 +72,8 @@ final class Overview {
                     InstallCommand.UninstallCommand.class,
                     ImageCommand.class,
                     CompletionCommand.class,
-                    SchemaCommand.class));
+                    SchemaCommand.class,
+                    LibraryCommand.class));
 
     /** Former names of commands, and what they are now. */
     private static final Map<String, List<String>> FORMER = Map.of(

@@ -43,6 +43,13 @@ final class KeyExamplesIT {
               check: set
             """;
 
+    private static final String CALLS = """
+            services: {shopper: {command: [sh]}}
+            workload:
+              requests: {add: {value: $unique, call: [add, $value]}, read: {read-only: true, call: read}}
+              check: set
+            """;
+
     private static final String DATABASES = """
         workload:
           databases: {db: {}}
@@ -96,6 +103,8 @@ final class KeyExamplesIT {
                     new Site(
                             "{services: {test: {command: [sh]}}, workload: {client: test, operations: [add, read], check: set}}",
                             "/workload")),
+            Map.entry("call-workload", new Site(CALLS, "/workload")),
+            Map.entry("call-request", new Site(CALLS, "/workload/requests/add")),
             Map.entry("request", new Site(MESSAGES, "/workload/requests/add")),
             Map.entry("setup", new Site(MESSAGES, "/workload/setup")),
             Map.entry("http-workload", new Site(HTTP, "/workload")),

@@ -135,19 +135,27 @@ final class YamlSchemas {
      * the keys of both kinds of workloads.
      */
     private static ObjectNode workloadDefinition() {
-        ObjectNode withoutHttp = SchemaNotation.mapOf(Json.object().set("not", parse("names-a-protocol")));
-        ObjectNode hasHttpRequest = Json.object();
-        hasHttpRequest.putArray("required").add("requests");
-        hasHttpRequest.putObject("properties").putObject("requests").set("not", withoutHttp);
-
         ObjectNode schema = ofType("object");
-        schema.set("if", hasHttpRequest);
+        schema.set("if", havingRequest(parse("names-a-protocol")));
         schema.set("then", parse("http-workload"));
         schema.set("else", parse("workload | http-workload"));
-        return ofType("object")
+        ObjectNode withoutCalls = ofType("object")
                 .set("if", having("client"))
                 .set("then", parse("client-workload"))
                 .set("else", schema);
+        return ofType("object")
+                .set("if", havingRequest(having("call")))
+                .set("then", parse("call-workload"))
+                .set("else", withoutCalls);
+    }
+
+    private static ObjectNode havingRequest(ObjectNode request) {
+        ObjectNode workload = Json.object();
+        workload.putArray("required").add("requests");
+        workload.putObject("properties")
+                .putObject("requests")
+                .set("not", SchemaNotation.mapOf(Json.object().set("not", request)));
+        return workload;
     }
 
     /** A request to a database if it names one, and otherwise this kind of HTTP request. */

@@ -70,13 +70,11 @@ record ServiceReader(Path directory, Optional<NamedWorkload> workload) {
                 after));
     }
 
-    /** If the workload is a program, its clients run on the service that has the program, and on no other. */
+    /** If the workload names its client, that service gets the ops, and no other. */
     private boolean servesClients(String name, Yaml.Mapping service, boolean isOnlyService) {
         boolean isMarked =
                 service.get("serves-clients").flatMap(ServiceReader::bool).orElse(isOnlyService);
-        return workload.flatMap(NamedWorkload::clientProgram)
-                .map(program -> program.service().equals(name))
-                .orElse(isMarked);
+        return workload.flatMap(NamedWorkload::clientService).map(name::equals).orElse(isMarked);
     }
 
     private static Optional<List<String>> after(Yaml.Mapping service) {

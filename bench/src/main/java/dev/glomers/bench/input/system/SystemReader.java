@@ -6,7 +6,6 @@ import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.sim.service.Services;
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.bench.support.yaml.Yaml;
-import dev.glomers.bench.workload.ClientProgram;
 import dev.glomers.bench.workload.NamedWorkload;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,9 +45,9 @@ public record SystemReader(Path directory) {
         written.forEach((name, map) -> new ServiceReader(directory, workload)
                 .read(name, map, written.size() == 1)
                 .ifPresent(service -> all.put(name, service)));
-        Optional<ClientProgram> client = workload.flatMap(NamedWorkload::clientProgram);
+        Optional<String> client = workload.flatMap(NamedWorkload::clientService);
         if (client.isPresent()) {
-            checkClient(client.get().service(), services, all, written);
+            checkClient(client.get(), services, all, written);
         } else if (all.values().stream().noneMatch(Role::servesClients)) {
             services.place()
                     .refuseAsConsequence(

@@ -1,6 +1,7 @@
 package dev.glomers.bench.input.workload;
 
 import dev.glomers.bench.client.ClientProtocol;
+import dev.glomers.bench.client.function.FunctionProtocol;
 import dev.glomers.bench.client.http.HttpProtocol;
 import dev.glomers.bench.client.message.MessageProtocol;
 import dev.glomers.bench.client.redis.RedisProtocol;
@@ -13,6 +14,9 @@ import java.util.Optional;
 public final class ClientProtocols {
     /** The protocol of a workload in which no request selects another one. */
     static final ClientProtocol<?> MESSAGES = new MessageProtocol();
+
+    /** A workload cannot mix this protocol with others. */
+    static final ClientProtocol<?> FUNCTIONS = new FunctionProtocol();
 
     /** The protocols of servers. A workload can mix them. */
     public static final List<ClientProtocol<?>> OF_SERVERS =

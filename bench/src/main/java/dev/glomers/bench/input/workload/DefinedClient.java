@@ -12,11 +12,13 @@ import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.client.template.UnresolvedVariables;
 import dev.glomers.bench.client.template.UnresolvedVariables.Filled;
 import dev.glomers.bench.support.EdnJson;
+import dev.glomers.bench.workload.Functions;
 import dev.glomers.checkers.OnceChecker;
 import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.ClientAssignment;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.history.ProgramOps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -149,6 +151,9 @@ final class DefinedClient implements WorkloadClient {
             }
 
             results.put(request.name(), result);
+            if (definition.functions().flatMap(Functions::client).isPresent()) {
+                exchange.annotate(ProgramOps.CALLED_IN, exchange.node());
+            }
             if (definition.checks().recordsSentValue(request)) {
                 exchange.ok(op.value());
             } else {

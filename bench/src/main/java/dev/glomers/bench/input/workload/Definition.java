@@ -9,6 +9,7 @@ import dev.glomers.bench.client.http.mock.Mocks;
 import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.client.template.UnresolvedVariables;
 import dev.glomers.bench.support.Seed;
+import dev.glomers.bench.workload.Functions;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.Servers;
 import dev.glomers.bench.workload.Tolerance;
@@ -34,6 +35,7 @@ import java.util.function.Predicate;
  * @param requests by name, in the order of the file
  * @param protocols how the requests are sent, by the keys of their protocols
  * @param servers empty if the workload sends messages
+ * @param functions present if the requests call functions
  */
 record Definition(
         Optional<Integer> keys,
@@ -43,6 +45,7 @@ record Definition(
         WorkloadChecks checks,
         Map<String, ProtocolRequests<?>> protocols,
         Optional<Servers> servers,
+        Optional<Functions> functions,
         List<Mock> mocks,
         Tolerance tolerance)
         implements WorkloadDefinition {
@@ -54,7 +57,14 @@ record Definition(
     @Override
     public NamedWorkload named(String name, String flag, String text) {
         return new NamedWorkload(
-                name, flag, Optional.of(text), this::workload, options -> SelfTest.warnings(this, options), servers);
+                name,
+                flag,
+                Optional.of(text),
+                this::workload,
+                options -> SelfTest.warnings(this, options),
+                servers,
+                Optional.empty(),
+                functions);
     }
 
     Workload workload(WorkloadOptions options) {
@@ -111,7 +121,7 @@ record Definition(
     Definition withFinalRequest(String name) {
         Map<String, Request> changed = new LinkedHashMap<>(requests);
         changed.computeIfPresent(name, (same, request) -> request.alsoAtEnd());
-        return new Definition(keys, setUp, login, changed, checks, protocols, servers, mocks, tolerance);
+        return new Definition(keys, setUp, login, changed, checks, protocols, servers, functions, mocks, tolerance);
     }
 
     /** Whether a check expects a single value from this request, and not a list. */

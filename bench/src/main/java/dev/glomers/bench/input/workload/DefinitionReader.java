@@ -4,6 +4,7 @@ import dev.glomers.bench.client.RequestSource;
 import dev.glomers.bench.client.WorkloadKeys;
 import dev.glomers.bench.client.WorkloadValues;
 import dev.glomers.bench.client.database.Database;
+import dev.glomers.bench.client.function.FunctionProtocol;
 import dev.glomers.bench.client.http.HttpProtocol;
 import dev.glomers.bench.client.http.mock.Mock;
 import dev.glomers.bench.client.http.mock.MockReader;
@@ -11,6 +12,7 @@ import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.bench.support.yaml.KeyTable;
 import dev.glomers.bench.support.yaml.Yaml;
+import dev.glomers.bench.workload.Functions;
 import dev.glomers.bench.workload.Servers;
 import dev.glomers.bench.workload.Tolerance;
 import dev.glomers.bench.workload.Tolerance.OnServerError;
@@ -52,10 +54,13 @@ record DefinitionReader(Path directory) {
         Optional<Yaml.Mapping> written = workload.required(
                         "requests", REQUESTS, "write requests: and below it the first one")
                 .flatMap(value -> value.asMap(REQUESTS));
-        boolean hasServers = written.isPresent() && hasRequestForServer(written.get());
-        workload.allowOnly(
-                WorkloadKeys.table(hasServers ? "http-workload" : "workload").names());
-        RequestReader reader = new RequestReader(workload, hasServers);
+        boolean hasFunctions = callsFunctions(workload);
+        boolean hasServers = !hasFunctions && written.isPresent() && hasRequestForServer(written.get());
+        String table = hasFunctions ? "call-workload" : hasServers ? "http-workload" : "workload";
+        workload.allowOnly(WorkloadKeys.table(table).names());
+        RequestReader reader = new RequestReader(
+                workload,
+                hasFunctions ? ClientProtocols.FUNCTIONS : hasServers ? new HttpProtocol() : ClientProtocols.MESSAGES);
 
         PreparationReader preparations = new PreparationReader(workload, reader);
         Preparation setUp = preparations.readSetUp();
@@ -72,10 +77,14 @@ record DefinitionReader(Path directory) {
             requests.putAll(readRequests(workload, written.get(), reader, preparations.captured()));
             checkOrder(written.get(), requests);
         }
-        List<Mock> mocks = hasServers ? MockReader.read(workload) : List.of();
+        List<Mock> mocks = hasServers || hasFunctions ? MockReader.read(workload) : List.of();
         mocks.forEach(mock -> requests.put(mock.name(), Request.ofMockEffects(mock)));
         Optional<Servers> servers =
                 hasServers ? Optional.of(readServers(workload, mocks, reader.databases())) : Optional.empty();
+        Optional<Functions> functions = hasFunctions
+                ? Optional.of(
+                        new Functions(workload.text(ProgramDefinition.CLIENT, "the name of a service"), hosts(mocks)))
+                : Optional.empty();
 
         Tolerance tolerance = readTolerance(workload, mocks);
 
@@ -90,7 +99,7 @@ record DefinitionReader(Path directory) {
             return Optional.empty();
         }
         return Optional.of(new Definition(
-                keys, setUp, login, requests, checks.get(), reader.protocols(), servers, mocks, tolerance));
+                keys, setUp, login, requests, checks.get(), reader.protocols(), servers, functions, mocks, tolerance));
     }
 
     private static Tolerance readTolerance(Yaml.Mapping workload, List<Mock> mocks) {
@@ -123,8 +132,18 @@ record DefinitionReader(Path directory) {
                 HttpProtocol.port(workload),
                 request.flatMap(HttpProtocol::request).map(Matcher::group),
                 keys.valueIn(ready, "within").asDuration().orElse(Duration.ZERO),
-                mocks.stream().map(Mock::server).distinct().toList(),
+                hosts(mocks),
                 databases);
+    }
+
+    private static List<String> hosts(List<Mock> mocks) {
+        return mocks.stream().map(Mock::server).distinct().toList();
+    }
+
+    static boolean callsFunctions(Yaml.Mapping workload) {
+        return workload.get("requests").orElse(null) instanceof Yaml.Mapping requests
+                && requests.entries().values().stream()
+                        .anyMatch(entry -> entry.value() instanceof Yaml.Mapping map && map.has(FunctionProtocol.KEY));
     }
 
     /** The self-test fills in each variable thousands of times. */

@@ -41,11 +41,12 @@ final class RequestReader {
 
     private final List<Servers.DatabaseName> databases = new ArrayList<>();
 
-    /** @param hasServers whether some request is in the protocol of a server, so that none can be a message */
-    RequestReader(Yaml.Mapping workload, boolean hasServers) {
+    RequestReader(Yaml.Mapping workload, ClientProtocol<?> usualProtocol) {
         this.workload = workload;
-        this.usualProtocol = hasServers ? new HttpProtocol() : ClientProtocols.MESSAGES;
-        this.usualTimeout = hasServers ? timeout(workload).orElse(Workload.DEFAULT_TIMEOUT) : Workload.DEFAULT_TIMEOUT;
+        this.usualProtocol = usualProtocol;
+        this.usualTimeout = usualProtocol.keys().has(TIMEOUT)
+                ? timeout(workload).orElse(Workload.DEFAULT_TIMEOUT)
+                : Workload.DEFAULT_TIMEOUT;
     }
 
     /** The requests that have been read, by the keys of their protocols. */
@@ -64,9 +65,9 @@ final class RequestReader {
     }
 
     ClientProtocol<?> protocolOf(Yaml.Mapping request) {
-        return usualProtocol == ClientProtocols.MESSAGES
-                ? usualProtocol
-                : ClientProtocols.selectedBy(request).orElse(usualProtocol);
+        return usualProtocol instanceof HttpProtocol
+                ? ClientProtocols.selectedBy(request).orElse(usualProtocol)
+                : usualProtocol;
     }
 
     /**

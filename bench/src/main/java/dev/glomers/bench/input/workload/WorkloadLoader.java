@@ -176,7 +176,7 @@ public final class WorkloadLoader {
 
     private static Optional<WorkloadDefinition> read(Yaml workload, Path directory) {
         return workload.asMap("a map of requests, check and so on")
-                .flatMap(map -> map.has(ProgramDefinition.CLIENT)
+                .flatMap(map -> map.has(ProgramDefinition.CLIENT) && !DefinitionReader.callsFunctions(map)
                         ? ProgramDefinition.read(map, directory)
                         : new DefinitionReader(directory).read(map));
     }

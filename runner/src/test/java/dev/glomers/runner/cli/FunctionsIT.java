@@ -1,0 +1,220 @@
+package dev.glomers.runner.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.glomers.bench.process.program.SearchPath;
+import dev.glomers.bench.process.tracer.NamespaceSupport;
+import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.HistoryFile;
+import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.history.OpType;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The same operations in each language, on the file that {@code glomers library} prints. They call a mock. */
+class FunctionsIT {
+    private static final Path SOURCES = Path.of("src/test/resources/functions");
+
+    private static final String SYSTEM = """
+            question: Is each order charged once?
+            services:
+              db: {command: [sleep, 1000]}
+              shopper: {command: [%s], env: {CHARGES: 1}}
+            workload:
+              client: shopper
+              timeout: 500 ms
+              mocks: {payments: {charge: {http: POST /charges, value: $body.order}}}
+              requests:
+                buy: {value: $unique, call: [buy, $value]}
+                echo: {read-only: true, call: [echo, {text: "\\"é\\n", more: [-1, 1.5, true, null, {}]}]}
+              check: {once: {request: buy, effects: charge}}
+            options: {time-limit: 2, rate: 40, concurrency: 4, nemesis: kill, nemesis-interval: 0.2}
+            """;
+
+    @TempDir
+    Path directory;
+
+    @BeforeEach
+    void needsVirtualTime() {
+        assumeTrue(TracerProgram.ourProblem().isEmpty(), "no virtual time");
+        assumeTrue(NamespaceSupport.ofThisMachine().problem().isEmpty(), "no namespaces");
+    }
+
+    @Test
+    void functionsInPythonAreOperations() throws IOException {
+        writePython();
+        assertOutcomes("operations.py");
+    }
+
+    @Test
+    void functionsInJavaScriptAreOperations() throws IOException {
+        assumeTrue(SearchPath.ours().find("node").isPresent(), "node is not installed");
+        write("javascript", "glomers.cjs", "operations.mjs", "node, operations.mjs");
+        assertOutcomes("operations.mjs");
+    }
+
+    @Test
+    @Tag("long")
+    void methodsInJavaAreOperations() throws IOException {
+        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+        write("java", "Glomers.java", "Operations.java", java + ", -XX:TieredStopAtLevel=1, -cp, ., Operations");
+        String here = directory.toString();
+        assertEquals(
+                0,
+                ToolProvider.getSystemJavaCompiler()
+                        .run(
+                                null,
+                                null,
+                                null,
+                                "-Xlint",
+                                "-Werror",
+                                "-d",
+                                here,
+                                here + "/Glomers.java",
+                                here + "/Operations.java"));
+        assertOutcomes("Operations.java");
+    }
+
+    @Test
+    @Tag("long")
+    void aDoubleChargeShrinksToOneCall() throws IOException {
+        writePython();
+        edit("CHARGES: 1", "CHARGES: 2");
+        Printed run = test();
+        assertEquals(1, run.exitCode(), run::toString);
+
+        Printed shrunk = Printed.by(
+                "shrink",
+                store().toString(),
+                "--scenario-out",
+                directory + "/shrunk.txt",
+                "--results",
+                directory + "/results");
+
+        assertTrue(shrunk.out().contains("trials: 1 op, 0 lines of faults"), shrunk::toString);
+    }
+
+    @Test
+    @Tag("long")
+    void aLostValueIsNotBlamedOnTheServiceWithTheFunctions() throws IOException {
+        writePython();
+        Files.writeString(directory.resolve("operations.py"), """
+                import glomers, socket
+                def add(number): socket.create_connection(("db", 8000)).close()
+                def read(): return []
+                glomers.serve(add, read)
+                """);
+        Files.writeString(directory.resolve("system.yaml"), """
+                question: Does the server keep the numbers?
+                services:
+                  db: {command: [python3, -m, http.server, 8000], ready: 8000}
+                  shopper: {command: [python3, -B, operations.py]}
+                workload:
+                  client: shopper
+                  requests: {add: {value: $unique, call: [add, $value]}, read: {read-only: true, at-end: only, call: read}}
+                  check: set
+                options: {time-limit: 1}
+                """);
+
+        Printed run = test();
+
+        assertTrue(run.out().contains("db acknowledged it"), run::toString);
+        assertFalse(run.out().contains("shopper"), run::toString);
+    }
+
+    @Test
+    @Tag("long")
+    void aMisspelledFunctionEndsTheTestWithTheNamesThatExist() throws IOException {
+        writePython();
+        edit("call: [echo", "call: [ecko");
+
+        Printed run = test();
+
+        assertTrue(run.out().contains("shopper has no function ecko: it serves calls of buy, echo"), run::toString);
+    }
+
+    private void writePython() throws IOException {
+        assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not installed");
+        write("python", "glomers.py", "operations.py", "python3, -B, operations.py");
+    }
+
+    private void write(String language, String library, String source, String command) throws IOException {
+        Files.writeString(
+                directory.resolve(library), Printed.by("library", language).out());
+        Files.copy(SOURCES.resolve(source), directory.resolve(source));
+        Files.writeString(directory.resolve("system.yaml"), SYSTEM.formatted(command));
+    }
+
+    private Printed test() {
+        return Printed.by("test", directory + "/system.yaml", "--seed", "1", "--results", directory + "/results");
+    }
+
+    private Path store() {
+        return directory.resolve("results/tests/store/latest");
+    }
+
+    private void edit(String before, String after) throws IOException {
+        Path system = directory.resolve("system.yaml");
+        Files.writeString(system, Files.readString(system).replace(before, after));
+    }
+
+    private void assertOutcomes(String source) throws IOException {
+        Printed run = test();
+
+        assertEquals(0, run.exitCode(), run::toString);
+        assertFalse((run.out() + run.err()).contains("logged an error"), run::toString);
+        History history = HistoryFile.read(store().resolve("history.edn"));
+        String faults = Edn.write(history.nemesisOps().stream().map(Op::value).toList());
+        assertTrue(faults.contains("\"db\" :killed"), faults);
+        assertFalse(faults.contains("\"shopper\" :killed"), faults);
+        String log = Files.readString(store().resolve("node-logs/shopper.log"));
+        assertTrue(log.contains("buying") && log.contains("closed") && log.contains("no receipt"), log);
+
+        List<String> lines = Files.readAllLines(directory.resolve(source));
+        Map<Integer, Long> callsByProcess = new TreeMap<>();
+        Set<String> seen = new TreeSet<>();
+        for (Op op :
+                history.clientOps().filter(op -> op.type() != OpType.INVOKE).toList()) {
+            // A process ends with its first indeterminate op, and so must the state of its client.
+            long calls = callsByProcess.merge(op.process(), 1L, Long::sum);
+            if (op.f().equals("echo")) {
+                assertEquals(calls, Edn.at(op.value(), 0), op::toString);
+                seen.add(Edn.write(Edn.at(op.value(), 1)));
+            } else if (op.f().equals("buy")) {
+                long order = (Long) Objects.requireNonNull(op.value());
+                String outcome = op.type() + " " + Edn.write(Edn.at(op.extra(), "error"));
+                seen.add(order % 5 + " " + outcome.replaceAll(": \\w+:", ":"));
+            }
+        }
+        assertEquals(
+                List.of(
+                        "0 OK nil",
+                        "1 FAIL [:abort \"" + source + ":" + lineOf("sold out", lines) + ": sold out\"]",
+                        "2 INFO [:crash \"" + source + ":" + lineOf("no receipt", lines) + ": no receipt\"]",
+                        "3 INFO :net-timeout",
+                        "4 OK nil",
+                        "{\"text\" \"\\\"é\\n\", \"more\" [-1 1.5M true nil {}]}"),
+                List.copyOf(seen));
+    }
+
+    private static int lineOf(String text, List<String> lines) {
+        return (int) lines.stream().takeWhile(line -> !line.contains(text)).count() + 1;
+    }
+}
