@@ -92,6 +92,8 @@ final class ScriptsIT {
                         "--ignore-missing-imports",
                         "--scripts-are-modules",
                         "--cache-dir=/dev/null"),
-                sources().stream().filter(file -> file.endsWith(".py")).toList());
+                sources().stream()
+                        .filter(file -> file.endsWith(".py") && !Files.isSymbolicLink(ROOT.resolve(file)))
+                        .toList());
     }
 }

@@ -75,6 +75,7 @@ final class DebuggerGuidesIT {
                 save.applyIn(shell.directory());
             }
         }
+        shell.run("glomers library python > glomers.py");
         follow("guides/debug-redis.md", shell);
     }
 }

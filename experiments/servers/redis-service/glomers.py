@@ -1,0 +1,1 @@
+../../../runner/src/main/resources/dev/glomers/runner/cli/library/glomers.py
