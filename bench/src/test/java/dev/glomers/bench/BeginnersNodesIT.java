@@ -64,6 +64,6 @@ class BeginnersNodesIT {
         BenchRun strict = BenchRun.of(directory, test + " --strict -- shows-values-twice");
         assertEquals(Bench.INVALID, strict.exitCode(), strict::toString);
         String first = strict.told().findFirst().orElse("");
-        assertTrue(first.matches("Wrong: \\d+ is more than once in what process 0 read at .*"), strict::toString);
+        assertTrue(first.matches("\\d+ values were shown more than once by one read: .*"), strict::toString);
     }
 }
