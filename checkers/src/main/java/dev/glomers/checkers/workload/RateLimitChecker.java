@@ -97,8 +97,8 @@ public record RateLimitChecker(long limit, Duration window, boolean isSliding) i
         long windows = windows(period.nanos());
         String allowance = isSliding
                 ? ""
-                : " That period can touch %d windows, which allow %d.".formatted(windows, windows * limit);
-        return "The %s requests that were accepted from %s to %s add up to %d, but the limit is %d in %s.%s"
+                : " That period can touch %s windows, which allow %s.".formatted(windows, windows * limit);
+        return "The %s requests that were accepted from %s to %s add up to %s, but the limit is %s in %s.%s"
                 .formatted(
                         OpText.request(period.last),
                         OpText.time(period.first),
