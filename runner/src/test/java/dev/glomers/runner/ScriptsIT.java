@@ -93,7 +93,8 @@ final class ScriptsIT {
                         "--scripts-are-modules",
                         "--cache-dir=/dev/null"),
                 sources().stream()
-                        .filter(file -> file.endsWith(".py") && !Files.isSymbolicLink(ROOT.resolve(file)))
+                        // mypy refuses two modules of one name, and the examples have copies of the library.
+                        .filter(file -> file.endsWith(".py") && !file.matches("experiments/.*/glomers.py"))
                         .toList());
     }
 }

@@ -150,6 +150,13 @@ class FunctionsIT {
         assertTrue(run.out().contains("shopper has no function ecko: it serves calls of buy, echo"), run::toString);
     }
 
+    @Test
+    void theExampleHasTheCurrentLibrary() throws IOException {
+        assertEquals(
+                Printed.by("library", "python").out(),
+                Files.readString(Path.of("../experiments/servers/redis-service/glomers.py")));
+    }
+
     private void writePython() throws IOException {
         assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not installed");
         write("python", "glomers.py", "operations.py", "python3, -B, operations.py");
