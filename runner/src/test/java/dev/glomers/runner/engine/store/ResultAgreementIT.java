@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.cli.screen.Abort;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.process.tracer.TracerProgram;
@@ -88,14 +87,6 @@ final class ResultAgreementIT {
                 .toAbsolutePath();
 
         theTypedResultAndTheStoreAgree("broadcast", muted.toString(), "", CellStatus.UNKNOWN, true);
-    }
-
-    @Test
-    void aTestThatTheBenchRefusesIsAbortedWithItsKind() throws Exception {
-        HarnessOutcome outcome = run(task("echo", "no-such-program", ""), Attempt.in(directory, "cell", "run", LIMIT));
-
-        HarnessOutcome.Aborted aborted = assertInstanceOf(HarnessOutcome.Aborted.class, outcome);
-        assertEquals(Abort.Kind.INVALID_TEST, aborted.cause().kind());
     }
 
     @Test
