@@ -63,10 +63,11 @@ record FirstWorkload(Path file, Optional<String> source, List<String> resources,
         }
         if (result instanceof Result.NeedsLogin login) {
             say("The service needs a login: " + login.refusal());
-            say("Add this below workload: in " + file + ", and replace the words in capitals:\n");
+            say("Add this below workload: in " + file + ", and replace the words in capitals:");
+            say("");
             login.lines().forEach(line -> say("  " + line));
-            say("\nIf the user must register first, add that request as setup: (see docs/reference/workload.md).");
-            say("Then run this again, which keeps your lines: " + again);
+            login.registration().ifPresent(line -> say("\nIf the user does not exist yet, also add:\n\n  " + line));
+            say("\nThen run this again, which keeps your lines: " + again);
             return ExitCode.BAD_INPUT;
         }
         if (result instanceof Result.Failed failed) {

@@ -26,12 +26,37 @@ final class LoginLines {
         return List.of(header(description, "TOKEN"));
     }
 
+    static Optional<String> registration(Description description) {
+        return description.endpoints().stream()
+                .filter(each -> each.method().equals("POST") && each.parameters().isEmpty() && !each.isForm())
+                .filter(each -> each.pattern().matches("(?i)(?!.*admin).*(regist\\w+|sign-?up|/users)"))
+                .filter(each -> Bodies.fields(each.body()).containsKey("password"))
+                .findFirst()
+                .map(each -> {
+                    Map<String, Object> fields = Bodies.creation(each.body(), Bodies.Style.DISTINCT, (name, shape) -> Optional.empty());
+                    Bodies.fields(each.body()).keySet().forEach(name -> placeholder(name).ifPresent(word -> fields.put(name, word)));
+                    Map<String, Object> request = new LinkedHashMap<>(Map.of("http", each.line(List.of())));
+                    request.put("send", Templates.fill(Bodies.wrapped(each.body(), fields), Map.of("value", "tester")));
+                    return "setup: [" + YamlText.flow(request) + "]";
+                });
+    }
+
+    private static Optional<String> placeholder(String field) {
+        if (field.matches("(?i)e-?mail")) {
+            return Optional.of("EMAIL");
+        }
+        if (field.matches("(?i).*password.*")) {
+            return Optional.of("PASSWORD");
+        }
+        return field.matches("(?i)user_?(name)?|login|identity|identifier") ? Optional.of("USER") : Optional.empty();
+    }
+
     private static List<String> withRequest(Endpoint login, Description description) {
         Map<String, Object> fields = new LinkedHashMap<>();
         Bodies.fields(login.body()).keySet().stream()
-                .filter(name -> name.matches("(?i)user_?(name)?|e-?mail|login|identity|identifier|name"))
+                .filter(name -> placeholder(name).filter(word -> !word.equals("PASSWORD")).isPresent())
                 .findFirst()
-                .ifPresent(name -> fields.put(name, "USER"));
+                .ifPresent(name -> fields.put(name, placeholder(name).orElseThrow()));
         fields.put("password", "PASSWORD");
         Map<String, Object> request = new LinkedHashMap<>(Map.of("http", login.line(List.of())));
         if (login.isForm()) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 record SequentialRun(List<Request> requests) {
     static final int CLIENTS = 3;
 
-    private static final int ROUNDS = 6;
+    private static final int ROUNDS = CLIENTS;
     /** More than the usual sizes of a page, so that a list whose pages the client misses fails here. */
     private static final int LISTED_ITEMS = 105;
 

@@ -45,8 +45,11 @@ public final class WorkloadGeneration {
         /** @param summary a sentence */
         record Generated(String experiment, String summary) implements Result {}
 
-        /** @param lines the keys that the workload lacks */
-        record NeedsLogin(String refusal, List<String> lines) implements Result {}
+        /**
+         * @param lines the keys that the workload lacks
+         * @param registration a key that creates the user, if the description has such a request
+         */
+        record NeedsLogin(String refusal, List<String> lines, Optional<String> registration) implements Result {}
 
         record NoDescription(String why) implements Result {}
 
@@ -92,7 +95,7 @@ public final class WorkloadGeneration {
             isExpected = true;
             return generate(description.get(), names);
         } catch (NotRunning e) {
-            String why = "The system does not run in the simulator yet:\n"
+            String why = "No request to the simulated system succeeded:\n"
                     + String.valueOf(e.getMessage()).indent(2).stripTrailing();
             return isExpected ? new Result.Failed(why) : new Result.NoDescription(why);
         }
@@ -210,7 +213,7 @@ public final class WorkloadGeneration {
                 .filter(failure -> List.of(302, 401, 403).contains(failure.status))
                 .findFirst();
         if (denied.isPresent() && !experiment.has("login") && !experiment.has("headers")) {
-            return new Result.NeedsLogin(String.valueOf(denied.get().getMessage()), LoginLines.of(description));
+            return new Result.NeedsLogin(String.valueOf(denied.get().getMessage()), LoginLines.of(description), LoginLines.registration(description));
         }
         String reasons = draft.failures().stream().map(Exception::getMessage).collect(Collectors.joining("\n"));
         return new Result.Failed(
