@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The generated part of a workload.
@@ -12,6 +13,9 @@ import java.util.Map;
  */
 record Draft(Setup setup, List<Section> sections, List<Setup.Unusable> failures) {
     private static final int MAX_SECTIONS = 3;
+    /** A longer workload is hard to read, and its requests rarely meet. */
+    private static final int ENOUGH_REQUESTS = 18;
+
     private static final int MAX_FAILURES = 8;
 
     /**
@@ -30,7 +34,7 @@ record Draft(Setup setup, List<Section> sections, List<Setup.Unusable> failures)
             }
         }
         List<Resource> open = new ArrayList<>(named.isEmpty() ? resources.testable() : List.of());
-        while (!open.isEmpty() && draft.sections.size() < MAX_SECTIONS && draft.failures.size() < MAX_FAILURES) {
+        while (!open.isEmpty() && !draft.isFull() && draft.failures.size() < MAX_FAILURES) {
             Resource resource = open.remove(0);
             if (draft.add(resource, decoys)) {
                 List<Resource> references = resources.references(resource);
@@ -40,6 +44,10 @@ record Draft(Setup setup, List<Section> sections, List<Setup.Unusable> failures)
             }
         }
         return draft;
+    }
+
+    private boolean isFull() {
+        return sections.size() >= MAX_SECTIONS || requests().size() >= ENOUGH_REQUESTS;
     }
 
     private boolean add(Resource resource, Setup decoys) {
@@ -61,6 +69,13 @@ record Draft(Setup setup, List<Section> sections, List<Setup.Unusable> failures)
 
     List<Request> requests() {
         return sections.stream().flatMap(section -> section.requests().stream()).toList();
+    }
+
+    /** Whether these requests only read, so that the others behave the same without them. */
+    boolean onlyRead(Set<String> names) {
+        return requests().stream()
+                .filter(request -> names.contains(request.name()))
+                .allMatch(request -> request.keys().containsKey("read-only"));
     }
 
     /** @param reasons why each of these requests must go */

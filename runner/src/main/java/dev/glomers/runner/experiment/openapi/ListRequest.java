@@ -28,8 +28,10 @@ final class ListRequest {
         });
         Optional<String> page = pageParameter(list);
         Shape number = page.map(list.query()::get).orElse(null);
-        if (number != null && number.example().map(String::valueOf).equals(Optional.of("0"))) {
-            query.add(page.get() + "=0");
+        if (number != null) {
+            // Without a number, some services return all items, which the later pages would repeat.
+            boolean startsAtZero = number.example().map(String::valueOf).equals(Optional.of("0"));
+            query.add(page.get() + (startsAtZero ? "=0" : "=1"));
         }
         if (query.isEmpty()) {
             return list;

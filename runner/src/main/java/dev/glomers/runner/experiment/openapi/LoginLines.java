@@ -28,13 +28,17 @@ final class LoginLines {
 
     static Optional<String> registration(Description description) {
         return description.endpoints().stream()
-                .filter(each -> each.method().equals("POST") && each.parameters().isEmpty() && !each.isForm())
+                .filter(each ->
+                        each.method().equals("POST") && each.parameters().isEmpty() && !each.isForm())
                 .filter(each -> each.pattern().matches("(?i)(?!.*admin).*(regist\\w+|sign-?up|/users)"))
                 .filter(each -> Bodies.fields(each.body()).containsKey("password"))
                 .findFirst()
                 .map(each -> {
-                    Map<String, Object> fields = Bodies.creation(each.body(), Bodies.Style.DISTINCT, (name, shape) -> Optional.empty());
-                    Bodies.fields(each.body()).keySet().forEach(name -> placeholder(name).ifPresent(word -> fields.put(name, word)));
+                    Map<String, Object> fields =
+                            Bodies.creation(each.body(), Bodies.Style.DISTINCT, (name, shape) -> Optional.empty());
+                    Bodies.fields(each.body())
+                            .keySet()
+                            .forEach(name -> placeholder(name).ifPresent(word -> fields.put(name, word)));
                     Map<String, Object> request = new LinkedHashMap<>(Map.of("http", each.line(List.of())));
                     request.put("send", Templates.fill(Bodies.wrapped(each.body(), fields), Map.of("value", "tester")));
                     return "setup: [" + YamlText.flow(request) + "]";
@@ -54,7 +58,9 @@ final class LoginLines {
     private static List<String> withRequest(Endpoint login, Description description) {
         Map<String, Object> fields = new LinkedHashMap<>();
         Bodies.fields(login.body()).keySet().stream()
-                .filter(name -> placeholder(name).filter(word -> !word.equals("PASSWORD")).isPresent())
+                .filter(name -> placeholder(name)
+                        .filter(word -> !word.equals("PASSWORD"))
+                        .isPresent())
                 .findFirst()
                 .ifPresent(name -> fields.put(name, placeholder(name).orElseThrow()));
         fields.put("password", "PASSWORD");

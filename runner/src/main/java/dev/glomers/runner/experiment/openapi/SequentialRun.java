@@ -26,7 +26,7 @@ record SequentialRun(List<Request> requests) {
     private static final int LISTED_ITEMS = 105;
 
     /** Enough for a second page of most lists whose paging is known. */
-    private static final int PAGED_ITEMS = 30;
+    private static final int PAGED_ITEMS = 32;
 
     void drive(RunningSimulation simulation) {
         List<SimulatedClient> clients = simulation.clients();
@@ -78,7 +78,8 @@ record SequentialRun(List<Request> requests) {
                     .max(Comparator.comparing(Op::index))
                     .ifPresent(last -> culprits.putIfAbsent(
                             OpText.request(last),
-                            "its check fails even without concurrency. " + anomaly.explanation()));
+                            "its check fails even without concurrency. "
+                                    + anomaly.explanation().replaceFirst("^Check [^:]*: ", "")));
         }
         return culprits;
     }

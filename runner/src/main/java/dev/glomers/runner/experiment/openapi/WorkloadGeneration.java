@@ -174,24 +174,24 @@ public final class WorkloadGeneration {
         for (int run = 0; run < MAX_SEQUENTIAL_RUNS && !draft.requests().isEmpty(); run++) {
             progress.accept("Confirming that the checks hold without concurrency and faults.");
             SequentialRun sequence = new SequentialRun(draft.requests());
-            List<String> keys = new ArrayList<>(common);
-            if (!experiment.has("server-errors")) {
-                keys.add("server-errors: fail");
-            }
-            keys.addAll(draft.lines());
-            String text = experiment.with(draft.setupLines(), keys);
-            Map<String, String> culprits = sequence.culprits(drive(text, sequence::drive));
-            if (culprits.isEmpty()) {
-                return new Result.Generated(text, summary(draft));
-            }
+            Map<String, String> culprits = sequence.culprits(drive(text(draft), sequence::drive));
+            culprits.forEach((name, why) -> progress.accept("Left out: " + name + ", since " + why));
+            boolean isConfirmed = draft.onlyRead(culprits.keySet());
             draft = draft.without(culprits);
+            if (isConfirmed) {
+                return new Result.Generated(text(draft), summary(draft));
+            }
         }
-        return new Result.Failed("The requests fail even one at a time. These were left out:\n"
-                + draft.sections().stream()
-                        .flatMap(section -> section.omissions().stream())
-                        .collect(Collectors.joining("\n"))
-                        .indent(2)
-                        .stripTrailing());
+        return new Result.Failed("The requests fail even one at a time.");
+    }
+
+    private String text(Draft draft) {
+        List<String> keys = new ArrayList<>(common);
+        if (!experiment.has("server-errors")) {
+            keys.add("server-errors: fail");
+        }
+        keys.addAll(draft.lines());
+        return experiment.with(draft.setupLines(), keys);
     }
 
     private static List<Resource> meanings(String name, Resources resources) {
@@ -213,7 +213,10 @@ public final class WorkloadGeneration {
                 .filter(failure -> List.of(302, 401, 403).contains(failure.status))
                 .findFirst();
         if (denied.isPresent() && !experiment.has("login") && !experiment.has("headers")) {
-            return new Result.NeedsLogin(String.valueOf(denied.get().getMessage()), LoginLines.of(description), LoginLines.registration(description));
+            return new Result.NeedsLogin(
+                    String.valueOf(denied.get().getMessage()),
+                    LoginLines.of(description),
+                    LoginLines.registration(description));
         }
         String reasons = draft.failures().stream().map(Exception::getMessage).collect(Collectors.joining("\n"));
         return new Result.Failed(
