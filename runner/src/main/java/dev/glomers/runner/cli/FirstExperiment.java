@@ -39,8 +39,8 @@ record FirstExperiment(Path directory) {
               # A response with a 5xx status fails the test, unless a fault explains it.
               server-errors: fail
             # Without writes, the check has nothing to judge. Remove this line once the workload has some.
-            expectations: {verdict: unknown}
-            options: {rate: 10, time-limit: 5}
+            expectations: {verdict: unknown, ok-count: "> 0"}
+            options: {rate: 10, time-limit: 5, nemesis-interval: 1}
             """.replace("PLACEHOLDER", PLACEHOLDER_REQUEST);
 
     private static final String ABOUT_FAULTS = "# To add faults, remove the # from the next line.";
