@@ -30,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -203,7 +204,7 @@ final class FirstBoot {
                                             .anyMatch(volume -> !(volume instanceof Volume.Own)))) {
                 return Optional.of("a command that runs only once may have used a socket in a shared volume");
             }
-            first.stop();
+            Set<String> unclean = first.stop();
             long endNanos = (first.nowNanos() / SECOND + 1) * SECOND;
             if (!first.files().saveIn(entry.resolve(SNAPSHOT), first.nowNanos())) {
                 return Optional.of("its files are too large, or not all readable");
@@ -218,6 +219,13 @@ final class FirstBoot {
             }
             try (TrialBoot second = new TrialBoot(plan.withSeed(SECOND_SEED), access, entry.resolve(INPUTS))) {
                 second.files().restoreFrom(entry.resolve(SNAPSHOT));
+                // A server that waits for a stale lock, or skips its work, looks healthy in the second boot.
+                for (String id : unclean) {
+                    Optional<Path> lock = second.lockOf(id, endNanos);
+                    if (lock.isPresent()) {
+                        return Optional.of(id + " did not stop cleanly, and may have left the lock " + lock.get());
+                    }
+                }
                 problem = second.run(endNanos, SETTLING);
                 return problem.isPresent()
                         ? problem.map(what -> "in a second boot, " + what)

@@ -25,9 +25,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /** Starts the services of a plan without clients or faults, and notes what they do. Closing it deletes their files. */
 final class TrialBoot implements AutoCloseable {
@@ -168,22 +170,40 @@ final class TrialBoot implements AutoCloseable {
         return FirstBoot.servicesOf(plan);
     }
 
-    /** Stops the nodes as {@code docker compose stop} does, so that they save what they have. */
-    void stop() throws InterruptedException {
+    /**
+     * Stops the nodes as {@code docker compose stop} does, so that they save what they have. Returns the servers that
+     * may not have cleaned up, because they were killed or did not exit with 0.
+     */
+    SortedSet<String> stop() throws InterruptedException {
         isStopping = true;
+        SortedSet<String> unclean = new TreeSet<>();
         List<String> services = services();
         for (int i = services.size() - 1; i >= 0; i--) {
-            TestNode node = cluster.node(services.get(i));
-            if (node.stopGracefully(plan.roleOf(services.get(i)).stop().gracePeriod(), status -> {})) {
+            String id = services.get(i);
+            TestNode node = cluster.node(id);
+            Role role = plan.roleOf(id);
+            Consumer<OptionalInt> note = status -> {
+                if (!status.equals(OptionalInt.of(0)) && !(role.readiness() instanceof Readiness.Exit)) {
+                    unclean.add(id);
+                }
+            };
+            if (node.stopGracefully(role.stop().gracePeriod(), note)) {
                 loop.runUntil(() -> node.running().isEmpty());
             }
         }
         cluster.stop();
         factory.temporary().awaitDyingUsers();
+        return unclean;
     }
 
     SystemFiles files() throws IOException {
         return FirstBoot.filesOf(plan, recorder, factory);
+    }
+
+    /** The name of a lock that this node finds in the restored files of a boot that ended at this time. */
+    Optional<Path> lockOf(String id, long endNanos) throws IOException {
+        String address = new Hosts(plan).addresses().of(id);
+        return files().lockOf(id, address, !factory.sharedTargets(id).isEmpty(), endNanos);
     }
 
     long nowNanos() {

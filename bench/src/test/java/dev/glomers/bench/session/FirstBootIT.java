@@ -168,6 +168,9 @@ class FirstBootIT {
             mkdir:/data/once exit-if-failed pause |                    | in a second boot, db
             mkdir:/data/once exit-if-failed pause | ', restart: always' | in a second boot, db did not keep running
             serve read write:/data/app.log:x pause |                    | db may keep only in memory what setup has sent it
+            write:/data/job.lock:x pause |                    | db did not stop cleanly, and may have left the lock job.lock
+            mkdir:/lock pause |                    | db did not stop cleanly, and may have left the lock lock
+            write:/v/db.pid:1 pause |                    | db did not stop cleanly, and may have left the lock db.pid
             """)
     void aSystemThatARestartWouldChangeBootsInEachTest(String db, String moreKeys, String reason) throws IOException {
         String setup = db.startsWith("serve") ? "sleep:100 call send:row" : "sleep:1";
@@ -184,6 +187,16 @@ class FirstBootIT {
         assertTrue(
                 run.text("jepsen.log").contains("boots anew in each test, because " + reason), run.text("jepsen.log"));
         assertEquals(history, all(test(1, "--first-boot")));
+    }
+
+    @Test
+    void locksOfTheUserAndOfCommandsThatHaveFinishedAreNotStale() throws IOException {
+        Files.createFile(directory.resolve("conf/yarn.lock"));
+        writeSystem("pause", service("setup", "flock:/data/setup.lock", ONE_SHOT), "sleep:1");
+
+        String log = test(1).text("jepsen.log");
+
+        assertTrue(log.contains(FROM_CACHE), log);
     }
 
     @Test

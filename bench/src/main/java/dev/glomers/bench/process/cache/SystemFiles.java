@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -31,6 +33,9 @@ public record SystemFiles(Map<String, Path> storage, Path temporary) {
 
     /** The paths of logs and locks, which change even if a server keeps all that matters in memory. */
     private static final Pattern NO_STATE = Pattern.compile("(?i)(^|[/._-])logs?($|[/._-])|[.](out|err|pid|lock)$");
+
+    /** The usual names of the files and directories whose existence tells a program that another one is running. */
+    private static final Pattern LOCK = Pattern.compile("(?i)(^|[/._-])(lock|lck|pid)(file)?$");
 
     private static final String STORAGE = "storage";
     private static final String TEMPORARY = "temporary";
@@ -97,6 +102,33 @@ public record SystemFiles(Map<String, Path> storage, Path temporary) {
             Files.createDirectories(temporary.resolve(part).resolveSibling(""));
             FileTree.of(snapshot.resolve(TEMPORARY).resolve(part)).copyTo(temporary.resolve(part));
         }
+    }
+
+    /**
+     * Finds the name of a lock that was made before this virtual time, among the restored files that a node can reach.
+     *
+     * @param address the node's
+     * @param sharesVolumes whether the node mounts a volume that others mount too
+     */
+    public Optional<Path> lockOf(String node, String address, boolean sharesVolumes, long untilNanos)
+            throws IOException {
+        List<Path> roots = new ArrayList<>(List.of(Objects.requireNonNull(storage.get(node))));
+        for (Path part : partsIn(temporary)) {
+            if (part.startsWith("machine-" + address) || (sharesVolumes && part.startsWith(TestVolumes.VOLUMES))) {
+                roots.add(temporary.resolve(part));
+            }
+        }
+        for (Path root : roots) {
+            for (FileTree.Entry file : FileTree.of(root).entries()) {
+                // A file that came with an image or a mount, such as yarn.lock, has a real time.
+                Instant time = file.time().toInstant();
+                boolean isNew = !time.isBefore(EPOCH) && !time.isAfter(EPOCH.plusNanos(untilNanos));
+                if (isNew && LOCK.matcher(file.path().toString()).find()) {
+                    return Optional.of(file.path().getFileName());
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** Whether a node has changed a file other than a log in its storage, which has its own volumes, since this virtual time. */
