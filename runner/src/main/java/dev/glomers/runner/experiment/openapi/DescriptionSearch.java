@@ -32,10 +32,12 @@ final class DescriptionSearch {
             "/api/v1/openapi.json",
             "/api/v1/swagger.json",
             "/api/v1/docs.json",
+            "/apispec.json",
             "/apispec_1.json",
             "/docs/json",
             "/documentation/json",
             "/openapi/v1.json",
+            "/v1/__api__",
             "/swagger/doc.json",
             "/swagger/v1/swagger.json");
 
