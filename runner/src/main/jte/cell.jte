@@ -1,4 +1,4 @@
-@import dev.glomers.checkers.advice.UnitFormat
+@import dev.glomers.checkers.text.UnitFormat
 @import dev.glomers.runner.archive.CellDetail
 @import dev.glomers.checkers.drawing.Chart
 @import dev.glomers.runner.report.CellPage

@@ -1,4 +1,4 @@
-@import dev.glomers.checkers.advice.UnitFormat
+@import dev.glomers.checkers.text.UnitFormat
 @import dev.glomers.runner.archive.HuntManifest.HuntOutcome
 @import dev.glomers.runner.report.ArchiveReport
 @import dev.glomers.runner.report.Assets

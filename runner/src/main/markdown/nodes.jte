@@ -1,4 +1,4 @@
-@import dev.glomers.checkers.advice.UnitFormat
+@import dev.glomers.checkers.text.UnitFormat
 @import dev.glomers.runner.report.ChallengeResult
 @import dev.glomers.runner.report.format.Markdown
 @import dev.glomers.runner.report.NodeTable

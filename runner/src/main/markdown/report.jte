@@ -1,4 +1,4 @@
-@import dev.glomers.checkers.advice.UnitFormat
+@import dev.glomers.checkers.text.UnitFormat
 @import dev.glomers.runner.archive.CellRecord
 @import dev.glomers.runner.archive.RunManifest
 @import dev.glomers.runner.archive.RunManifest.PublishedRecord

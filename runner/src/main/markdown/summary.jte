@@ -1,4 +1,4 @@
-@import dev.glomers.checkers.advice.Plural
+@import dev.glomers.checkers.text.Plural
 @import dev.glomers.runner.archive.CellRecord
 @import dev.glomers.runner.report.MarkdownTables
 @import dev.glomers.runner.report.Page

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ class BrokenNodesIT {
     private static String firstLine(BenchRun run) {
         return run.told()
                 .takeWhile(line -> !line.isBlank() && !line.matches("  The simulator ignores .*|Store: .*|\\{.*"))
-                .limit(Advice.LINES)
+                .limit(Sentences.LINES)
                 .map(String::strip)
                 .collect(Collectors.joining(" "));
     }
@@ -71,7 +71,7 @@ class BrokenNodesIT {
         assertEquals(255, run.exitCode(), run::toString);
         assertEquals("Test crashed! " + line, firstLine(run), run::toString);
         assertTrue(
-                Advice.onOneLine(run.text("jepsen.log")).contains("\tWARN\t[test runner] Test crashed! " + line),
+                Sentences.onOneLine(run.text("jepsen.log")).contains("\tWARN\t[test runner] Test crashed! " + line),
                 "the log has it too");
     }
 
@@ -113,11 +113,11 @@ class BrokenNodesIT {
                 + "Fix: print only messages to stdout, and all else to stderr.";
         assertTrue(
                 firstLine(run).matches("At \\d+(\\.\\d+)? s: .*")
-                        && firstLine(run).endsWith(": " + Advice.onOneLine(line)),
+                        && firstLine(run).endsWith(": " + Sentences.onOneLine(line)),
                 run::toString);
         assertTrue(run.console()
                 .contains("\n  The simulator ignores everything that a muted node prints, like Maelstrom.\n"));
-        assertTrue(run.console().contains("\nWarning: " + Advice.indented(line) + "\n"), run::toString);
+        assertTrue(run.console().contains("\nWarning: " + Sentences.indented(line) + "\n"), run::toString);
         assertEquals(line, run.warnings().get(0));
         String log = run.text("jepsen.log");
         assertEquals(log.indexOf(line), log.lastIndexOf(line), "once");
@@ -131,7 +131,7 @@ class BrokenNodesIT {
         assertEquals(0, run.exitCode(), run::toString);
         String line = "Node n0 printed more than a message on one line, whose rest is ignored, as in Maelstrom.\n"
                 + "Fix: print a line break after each message.\nThe rest: {\"src\":\"n0\"}";
-        assertTrue(firstLine(run).endsWith(Advice.onOneLine(line)), run::toString);
+        assertTrue(firstLine(run).endsWith(Sentences.onOneLine(line)), run::toString);
         assertEquals(line, run.warnings().get(0));
         assertFalse(run.warnings().subList(1, run.warnings().size()).contains(line));
     }

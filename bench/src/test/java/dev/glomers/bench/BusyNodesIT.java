@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.support.store.WarningsFile;
-import dev.glomers.checkers.advice.Warning;
+import dev.glomers.checkers.text.Warning;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

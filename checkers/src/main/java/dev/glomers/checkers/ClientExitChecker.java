@@ -1,12 +1,12 @@
 package dev.glomers.checkers;
 
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.history.ProgramOps;
+import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,7 +39,7 @@ public record ClientExitChecker(Optional<Checker> ofOperations) implements Check
                 .filter(op -> !op.isClient() || !ProgramOps.RESERVED.contains(op.f()))
                 .toList());
         if (reported.clientOps().findAny().isEmpty()) {
-            Advice silent = new Advice(
+            Sentences silent = new Sentences(
                     "The client reported no operation, so there is nothing to judge",
                     "print each invocation and each completion to stdout, as one line of JSON");
             return exits.validity() == Validity.VALID ? Verdict.unknown(silent.text()) : exits;
@@ -91,7 +91,7 @@ public record ClientExitChecker(Optional<Checker> ofOperations) implements Check
         String cause = "The client " + exit.extra().get(ProgramOps.NODE) + " " + what;
         String evidence =
                 lines.isEmpty() ? "It printed nothing." : "Its output ends with: " + String.join(" | ", lines);
-        return Verdict.invalid(kind, new Advice(cause, fix, evidence).text(), exit);
+        return Verdict.invalid(kind, new Sentences(cause, fix, evidence).text(), exit);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.glomers.checkers;
 
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnList;
 import dev.glomers.checkers.edn.Keyword;
@@ -8,6 +7,7 @@ import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Finding;
+import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -63,6 +63,6 @@ public final class EchoChecker implements Checker {
                 ? ResultMap.get(body, "echo")
                 : received;
         String cause = client + " sent " + OpText.value(sent) + ", and got " + OpText.value(echoed) + " back";
-        return new Finding(new Advice(cause, "send the value of echo back as it came").text(), "", completions);
+        return new Finding(new Sentences(cause, "send the value of echo back as it came").text(), "", completions);
     }
 }

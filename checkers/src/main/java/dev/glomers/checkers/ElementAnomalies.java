@@ -1,13 +1,13 @@
 package dev.glomers.checkers;
 
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.RoundedNumbers;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Finding;
 import dev.glomers.checkers.picture.MissingValue;
+import dev.glomers.checkers.text.RoundedNumbers;
+import dev.glomers.checkers.text.Sentences;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -109,8 +109,8 @@ public record ElementAnomalies(History history) {
                 .map(op -> "to process " + op.shownProcess() + OpText.at(op))
                 .collect(Collectors.joining(", and "));
         String cause = OpText.value(id) + " was given out " + Edn.write(count) + " times";
-        Advice advice = RoundedNumbers.advice(Collections.singletonList(id), cause, receivers)
-                .orElseGet(() -> new Advice(cause + (receivers.isEmpty() ? "" : ": " + receivers), fixForId(ops)));
+        Sentences advice = RoundedNumbers.advice(Collections.singletonList(id), cause, receivers)
+                .orElseGet(() -> new Sentences(cause + (receivers.isEmpty() ? "" : ": " + receivers), fixForId(ops)));
         return new Finding(advice.text(), "", ops);
     }
 

@@ -1,10 +1,10 @@
 package dev.glomers.checkers;
 
-import dev.glomers.checkers.advice.Plural;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.RepeatedReads;
+import dev.glomers.checkers.text.Plural;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

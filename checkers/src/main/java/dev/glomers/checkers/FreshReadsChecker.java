@@ -1,11 +1,11 @@
 package dev.glomers.checkers;
 
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.history.ProgramOps;
+import dev.glomers.checkers.text.Sentences;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -82,11 +82,11 @@ public record FreshReadsChecker(Duration limit) implements Checker {
         String cause = OpText.read(read) + ", which cannot be compared with a written value such as "
                 + OpText.value(write.value());
         return Verdict.unknown(
-                new Advice(cause, "use result to give reads the form and the type of the writes").text());
+                new Sentences(cause, "use result to give reads the form and the type of the writes").text());
     }
 
     /** Says why a history proves nothing, if no read was late enough to have to reflect a write. */
-    public Optional<Advice> missingEvidence(History history) {
+    public Optional<Sentences> missingEvidence(History history) {
         Optional<Op> first = history.clientOps().filter(op -> op.isOk("write")).findFirst();
         boolean hasLateRead = first.isPresent()
                 && history.clientOps()
@@ -96,7 +96,7 @@ public record FreshReadsChecker(Duration limit) implements Checker {
                 + " ms after an acknowledged write, so there is nothing to judge";
         return hasLateRead
                 ? Optional.empty()
-                : Optional.of(new Advice(
+                : Optional.of(new Sentences(
                         cause, ProgramOps.fixForFinalOps(history, "write at-end: also below the request that reads")));
     }
 }

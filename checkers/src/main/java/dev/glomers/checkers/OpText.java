@@ -1,9 +1,9 @@
 package dev.glomers.checkers;
 
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.text.UnitFormat;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,11 @@
 package dev.glomers.checkers;
 
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.text.Sentences;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,7 @@ final class RefusedRequests {
             return stats;
         }
         String requests = String.join(" and ", neverOk);
-        Advice advice = new Advice(
+        Sentences advice = new Sentences(
                 "No " + String.join(" or ", neverOk) + " succeeded, so the test says nothing about " + requests,
                 "if the service was right to refuse, let the workload send values that can succeed, or test for longer");
         Map<Keyword, @Nullable Object> results = new LinkedHashMap<>(stats.results());

@@ -1,12 +1,12 @@
 package dev.glomers.checkers;
 
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Finding;
+import dev.glomers.checkers.text.Sentences;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -83,7 +83,7 @@ public record StatsChecker(boolean isOfScenario) implements Checker {
                 + TimeUnit.NANOSECONDS.toSeconds(FaultFreePeriods.RECOVERY_NANOS)
                 + " s after one";
         String fix = required instanceof Availability.Any ? "test with a longer nemesis-interval and time-limit" : "";
-        results.put(Keyword.of(Explained.KEY), new Advice(cause, fix).text());
+        results.put(Keyword.of(Explained.KEY), new Sentences(cause, fix).text());
         return new Verdict(Validity.UNKNOWN, results);
     }
 

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
-import dev.glomers.checkers.remark.UncheckedAnomalies;
+import dev.glomers.checkers.warning.UncheckedAnomalies;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

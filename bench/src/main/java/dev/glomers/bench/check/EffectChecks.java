@@ -10,9 +10,9 @@ import dev.glomers.checkers.EmptyResultChecker;
 import dev.glomers.checkers.IdempotentChecker;
 import dev.glomers.checkers.OnceChecker;
 import dev.glomers.checkers.SameElementsChecker;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.ProgramOps;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.workload.Guarantee;
 import dev.glomers.checkers.workload.Requirement;
 import dev.glomers.checkers.workload.Requirements;
@@ -83,7 +83,7 @@ final class EffectChecks {
                     .withTypes(ValueTypes.returnsLists(list))
                     .needing(history -> history.clientOps().anyMatch(op -> op.isOk(list) && op.isFinal())
                             ? Optional.empty()
-                            : Optional.of(new Advice(
+                            : Optional.of(new Sentences(
                                     "No final read of the " + list + " list succeeded",
                                     ProgramOps.fixForFinalOps(history, "give its request at-end: only"))));
         }

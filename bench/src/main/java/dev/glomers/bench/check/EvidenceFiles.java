@@ -1,12 +1,12 @@
 package dev.glomers.bench.check;
 
 import dev.glomers.checkers.Verdict;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.evidence.BlamedOps;
 import dev.glomers.checkers.evidence.Evidence;
 import dev.glomers.checkers.evidence.Evidence.EvidenceFile;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.Sentences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,6 +84,6 @@ public final class EvidenceFiles {
     }
 
     private static String line(String words, String file, boolean namesFile) {
-        return namesFile ? Advice.more("Wrong: " + words, "See " + file) : Advice.sentence("Wrong: " + words);
+        return namesFile ? Sentences.more("Wrong: " + words, "See " + file) : Sentences.sentence("Wrong: " + words);
     }
 }

@@ -6,7 +6,7 @@ import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
-import dev.glomers.checkers.remark.UnsentValues;
+import dev.glomers.checkers.warning.UnsentValues;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashSet;

@@ -18,7 +18,7 @@ import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.kafka.MisrecordedValues;
 import dev.glomers.checkers.picture.FaultKind;
 import dev.glomers.checkers.picture.Scene;
-import dev.glomers.checkers.remark.UncheckedAnomalies;
+import dev.glomers.checkers.warning.UncheckedAnomalies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

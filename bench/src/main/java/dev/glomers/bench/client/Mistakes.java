@@ -1,6 +1,6 @@
 package dev.glomers.bench.client;
 
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -23,7 +23,7 @@ public final class Mistakes {
     private final Map<String, Counted> counted = new TreeMap<>();
 
     private boolean sawValidResponse;
-    private Optional<Advice> certain = Optional.empty();
+    private Optional<Sentences> certain = Optional.empty();
 
     /** The first error of each request to a database, by the request's name. */
     private final Map<String, String> errors = new LinkedHashMap<>();
@@ -35,15 +35,15 @@ public final class Mistakes {
 
     private final Set<String> reachedServers = new TreeSet<>();
 
-    private record Counted(Advice advice, int count) {
-        Advice withCount() {
+    private record Counted(Sentences advice, int count) {
+        Sentences withCount() {
             String times = count == 1 ? "" : " (" + count + " times)";
-            return new Advice(advice.cause() + times, advice.fix(), advice.evidence());
+            return new Sentences(advice.cause() + times, advice.fix(), advice.evidence());
         }
     }
 
     /** Counts a mistake that is {@link #hopeless} unless some response is valid. Of those with one key, the user sees the first. */
-    public void count(String key, Advice advice) {
+    public void count(String key, Sentences advice) {
         counted.merge(key, new Counted(advice, 1), (first, again) -> new Counted(first.advice, first.count + 1));
     }
 
@@ -57,7 +57,7 @@ public final class Mistakes {
     }
 
     /** Records an {@link #error} that no fault can explain. The user sees the first one. */
-    public void recordCertain(Advice advice) {
+    public void recordCertain(Sentences advice) {
         certain = certain.or(() -> Optional.of(advice));
     }
 
@@ -74,7 +74,7 @@ public final class Mistakes {
     }
 
     /** As {@link WorkloadClient#hopeless}. */
-    public Optional<Advice> hopeless(boolean isConclusive) {
+    public Optional<Sentences> hopeless(boolean isConclusive) {
         if (sawValidResponse || counted.isEmpty()) {
             return Optional.empty();
         }
@@ -87,7 +87,7 @@ public final class Mistakes {
                 .map(Counted::withCount);
     }
 
-    public Optional<Advice> error() {
+    public Optional<Sentences> error() {
         if (certain.isPresent()) {
             return certain;
         }
@@ -101,7 +101,7 @@ public final class Mistakes {
         return all.entrySet().stream()
                 .filter(each -> !working.contains(each.getKey()))
                 .findFirst()
-                .map(each -> new Advice(
+                .map(each -> new Sentences(
                         "The test has no verdict, because the request " + each.getKey() + " never succeeded: "
                                 + each.getValue(),
                         "correct the request, or its entry below databases"));
@@ -113,7 +113,7 @@ public final class Mistakes {
         counted.values().forEach(each -> warnings.add(each.withCount().text()));
         errors.forEach((request, error) -> {
             if (working.contains(request)) {
-                warnings.add(new Advice("The request " + request + " got an unexpected error: " + error, "").text());
+                warnings.add(new Sentences("The request " + request + " got an unexpected error: " + error, "").text());
             }
         });
         return warnings;

@@ -1,7 +1,7 @@
 package dev.glomers.bench.client;
 
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.wire.Json;
 import java.util.Arrays;
 import java.util.List;
@@ -17,7 +17,7 @@ public sealed interface ReportedLine {
     record Heal() implements ReportedLine {}
 
     /** @param why its cause is a clause that can follow the word "but" */
-    record Malformed(Advice why) implements ReportedLine {}
+    record Malformed(Sentences why) implements ReportedLine {}
 
     /**
      * An invocation or a completion. A field that the line lacks is a missing node.
@@ -64,6 +64,6 @@ public sealed interface ReportedLine {
     }
 
     private static ReportedLine malformed(String cause, String fix) {
-        return new Malformed(new Advice(cause, fix));
+        return new Malformed(new Sentences(cause, fix));
     }
 }

@@ -1,7 +1,7 @@
 package dev.glomers.bench.client;
 
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.text.Sentences;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,7 +13,7 @@ public interface WorkloadClient {
     }
 
     /** A mistake in the workload that any client of this test has found, and that makes a verdict meaningless. */
-    default Optional<Advice> error() {
+    default Optional<Sentences> error() {
         return Optional.empty();
     }
 
@@ -22,7 +22,7 @@ public interface WorkloadClient {
      *
      * @param isConclusive whether the test has ended and had no faults, so that a single mistake is enough
      */
-    default Optional<Advice> hopeless(boolean isConclusive) {
+    default Optional<Sentences> hopeless(boolean isConclusive) {
         return Optional.empty();
     }
 

@@ -12,16 +12,16 @@ import dev.glomers.checkers.SetChecker;
 import dev.glomers.checkers.SetFullChecker;
 import dev.glomers.checkers.UniqueIdsChecker;
 import dev.glomers.checkers.Verdict;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Cut;
-import dev.glomers.checkers.advice.Plural;
-import dev.glomers.checkers.advice.RoundedNumbers;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.elle.ElleKinds;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.linearizable.Linearizability;
 import dev.glomers.checkers.linearizable.LinearizabilityError;
+import dev.glomers.checkers.text.Cut;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.RoundedNumbers;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.workload.FailureSentences;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -100,8 +100,8 @@ final class AnomalySummary {
     }
 
     /** Leaves out the fix if the nodes are servers. */
-    private Advice advice(String cause, String fixInNode) {
-        return new Advice(cause, areServers ? "" : fixInNode);
+    private Sentences advice(String cause, String fixInNode) {
+        return new Sentences(cause, areServers ? "" : fixInNode);
     }
 
     /** Points out sums that are larger than they ever can be; empty if there are none. */
@@ -143,8 +143,8 @@ final class AnomalySummary {
         String cause = were + " given out more than once";
         String fix = "give out each only once on all nodes together, for example with the node's id in it";
         // The node's id would not make these ids unique.
-        Optional<Advice> withinNode = history.flatMap(AnomalySummary::repeatedByOneNode)
-                .map(fact -> new Advice(cause + ": " + examples + ". " + fact, ""));
+        Optional<Sentences> withinNode = history.flatMap(AnomalySummary::repeatedByOneNode)
+                .map(fact -> new Sentences(cause + ": " + examples + ". " + fact, ""));
         sentences.add(RoundedNumbers.advice(duplicated.keySet(), cause, examples)
                 .or(() -> withinNode)
                 .orElseGet(() -> advice(cause + ": " + examples, fix))

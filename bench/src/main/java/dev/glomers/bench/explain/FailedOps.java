@@ -1,14 +1,14 @@
 package dev.glomers.bench.explain;
 
 import dev.glomers.checkers.ResultMap;
-import dev.glomers.checkers.advice.Cut;
-import dev.glomers.checkers.advice.Plural;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
-import dev.glomers.checkers.remark.MalformedReplies;
+import dev.glomers.checkers.text.Cut;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.warning.MalformedReplies;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -2,8 +2,8 @@ package dev.glomers.bench.explain;
 
 import dev.glomers.bench.process.nodelog.Panic;
 import dev.glomers.bench.sim.NodeNames;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Warning;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,9 +41,9 @@ public final class LoggedErrors {
             String fix = areServers
                     ? ""
                     : Objects.requireNonNull(panics.get(nodes.get(0))).fix();
-            Advice advice = quoted.contains(error)
-                    ? new Advice(who + " logged the same error", "")
-                    : new Advice(who + " logged an error: " + error, fix);
+            Sentences advice = quoted.contains(error)
+                    ? new Sentences(who + " logged the same error", "")
+                    : new Sentences(who + " logged an error: " + error, fix);
             warnings.add(new Warning(Warning.Kind.LOGGED_ERROR, nodes.get(0), advice));
         });
         return warnings;

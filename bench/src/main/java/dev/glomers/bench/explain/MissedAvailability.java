@@ -2,12 +2,12 @@ package dev.glomers.bench.explain;
 
 import dev.glomers.bench.sim.NodeNames;
 import dev.glomers.bench.support.Enumeration;
-import dev.glomers.checkers.advice.Plural;
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Operation;
 import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.UnitFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

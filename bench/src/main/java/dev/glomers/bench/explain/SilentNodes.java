@@ -1,12 +1,12 @@
 package dev.glomers.bench.explain;
 
 import dev.glomers.bench.sim.NodeProblem;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -55,11 +55,11 @@ public final class SilentNodes {
             if (unanswered < (kind.isPresent() ? MIN_UNANSWERED_OF_KIND : MIN_UNANSWERED)) {
                 return;
             }
-            Consumer<Advice> report =
+            Consumer<Sentences> report =
                     advice -> problems.add(new NodeProblem(NodeProblem.Type.UNANSWERED, node, advice));
             if (kind.isPresent()) {
                 boolean hasNothingToReport = kinds.containsValue(kind.get());
-                report.accept(new Advice(
+                report.accept(new Sentences(
                         "never answered %s: %s requests timed out".formatted(kind.get(), unanswered),
                         hasNothingToReport && !areServers
                                 ? "answer each request, also if there is nothing to report"
@@ -68,7 +68,7 @@ public final class SilentNodes {
                 report.accept(describe(ops, unanswered));
             } else if (ops.stream().skip(ops.size() - unanswered).allMatch(Timeouts::timedOut)
                     && unanswered < ops.size()) {
-                report.accept(new Advice(since(ops, ops.size() - (int) unanswered), ""));
+                report.accept(new Sentences(since(ops, ops.size() - (int) unanswered), ""));
             }
         });
         return NodeProblem.groups(problems).stream().map(NodeProblem::warning).toList();
@@ -104,20 +104,20 @@ public final class SilentNodes {
     }
 
     /** @param ops the completions of all requests to the node */
-    private static Advice describe(List<Op> ops, long unanswered) {
+    private static Sentences describe(List<Op> ops, long unanswered) {
         int heard = ops.size();
         while (heard > 0 && Timeouts.timedOut(ops.get(heard - 1))) {
             heard--;
         }
         int last = ops.size() - heard;
         if (last < unanswered) {
-            return new Advice(
+            return new Sentences(
                     "did not answer %s of %s requests in time, but answered others in between"
                             .formatted(unanswered, ops.size()),
                     "",
                     "The logs do not say why. Maelstrom logs nothing when it ignores the second of two messages on one line.");
         }
-        return new Advice(
+        return new Sentences(
                 since(ops, heard),
                 "",
                 "The logs do not say why. Maelstrom logs nothing when it mutes a node for a line that begins like a list,"

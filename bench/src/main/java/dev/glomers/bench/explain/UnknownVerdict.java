@@ -4,10 +4,10 @@ import dev.glomers.checkers.Explained;
 import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Cut;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
+import dev.glomers.checkers.text.Cut;
+import dev.glomers.checkers.text.Sentences;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -33,14 +33,14 @@ public final class UnknownVerdict {
             return Optional.empty();
         }
         if (Edn.at(results, Explained.KEY) instanceof String sentence) {
-            return Optional.of(Advice.sentence(Cut.at(sentence, MAX_REASON)));
+            return Optional.of(Sentences.sentence(Cut.at(sentence, MAX_REASON)));
         }
         Object error = Edn.at(results, "error");
         if (error != null) {
             // Our checkers add no trace if the history is the reason. Jepsen's add one, or write a text.
             boolean isAboutHistory = error instanceof Map<?, ?> && Edn.at(error, "trace") == null;
             return Optional.of((isAboutHistory ? "The history can't be judged: " : "The checker failed: ")
-                    + Advice.sentence(Cut.at(firstLine(error), MAX_REASON)));
+                    + Sentences.sentence(Cut.at(firstLine(error), MAX_REASON)));
         }
         if (Keyword.of("configuration-limit").equals(Edn.at(results, "cause"))) {
             return Optional.of("The search for a linearization reached its limit.");

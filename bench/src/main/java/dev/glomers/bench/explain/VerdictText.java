@@ -5,14 +5,14 @@ import dev.glomers.checkers.Explained;
 import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Cut;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.picture.Scene;
-import dev.glomers.checkers.remark.HistoryWarnings;
-import dev.glomers.checkers.remark.UnsentValues;
+import dev.glomers.checkers.text.Cut;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.warning.HistoryWarnings;
+import dev.glomers.checkers.warning.UnsentValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -134,7 +134,7 @@ public final class VerdictText {
             return cause + " through the harness, which does not see their sockets.";
         }
         String fix = areServers ? "" : "tell the other nodes, or keep the data in an auxiliary node such as lin-kv";
-        return new Advice(cause, fix).text();
+        return new Sentences(cause, fix).text();
     }
 
     private Map<?, ?> part(String checker) {

@@ -4,9 +4,9 @@ import dev.glomers.bench.nemesis.FaultDefinition.NoEffect;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.generator.Generators;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.text.Sentences;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +60,7 @@ final class ConnectionReset implements FaultDefinition {
 
     @Override
     public Optional<NoEffect> explainNoEffect(List<Op> completions) {
-        Advice reason = new Advice("no node had a TCP connection to another", "leave out this fault");
+        Sentences reason = new Sentences("no node had a TCP connection to another", "leave out this fault");
         return NodeResults.anyIs(completions, NOT_CONNECTED)
                 ? Optional.of(new NoEffect(reason, false))
                 : Optional.empty();

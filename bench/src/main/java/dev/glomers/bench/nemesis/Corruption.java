@@ -7,9 +7,9 @@ import dev.glomers.bench.sim.DiskOptions;
 import dev.glomers.bench.sim.NodeDisk;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.support.Seed;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.text.Sentences;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -118,12 +118,12 @@ public record Corruption(String label, String noun, DiskEvent.Kind damage) imple
     @Override
     public Optional<NoEffect> explainNoEffect(List<Op> completions) {
         if (completions.stream().allMatch(op -> NodeResults.of(op).isEmpty())) {
-            Advice noMinority = new Advice(
+            Sentences noMinority = new Sentences(
                     "it corrupts only a minority of the nodes, and these nodes have no minority",
                     "test with three nodes or more, or set the option corrupt-nodes to all");
             return Optional.of(new NoEffect(noMinority, false));
         }
-        Advice noData = new Advice("its nodes had no files with data", DiskError.USE_STORAGE);
+        Sentences noData = new Sentences("its nodes had no files with data", DiskError.USE_STORAGE);
         return NodeFault.super.explainNoEffect(completions).or(() -> Optional.of(new NoEffect(noData, true)));
     }
 }

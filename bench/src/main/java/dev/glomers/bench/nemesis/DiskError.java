@@ -6,9 +6,9 @@ import dev.glomers.bench.sim.DiskEvent;
 import dev.glomers.bench.sim.NodeDisk;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.support.Seed;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.text.Sentences;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -89,6 +89,6 @@ public final class DiskError implements NodeFault {
     public Optional<NoEffect> explainNoEffect(List<Op> completions) {
         return NodeFault.super
                 .explainNoEffect(completions)
-                .or(() -> Optional.of(new NoEffect(new Advice("no write or sync failed", USE_STORAGE), true)));
+                .or(() -> Optional.of(new NoEffect(new Sentences("no write or sync failed", USE_STORAGE), true)));
     }
 }

@@ -3,9 +3,9 @@ package dev.glomers.bench.nemesis;
 import dev.glomers.bench.nemesis.FaultParameters.Parameter;
 import dev.glomers.bench.sim.NetworkStats;
 import dev.glomers.bench.support.Seed;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.text.Sentences;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -79,7 +79,7 @@ public interface FaultDefinition {
     }
 
     /** @param isChance whether another seed may help */
-    record NoEffect(Advice reason, boolean isChance) {}
+    record NoEffect(Sentences reason, boolean isChance) {}
 
     /** @param perOp how many of the moments a client's op causes at most, as a rule */
     record MomentCounter(Parameter parameter, int perOp) {}

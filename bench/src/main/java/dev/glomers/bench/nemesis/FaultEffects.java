@@ -1,10 +1,10 @@
 package dev.glomers.bench.nemesis;
 
 import dev.glomers.bench.nemesis.FaultDefinition.NoEffect;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Plural;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -47,7 +47,7 @@ public final class FaultEffects {
 
     private Missed explain(Fault fault, int nodes) {
         if (nodes <= 1 && fault.reach() != FaultReach.NODES) {
-            return missed(fault, new Advice(" needs more than one node", "test with two nodes or more"), false);
+            return missed(fault, new Sentences(" needs more than one node", "test with two nodes or more"), false);
         }
         List<Op> completions = new ArrayList<>();
         // The nemesis runs one op at a time, so every second op is a completion.
@@ -57,18 +57,18 @@ public final class FaultEffects {
             }
         }
         if (completions.isEmpty()) {
-            return missed(fault, new Advice(" was requested but never began", "test for longer"), true);
+            return missed(fault, new Sentences(" was requested but never began", "test for longer"), true);
         }
         NoEffect why = fault.definition().explainNoEffect(completions).orElse(null);
         if (why == null) {
             String cause = " began " + Plural.of(completions.size(), "time") + " but never affected a node";
-            return missed(fault, new Advice(cause, "test for longer, or with another seed"), true);
+            return missed(fault, new Sentences(cause, "test for longer, or with another seed"), true);
         }
         String beginning = why.reason().cause().isEmpty() ? " had no effect" : " had no effect: ";
         return missed(fault, why.reason().after(beginning), why.isChance());
     }
 
-    private static Missed missed(Fault fault, Advice advice, boolean isChance) {
+    private static Missed missed(Fault fault, Sentences advice, boolean isChance) {
         return new Missed(
                 fault.label(), advice.after("The fault " + fault.label()).text(), isChance);
     }

@@ -5,10 +5,10 @@ import dev.glomers.bench.nemesis.Faults.Nemesis;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.generator.Generators;
 import dev.glomers.bench.workload.generator.Plan;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.wire.ErrorCode;
 import dev.glomers.wire.Json;
 import dev.glomers.wire.RpcError;
@@ -92,7 +92,7 @@ public final class Membership implements FaultDefinition {
 
     @Override
     public Optional<NoEffect> explainNoEffect(List<Op> completions) {
-        Advice reason = new Advice(
+        Sentences reason = new Sentences(
                 "no node answered remove_member with remove_member_ok",
                 "answer add_member and remove_member, or leave out this fault",
                 "A node that supports neither is not wrong.");

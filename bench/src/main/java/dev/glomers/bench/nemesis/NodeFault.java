@@ -2,9 +2,9 @@ package dev.glomers.bench.nemesis;
 
 import dev.glomers.bench.nemesis.FaultDefinition.NoEffect;
 import dev.glomers.bench.support.Seed;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.text.Sentences;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -76,7 +76,7 @@ interface NodeFault extends FaultDefinition {
 
     @Override
     default Optional<NoEffect> explainNoEffect(List<Op> completions) {
-        Advice fix = new Advice("", "use it in virtual time, with nodes that are separate processes");
+        Sentences fix = new Sentences("", "use it in virtual time, with nodes that are separate processes");
         return NodeResults.anyIs(completions, NodeResults.NOT_SUPPORTED)
                 ? Optional.of(new NoEffect(fix, false))
                 : Optional.empty();

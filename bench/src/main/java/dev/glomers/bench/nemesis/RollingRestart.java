@@ -4,10 +4,10 @@ import dev.glomers.bench.nemesis.FaultDefinition.NoEffect;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.generator.Generators;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.picture.ReplicaRestart;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.node.Timer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,8 +64,8 @@ final class RollingRestart implements FaultDefinition {
 
     @Override
     public Optional<NoEffect> explainNoEffect(List<Op> completions) {
-        Advice reason =
-                new Advice("processes on the real clock cannot be stopped gracefully", "use it in virtual time");
+        Sentences reason =
+                new Sentences("processes on the real clock cannot be stopped gracefully", "use it in virtual time");
         return NodeResults.anyIs(completions, NodeResults.NOT_SUPPORTED)
                 ? Optional.of(new NoEffect(reason, false))
                 : Optional.empty();
@@ -131,7 +131,7 @@ final class RollingRestart implements FaultDefinition {
                     test.cluster().whenReady(id, isReady -> {
                         if (!isReady && test.node(id).isRunning()) {
                             test.node(id)
-                                    .warn(new Advice(
+                                    .warn(new Sentences(
                                             "did not become ready in time after a rolling restart had started it again",
                                             ""));
                         }

@@ -2,10 +2,10 @@ package dev.glomers.bench.picture;
 
 import dev.glomers.bench.picture.MessageJournal.Message;
 import dev.glomers.bench.sim.Packet;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.picture.MissingValue;
 import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.Sentences;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,7 +22,7 @@ record AbandonedValues(Scene scene, MessageJournal journal) {
     /** How many values are searched for retransmissions. Each search reads the whole journal. */
     private static final int MAX_SAMPLED_VALUES = 20;
 
-    Optional<Advice> advice(MissingValue missing) {
+    Optional<Sentences> advice(MissingValue missing) {
         List<Message> carriers = ValueMessages.of(scene, journal, missing);
         Set<String> unreached = unreachedNodes(missing, carriers);
         Message last = null;
@@ -47,13 +47,13 @@ record AbandonedValues(Scene scene, MessageJournal journal) {
                 .formatted(src, missing.value(), dest, attempts == 1 ? "once" : attempts + " times");
         String acknowledgement = last.packet().type() + "_ok";
         if (arrivedBeforeNextRetry(acknowledgement, last, missing)) {
-            return Optional.of(new Advice(
+            return Optional.of(new Sentences(
                     "%s, but it never arrived. %s did not send it again after a %s from %s"
                             .formatted(sent, src, acknowledgement, dest),
                     "if that response ended the retries, let it acknowledge only the values in its request"));
         }
         return Optional.of(
-                new Advice(sent + ", but it never arrived", "send it again until " + dest + " has acknowledged it"));
+                new Sentences(sent + ", but it never arrived", "send it again until " + dest + " has acknowledged it"));
     }
 
     /** A sender may have stopped only because it was killed, or paused until the end of the test. */

@@ -2,8 +2,8 @@ package dev.glomers.bench.picture;
 
 import dev.glomers.bench.picture.MessageJournal.Message;
 import dev.glomers.bench.sim.Packet;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.Sentences;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -20,21 +20,21 @@ record BlockedNodes(Scene scene, MessageJournal journal) {
     /** Messages do not show why a node is silent, so the fix has a condition. It may also wait for a lock, or loop. */
     private static final String FIX = "if the loop that reads messages waits for this response, wait for it elsewhere";
 
-    Optional<Advice> advice() {
+    Optional<Sentences> advice() {
         SortedMap<String, String> waitsFor = waitsFor();
         if (waitsFor.isEmpty()) {
             return Optional.empty();
         }
         for (Map.Entry<String, String> wait : waitsFor.entrySet()) {
             if (wait.getKey().equals(waitsFor.get(wait.getValue()))) {
-                return Optional.of(new Advice(
+                return Optional.of(new Sentences(
                         "%s and %s have sent nothing since their requests to each other"
                                 .formatted(wait.getKey(), wait.getValue()),
                         FIX));
             }
         }
         String node = waitsFor.firstKey();
-        return Optional.of(new Advice(node + " has sent nothing since its request to " + waitsFor.get(node), FIX));
+        return Optional.of(new Sentences(node + " has sent nothing since its request to " + waitsFor.get(node), FIX));
     }
 
     /** Maps each silent node to the receiver of its last request. */

@@ -1,12 +1,12 @@
 package dev.glomers.bench.picture;
 
 import dev.glomers.bench.sim.Packet;
-import dev.glomers.checkers.advice.Cut;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Operation;
+import dev.glomers.checkers.text.Cut;
 import dev.glomers.wire.Json;
 import dev.glomers.wire.MalformedLineException;
 import dev.glomers.wire.Message;

@@ -2,10 +2,10 @@ package dev.glomers.bench.picture;
 
 import dev.glomers.bench.picture.MessageJournal.Message;
 import dev.glomers.bench.sim.Packet;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Cut;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.Cut;
+import dev.glomers.checkers.text.Sentences;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -27,7 +27,7 @@ final class KeyValueMistakes {
     private final Map<ServiceKey, Write> lastWrites = new LinkedHashMap<>();
     private final Map<Reader, Long> lastReadNanos = new LinkedHashMap<>();
     /** The keys for which the blamed node's latest read was stale. */
-    private final Map<ServiceKey, Advice> staleReads = new LinkedHashMap<>();
+    private final Map<ServiceKey, Sentences> staleReads = new LinkedHashMap<>();
 
     private record ServiceKey(String service, String key) {}
 
@@ -41,7 +41,7 @@ final class KeyValueMistakes {
     }
 
     /** Looks for a mistake in the messages that were sent before the wrong operation completed. */
-    static Optional<Advice> before(Op wrong, Scene scene, MessageJournal journal) {
+    static Optional<Sentences> before(Op wrong, Scene scene, MessageJournal journal) {
         KeyValueMistakes mistakes =
                 new KeyValueMistakes(scene, scene.node(wrong.process()).orElse(""));
         Map<String, JsonNode> requests = new LinkedHashMap<>();
@@ -55,7 +55,7 @@ final class KeyValueMistakes {
             JsonNode request = requests.get(packet.dest() + " " + body.path("in_reply_to"));
             boolean isFromService = !scene.nodes().contains(packet.src());
             if (request != null && isFromService) {
-                Optional<Advice> lostUpdate = mistakes.onResponse(request, message, body);
+                Optional<Sentences> lostUpdate = mistakes.onResponse(request, message, body);
                 if (lostUpdate.isPresent()) {
                     return lostUpdate;
                 }
@@ -68,7 +68,7 @@ final class KeyValueMistakes {
     }
 
     /** Records a service's response, and returns advice if it acknowledges a write that loses another node's update. */
-    private Optional<Advice> onResponse(JsonNode request, Message response, JsonNode responseBody) {
+    private Optional<Sentences> onResponse(JsonNode request, Message response, JsonNode responseBody) {
         Packet packet = response.packet();
         String type = request.path("type").asString("");
         Reader reader = new Reader(
@@ -85,7 +85,7 @@ final class KeyValueMistakes {
         if (type.equals("write") && replaced != null && lastReadWasBefore(reader, replaced) && loses(write, replaced)) {
             String cause = "%s's write to key %s of %s replaced what %s had written there since %1$s read it"
                     .formatted(reader.node, reader.key.key, reader.key.service, replaced.node);
-            return Optional.of(new Advice(
+            return Optional.of(new Sentences(
                     cause,
                     "if the new value depends on that read, use cas instead of write, and read again if it fails"));
         }
@@ -108,7 +108,7 @@ final class KeyValueMistakes {
                     .formatted(reader.key.service, blamedNode, reader.key.key, responseBody.get("value"), newest.value);
             staleReads.put(
                     reader.key,
-                    new Advice(
+                    new Sentences(
                             Cut.at(cause, MAX_CAUSE_LENGTH),
                             "if this read must be current, write a new value to any key before it"));
         }

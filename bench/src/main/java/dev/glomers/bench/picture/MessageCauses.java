@@ -1,9 +1,9 @@
 package dev.glomers.bench.picture;
 
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.picture.Finding;
 import dev.glomers.checkers.picture.MissingValue;
 import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.Sentences;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,7 +17,7 @@ public record MessageCauses(Scene scene, MessageJournal journal) {
      * @param findings what the checker found, the most important first
      */
     public List<String> first(List<Finding> findings) {
-        Optional<Advice> cause = new BlockedNodes(scene, journal).advice();
+        Optional<Sentences> cause = new BlockedNodes(scene, journal).advice();
         if (cause.isEmpty()) {
             cause = keyValueMistake(findings);
         }
@@ -28,7 +28,7 @@ public record MessageCauses(Scene scene, MessageJournal journal) {
     }
 
     /** Tries to explain only the first operation that a finding blames. */
-    private Optional<Advice> keyValueMistake(List<Finding> findings) {
+    private Optional<Sentences> keyValueMistake(List<Finding> findings) {
         for (Finding finding : findings) {
             if (!finding.ops().isEmpty()) {
                 return KeyValueMistakes.before(finding.ops().get(0), scene, journal);
@@ -37,12 +37,12 @@ public record MessageCauses(Scene scene, MessageJournal journal) {
         return Optional.empty();
     }
 
-    private Optional<Advice> abandonedValue(List<Finding> findings) {
+    private Optional<Sentences> abandonedValue(List<Finding> findings) {
         AbandonedValues abandoned = new AbandonedValues(scene, journal);
         for (Finding finding : findings) {
             MissingValue missing = finding.missing().orElse(null);
             if (missing != null && missing.key() == null) {
-                Optional<Advice> advice = abandoned.advice(missing);
+                Optional<Sentences> advice = abandoned.advice(missing);
                 if (advice.isPresent()) {
                     return advice;
                 }

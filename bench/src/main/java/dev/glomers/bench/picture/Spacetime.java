@@ -2,7 +2,6 @@ package dev.glomers.bench.picture;
 
 import dev.glomers.bench.picture.MessageJournal.Message;
 import dev.glomers.bench.picture.Moment.Kind;
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.picture.FaultInterval;
@@ -10,6 +9,7 @@ import dev.glomers.checkers.picture.Finding;
 import dev.glomers.checkers.picture.MissingValue;
 import dev.glomers.checkers.picture.Operation;
 import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.UnitFormat;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.glomers.bench.process;
 
 import dev.glomers.bench.process.nodelog.Panic;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.UnitFormat;
-import dev.glomers.checkers.advice.WordTable;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.UnitFormat;
+import dev.glomers.checkers.text.WordTable;
 import java.util.Map;
 import java.util.Optional;
 
@@ -33,25 +33,26 @@ public record NodeEnd(int status, Optional<Panic> panic, String lastLine, int lo
     }
 
     /** {@code exit status 1. It said: no memory}. */
-    Advice describe() {
+    Sentences describe() {
         if (status == 0 && longestMessage >= MAX_GO_LINE_BYTES && panic.isEmpty()) {
-            return new Advice(
+            return new Sentences(
                     "exit status 0 after a message of " + UnitFormat.count(longestMessage)
                             + " bytes. Go's Scanner ends at a line of more than 64 KiB, as if there were no more.",
                     "let it read longer lines, with in.Buffer(nil, 16<<20), or send shorter messages");
         }
         String meaning = MEANINGS.getOrDefault(Integer.toString(status), "");
-        return new Advice("exit status " + status + "." + (meaning.isEmpty() ? "" : " " + meaning) + said(), fix());
+        return new Sentences("exit status " + status + "." + (meaning.isEmpty() ? "" : " " + meaning) + said(), fix());
     }
 
     /**
      * Explains an end that ended a test: {@code crashed with exit status 1. ...}. The suspicion, why it can't run, may
      * be empty.
      */
-    public Advice crash(String suspicion, boolean hasSent) {
-        Advice why =
-                suspicion.isEmpty() ? describe() : new Advice("exit status " + status + ". " + suspicion + said(), "");
-        String cause = hasSent ? why.cause() : Advice.sentence(why.cause()) + " It had printed nothing to stdout.";
-        return new Advice("crashed with " + cause, why.fix());
+    public Sentences crash(String suspicion, boolean hasSent) {
+        Sentences why = suspicion.isEmpty()
+                ? describe()
+                : new Sentences("exit status " + status + ". " + suspicion + said(), "");
+        String cause = hasSent ? why.cause() : Sentences.sentence(why.cause()) + " It had printed nothing to stdout.";
+        return new Sentences("crashed with " + cause, why.fix());
     }
 }

@@ -9,7 +9,7 @@ import dev.glomers.bench.sim.NodeLine;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.sim.RunningNode;
 import dev.glomers.bench.sim.TestNode;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -221,7 +221,7 @@ public final class NodeProcess implements RunningNode {
             // A child of the process may hold the other end of the pipe.
             reader.join(PIPE_MILLIS);
         }
-        Advice how = report.ofEnd(process.exitValue());
+        Sentences how = report.ofEnd(process.exitValue());
         loop.post(() -> life.exited(how));
     }
 

@@ -10,8 +10,8 @@ import dev.glomers.bench.sim.QuotedOutput;
 import dev.glomers.bench.sim.RunningNode.Crash;
 import dev.glomers.bench.sim.RunningNode.Silence;
 import dev.glomers.bench.sim.Seconds;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.Sentences;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -23,7 +23,7 @@ public final class ProcessReport {
     private final NodeCommand command;
     private final RecentLines stdout = new RecentLines(5, STDOUT_LENGTH);
     private final StderrTail stderr = new StderrTail();
-    private volatile Optional<Advice> whyEnded = Optional.empty();
+    private volatile Optional<Sentences> whyEnded = Optional.empty();
     private volatile int longestLine;
 
     public ProcessReport(NodeCommand command) {
@@ -55,14 +55,14 @@ public final class ProcessReport {
 
     /** The bench ended the process, since this many bytes waited for it. */
     public void endedForUnreadInput(long bytes) {
-        whyEnded = Optional.of(new Advice(
+        whyEnded = Optional.of(new Sentences(
                 "exit status " + NodeEnd.KILLED + ". The simulator stopped it, because more than " + ((bytes - 1) >> 20)
                         + " MiB of messages waited for it to read its STDIN.",
                 "read all messages from stdin as they come"));
     }
 
     /** Describes an end that the bench did not cause: {@code exit status 1. It said: no memory}. */
-    public Advice ofEnd(int status) {
+    public Sentences ofEnd(int status) {
         return whyEnded.orElseGet(() -> end(status).describe());
     }
 
@@ -74,9 +74,9 @@ public final class ProcessReport {
     public Crash ofCrash(int status, String whyMuted) {
         List<String> lines = stdout.all();
         String suspicion = !whyMuted.isEmpty()
-                ? Advice.sentence("It was muted before: " + whyMuted)
+                ? Sentences.sentence("It was muted before: " + whyMuted)
                 : lines.isEmpty() ? command.suspicion() : "";
-        Advice why = whyEnded.map(each -> each.after("crashed with "))
+        Sentences why = whyEnded.map(each -> each.after("crashed with "))
                 .orElseGet(() -> end(status).crash(suspicion, !lines.isEmpty()));
         return new Crash(
                 why,
@@ -90,7 +90,7 @@ public final class ProcessReport {
 
     public Silence ofSilence(Unended unended, long limitNanos, long usedNanos, long waitedNanos) {
         if (unended.bytes() > 0) {
-            Advice advice = new Advice(
+            Sentences advice = new Sentences(
                     "it printed " + Plural.of(unended.bytes(), "byte")
                             + " without a line break, so no message was complete",
                     "end each message with \\n",
@@ -100,9 +100,9 @@ public final class ProcessReport {
         Optional<Panic> panic = stderr.panic();
         String said = panic.isPresent() ? "" : stderr.inShort();
         Silence silence = new NoOutput(limitNanos, usedNanos, waitedNanos, panic).explain();
-        Advice why = silence.why();
+        Sentences why = silence.why();
         String evidence = said.isEmpty() ? "" : "On stderr it said: " + said;
-        return new Silence(new Advice(why.cause(), why.fix(), evidence), silence.isLate());
+        return new Silence(new Sentences(why.cause(), why.fix(), evidence), silence.isLate());
     }
 
     /**
@@ -117,24 +117,24 @@ public final class ProcessReport {
             if (panic.isPresent()) {
                 String error = "it printed nothing to stdout after an error: "
                         + panic.get().describe();
-                return new Silence(new Advice(error, panic.get().fix()), false);
+                return new Silence(new Sentences(error, panic.get().fix()), false);
             }
             boolean isWaiting = waitedNanos > MIN_SHARE * limitNanos;
             String waited = "waited " + inMillis(waitedNanos) + " for a CPU";
             if (isWaiting && waitedNanos > usedNanos) {
-                Advice busy = new Advice(
+                Sentences busy = new Sentences(
                         "the machine was too busy, and the node " + waited,
                         "stop other programs, or use fewer nodes, and run it again");
                 return new Silence(busy, true);
             }
             if (usedNanos > MIN_SHARE * limitNanos) {
-                Advice slow = new Advice(
+                Sentences slow = new Sentences(
                         "it started too slowly, or is in an endless loop: it printed nothing to stdout in "
                                 + inMillis(usedNanos) + " of CPU time" + (isWaiting ? ", and " + waited : ""),
                         "do less before the response to init, and flush stdout after it");
                 return new Silence(slow, true);
             }
-            Advice silent = new Advice(
+            Sentences silent = new Sentences(
                     "it runs, but printed nothing to stdout",
                     "flush stdout after each message (Python: print(..., flush=True); Ruby: $stdout.sync = true), or"
                             + " find out what the node waits for");

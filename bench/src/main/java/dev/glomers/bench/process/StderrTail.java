@@ -3,7 +3,7 @@ package dev.glomers.bench.process;
 import dev.glomers.bench.process.nodelog.Panic;
 import dev.glomers.bench.process.nodelog.Panics;
 import dev.glomers.bench.sim.QuotedOutput;
-import dev.glomers.checkers.advice.Cut;
+import dev.glomers.checkers.text.Cut;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

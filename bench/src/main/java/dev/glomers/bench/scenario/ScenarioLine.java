@@ -1,9 +1,9 @@
 package dev.glomers.bench.scenario;
 
-import dev.glomers.checkers.advice.Cut;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnException;
 import dev.glomers.checkers.edn.Place;
+import dev.glomers.checkers.text.Cut;
 import java.io.StringReader;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -9,11 +9,11 @@ import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnList;
 import dev.glomers.checkers.edn.Keyword;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.wire.Json;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -153,7 +153,7 @@ public final class Assertions {
             JsonNode details = json.has("details") ? json.path("details") : Json.object();
             failed.put(message, Edn.map("node", source.id, "assertion", name, "details", Json.text(details)));
             String evidence = details.isEmpty() ? "" : "Details: " + QuotedOutput.of(Json.text(details));
-            Advice broken = new Advice("Node " + source.id + " broke its assertion " + name, "", evidence);
+            Sentences broken = new Sentences("Node " + source.id + " broke its assertion " + name, "", evidence);
             anomalies.add(Anomaly.of(FAILED_ASSERTION, broken.text(), List.of()).inPart(PART));
             source.warnings.accept(new Warning(Warning.Kind.MISTAKE, source.id, broken));
         }

@@ -13,10 +13,10 @@ import dev.glomers.bench.sim.PeerTraffic;
 import dev.glomers.bench.sim.RunningNode;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.node.Timer;
 import java.time.Duration;
 import java.util.List;
@@ -164,7 +164,7 @@ record Cluster(
             if (problem.isPresent()) {
                 boolean hasReason = node.hasExitedForItsDisk();
                 node.kill();
-                Advice cause = new Advice(problem.get().warning().advice().cause(), "");
+                Sentences cause = new Sentences(problem.get().warning().advice().cause(), "");
                 if (!hasReason) {
                     warnings.report(new NodeProblem(NodeProblem.Type.RESTART_FAILED, id, cause));
                 }

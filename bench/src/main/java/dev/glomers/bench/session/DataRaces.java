@@ -7,11 +7,11 @@ import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnList;
 import dev.glomers.checkers.edn.Keyword;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class DataRaces {
     private static final int MAX_RACES = 20;
 
     /** The first report of each race, by its two places. */
-    private final Map<String, Advice> races = new LinkedHashMap<>();
+    private final Map<String, Sentences> races = new LinkedHashMap<>();
 
     /** Returns a log that also looks for reports. The first race becomes a warning, on the event loop. */
     NodeLog watching(NodeLog log, String node, EventLoop loop, Consumer<Warning> warnings) {
@@ -39,7 +39,7 @@ public final class DataRaces {
             log.line(line);
             synchronized (this) {
                 reader.line(line).ifPresent(report -> {
-                    Advice advice = add(node, report);
+                    Sentences advice = add(node, report);
                     if (advice != null && races.size() == 1) {
                         loop.schedule(0, () -> warnings.accept(new Warning(Warning.Kind.MISTAKE, node, advice)));
                     }
@@ -49,7 +49,7 @@ public final class DataRaces {
     }
 
     /** Returns null unless the race is new. */
-    private @Nullable Advice add(String node, RaceReport report) {
+    private @Nullable Sentences add(String node, RaceReport report) {
         RaceReport.Access later = report.accesses().get(0);
         RaceReport.Access earlier = report.accesses().get(1);
         String places = "the " + later.kind() + " in " + later.where() + " conflicts with the earlier " + earlier.kind()
@@ -57,7 +57,7 @@ public final class DataRaces {
         if (races.size() == MAX_RACES || races.containsKey(places)) {
             return null;
         }
-        Advice advice = new Advice(
+        Sentences advice = new Sentences(
                 "Node " + node + " has a data race: " + places,
                 "guard both accesses with the same lock",
                 "The later access: " + later.stack() + ". The earlier access: " + earlier.stack() + ".");
@@ -69,7 +69,7 @@ public final class DataRaces {
         if (races.isEmpty()) {
             return verdict;
         }
-        List<String> texts = races.values().stream().map(Advice::text).toList();
+        List<String> texts = races.values().stream().map(Sentences::text).toList();
         Map<Keyword, @Nullable Object> results = new LinkedHashMap<>(verdict.results());
         results.put(Keyword.of(PART), Edn.map("valid?", false, "reports", EdnList.copyOf(texts)));
         List<Anomaly> all = new ArrayList<>(verdict.anomalies());

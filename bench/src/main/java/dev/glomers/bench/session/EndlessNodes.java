@@ -2,8 +2,8 @@ package dev.glomers.bench.session;
 
 import dev.glomers.bench.explain.stacks.Stacks;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Warning;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -14,7 +14,7 @@ import java.util.Optional;
 public final class EndlessNodes extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    private final transient Advice advice;
+    private final transient Sentences advice;
     private final String node;
     private final transient Optional<Place> place;
 
@@ -22,10 +22,10 @@ public final class EndlessNodes extends RuntimeException {
     private record Place(String sentences, Stacks stacks) {}
 
     EndlessNodes(String what, String fix) {
-        this(new Advice(what, fix), "", Optional.empty());
+        this(new Sentences(what, fix), "", Optional.empty());
     }
 
-    private EndlessNodes(Advice advice, String node, Optional<Place> place) {
+    private EndlessNodes(Sentences advice, String node, Optional<Place> place) {
         super(advice.text());
         this.advice = advice;
         this.node = node;
@@ -36,7 +36,7 @@ public final class EndlessNodes extends RuntimeException {
     static EndlessNodes inLoop(String node, String what) {
         String fix = "if the node has that much to compute, raise compute-limit (--compute-limit); if it waits in a"
                 + " loop, sleep in that loop";
-        return new EndlessNodes(new Advice("Node " + node + " " + what, fix), node, Optional.empty());
+        return new EndlessNodes(new Sentences("Node " + node + " " + what, fix), node, Optional.empty());
     }
 
     EndlessNodes with(String sentences, Stacks stacks) {
@@ -56,7 +56,7 @@ public final class EndlessNodes extends RuntimeException {
 
     /** Why the test ended, if it needs virtual time. */
     NodeFailure failure(SessionRecorder recorder, boolean hasRealClock) throws IOException {
-        Advice why = withPlace(
+        Sentences why = withPlace(
                 recorder,
                 advice.cause() + ", so this test would take very long in virtual time",
                 advice.fix() + (hasRealClock ? "; or use --clock real, which does not isolate the nodes" : ""),
@@ -65,11 +65,12 @@ public final class EndlessNodes extends RuntimeException {
     }
 
     /** Adds where the node computes, and keeps its stacks. */
-    private Advice withPlace(SessionRecorder recorder, String cause, String fix, String evidence) throws IOException {
+    private Sentences withPlace(SessionRecorder recorder, String cause, String fix, String evidence)
+            throws IOException {
         if (place.isEmpty()) {
-            return new Advice(cause, fix, evidence);
+            return new Sentences(cause, fix, evidence);
         }
         String whereStacksAre = recorder.keepStacks(node, place.get().stacks);
-        return new Advice(cause + ". " + place.get().sentences, fix, Advice.more(evidence, whereStacksAre));
+        return new Sentences(cause + ". " + place.get().sentences, fix, Sentences.more(evidence, whereStacksAre));
     }
 }

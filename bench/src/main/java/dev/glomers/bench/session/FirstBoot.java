@@ -19,8 +19,8 @@ import dev.glomers.bench.process.tracer.NetworkAccess;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.Machine;
 import dev.glomers.bench.sim.TestNode.NodeLog;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Warning;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ final class FirstBoot {
     static final Warning REMINDER = new Warning(
             Warning.Kind.REMARK,
             "",
-            new Advice(
+            new Sentences(
                     "The services began with the files of their first boot, as after a restart",
                     "if one of them must not be started twice, set the option first-boot"));
 

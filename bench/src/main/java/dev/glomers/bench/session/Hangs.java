@@ -11,10 +11,10 @@ import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.NodeNames;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.picture.FaultInterval;
 import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -201,13 +201,14 @@ final class Hangs {
         return groups;
     }
 
-    private Advice describe(List<Hang> alike) {
+    private Sentences describe(List<Hang> alike) {
         Hang first = alike.get(0);
         List<String> others = alike.stream().skip(1).map(Hang::node).toList();
         String same = others.isEmpty()
                 ? ""
                 : NodeNames.subject(others) + (others.size() == 1 ? " stands" : " stand") + " at the same lines.";
-        return new Advice(first.sentences, "", Advice.more(Advice.more(same, remainingFault()), first.whereStacksAre));
+        return new Sentences(
+                first.sentences, "", Sentences.more(Sentences.more(same, remainingFault()), first.whereStacksAre));
     }
 
     /** Adds the suspects to the failure of a node that did not become ready. */
@@ -218,12 +219,12 @@ final class Hangs {
         if (suspects.isEmpty()) {
             return failure;
         }
-        Advice advice = warning.advice();
-        String cause = Advice.sentence(advice.cause()) + " " + suspects.sentences();
+        Sentences advice = warning.advice();
+        String cause = Sentences.sentence(advice.cause()) + " " + suspects.sentences();
         // The usual fixes are for a node that has read the request.
         String fix = Suspects.notListening(stacks).isEmpty() ? advice.fix() : "";
-        String evidence = Advice.more(advice.evidence(), recorder.keepStacks(warning.node(), stacks));
-        return failure.with(new Warning(warning.kind(), warning.node(), new Advice(cause, fix, evidence)));
+        String evidence = Sentences.more(advice.evidence(), recorder.keepStacks(warning.node(), stacks));
+        return failure.with(new Warning(warning.kind(), warning.node(), new Sentences(cause, fix, evidence)));
     }
 
     /** Adds where a node computes without end. */

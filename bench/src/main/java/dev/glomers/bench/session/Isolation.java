@@ -11,7 +11,7 @@ import dev.glomers.bench.process.tracer.SocketUse;
 import dev.glomers.bench.process.tracer.SocketUse.Endpoint;
 import dev.glomers.bench.process.tracer.SocketUse.Kind;
 import dev.glomers.bench.process.tracer.TracerFailure;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -89,7 +89,7 @@ public final class Isolation {
     /**
      * The warning to show before this attempt starts, if it leaves isolation although the user did not ask for that.
      */
-    public Optional<Advice> departure() {
+    public Optional<Sentences> departure() {
         return stage == Stage.CLIENT ? Optional.of(IsolationWarnings.left(wanted)) : Optional.empty();
     }
 
@@ -146,7 +146,7 @@ public final class Isolation {
      * What the user has to know if the test's nodes could reach outside programs, in this attempt or an earlier one, or
      * if they lack a namespace.
      */
-    Optional<Advice> exposure(SocketUse sockets) {
+    Optional<Sentences> exposure(SocketUse sockets) {
         if (stage == Stage.HOST) {
             List<Endpoint> reached = sockets.outside().stream()
                     .filter(each ->
@@ -162,7 +162,7 @@ public final class Isolation {
         return namespace == Namespace.NONE ? departure() : missingNamespaces();
     }
 
-    private static Optional<Advice> missingNamespaces() {
+    private static Optional<Sentences> missingNamespaces() {
         NamespaceSupport support = NamespaceSupport.ofThisMachine();
         return support.problem().isEmpty() ? Optional.empty() : Optional.of(IsolationWarnings.notSealed(support));
     }
@@ -174,12 +174,12 @@ public final class Isolation {
      * @param isExpected whether the user has asked for isolation, and so only wants to hear about what may explain a
      *     failure
      */
-    List<Advice> refusals(SocketUse sockets, boolean hasFailed, boolean isExpected) {
+    List<Sentences> refusals(SocketUse sockets, boolean hasFailed, boolean isExpected) {
         if (stage == Stage.CONNECTS_EARLY) {
             // The advice to use this machine's network would send the node to the developer's server.
             return List.of(IsolationWarnings.connectedEarly(wanted));
         }
-        List<Advice> all = new ArrayList<>();
+        List<Sentences> all = new ArrayList<>();
         List<Endpoint> refused =
                 sockets.outside().stream().filter(each -> !isReachable(each)).toList();
         if (!refused.isEmpty() && (hasFailed || !isExpected)) {

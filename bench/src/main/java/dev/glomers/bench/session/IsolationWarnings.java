@@ -5,7 +5,7 @@ import dev.glomers.bench.process.tracer.NetworkAccess.Namespace;
 import dev.glomers.bench.process.tracer.SocketUse;
 import dev.glomers.bench.process.tracer.SocketUse.Endpoint;
 import dev.glomers.bench.process.tracer.SocketUse.Kind;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,40 +24,40 @@ public final class IsolationWarnings {
 
     private IsolationWarnings() {}
 
-    static Advice left(List<Endpoint> wanted) {
-        return new Advice(
+    static Sentences left(List<Endpoint> wanted) {
+        return new Sentences(
                 "This test left isolation and uses this machine's network, because " + triedToReach("node", wanted)
                         + " and nothing in the test listens",
                 "set " + HOST + " if that is intended, or network: isolated to forbid it",
                 REAL_TIME);
     }
 
-    static Advice returned(List<Endpoint> wanted) {
-        return new Advice(
+    static Sentences returned(List<Endpoint> wanted) {
+        return new Sentences(
                 "This test left isolation for one attempt, because " + triedToReach("node", wanted)
                         + ". A node then began to act as a server, so the test ran again in isolation",
                 "set " + HOST + " if the nodes need both, or network: isolated to forbid that attempt");
     }
 
-    static Advice onHost(List<Endpoint> reached) {
+    static Sentences onHost(List<Endpoint> reached) {
         String what = reached.isEmpty()
                 ? "the nodes connected to each other through this machine's network"
                 : nodes("node", reached) + " used " + addresses(reached) + " outside the test";
-        return new Advice("With network: host, this test is not isolated: " + what, "", REAL_TIME);
+        return new Sentences("With network: host, this test is not isolated: " + what, "", REAL_TIME);
     }
 
-    static Advice refused(List<Endpoint> refused, SocketUse sockets) {
+    static Sentences refused(List<Endpoint> refused, SocketUse sockets) {
         Endpoint first = refused.get(0);
         Optional<String> listening = sockets.nodeListeningAt(first).filter(node -> first.kind() == Kind.LOOPBACK);
         if (listening.isPresent()) {
-            return new Advice(
+            return new Sentences(
                     triedToReach("Node", List.of(first)) + ". Node " + listening.get()
                             + " listens on that port, but each node has its own loopback interface",
                     "use the addresses in GLOMERS_ADDRESS and GLOMERS_PEERS, or set " + HOST);
         }
         // Nodes in the simulated network have no route to this machine's network, whatever the option says.
         boolean canUseHost = first.kind() == Kind.UNIX || !sockets.hasSentToNodes();
-        return new Advice(
+        return new Sentences(
                 triedToReach("Node", refused) + ", which failed because the test is isolated",
                 canUseHost
                         ? "if the nodes need a program outside the test, set " + HOST
@@ -65,19 +65,19 @@ public final class IsolationWarnings {
                                 + " Unix sockets of this machine, and only with " + HOST);
     }
 
-    static Advice connectedEarly(List<Endpoint> destinations) {
-        return new Advice(
+    static Sentences connectedEarly(List<Endpoint> destinations) {
+        return new Sentences(
                 triedToReach("Node", destinations) + " before the test's own server listened there",
                 "retry the connection until the server is ready");
     }
 
-    static Advice failedLookup(String node) {
-        return new Advice(
+    static Sentences failedLookup(String node) {
+        return new Sentences(
                 "Node " + node + " tried to look up a name in DNS, which failed because the test is isolated",
                 "if the nodes need a host outside the test, set " + HOST);
     }
 
-    static Advice notSealed(NamespaceSupport support) {
+    static Sentences notSealed(NamespaceSupport support) {
         List<String> effects = new ArrayList<>();
         if (!support.hasMounts()) {
             effects.add("share /tmp and /run with this machine");
@@ -85,7 +85,7 @@ public final class IsolationWarnings {
         if (support.best() != Namespace.CONNECTED) {
             effects.add("have no network interface with their address");
         }
-        return new Advice(
+        return new Sentences(
                 "The nodes " + listed(effects) + ", because this machine does not allow all namespaces."
                         + " That does not affect nodes that use only stdin, stdout and their storage",
                 "run glomers doctor, which says how to allow them",
@@ -98,7 +98,7 @@ public final class IsolationWarnings {
             return "The nodes use the addresses of the test's network.\n" + problem;
         }
         return "Node " + listener.get().node() + " listens on " + listener.get().address()
-                + ", and cannot be isolated from this machine's network.\n" + Advice.sentence(problem)
+                + ", and cannot be isolated from this machine's network.\n" + Sentences.sentence(problem)
                 + "\nTo run the test without isolation, set " + HOST + ".";
     }
 

@@ -35,7 +35,7 @@ import dev.glomers.bench.sim.NodeTime;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
 import dev.glomers.bench.support.Seed;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,7 +102,7 @@ final class NodeFactory implements AutoCloseable {
                 && plan.workload().servers().isEmpty()) {
             throw new NodeFailure(
                     "",
-                    new Advice(
+                    new Sentences(
                                     "A fault names the link to clients, which exists only if the workload sends HTTP, SQL or Redis requests",
                                     plan.workload()
                                             .clientProgram()
@@ -139,7 +139,7 @@ final class NodeFactory implements AutoCloseable {
                 String fix = plan.clock() == Clock.REAL
                         ? "leave out --clock real, and run the test on Linux"
                         : "name the executable of a server, not an example node";
-                throw new NodeFailure("", new Advice(cause, fix).text());
+                throw new NodeFailure("", new Sentences(cause, fix).text());
             }
         }
     }

@@ -5,9 +5,9 @@ import dev.glomers.bench.sim.NodeNames;
 import dev.glomers.bench.sim.NodeProblem;
 import dev.glomers.bench.sim.Seconds;
 import dev.glomers.bench.sim.UnmatchedResponse;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Plural;
-import dev.glomers.checkers.advice.Warning;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -118,7 +118,7 @@ final class NodeWarnings implements Consumer<Warning>, NodeProblem.Listener {
         Lateness before = late.getOrDefault(reply.node(), new Lateness(0, 0));
         long replies = before.replies + 1;
         late.put(reply.node(), new Lateness(replies, Math.max(before.maxNanos, reply.lateNanos())));
-        Advice lost = new Advice(reply.describe() + ", so the response is lost", "");
+        Sentences lost = new Sentences(reply.describe() + ", so the response is lost", "");
         NodeProblem problem = new NodeProblem(NodeProblem.Type.LATE_REPLY, reply.node(), lost);
         if (replies <= MAX_LOGGED) {
             recorder.warnOf(reply.node(), problem.text());

@@ -1,8 +1,8 @@
 package dev.glomers.bench.session;
 
 import dev.glomers.bench.sim.NetworkStats;
-import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.text.Warning;
 import java.util.List;
 import java.util.function.Predicate;
 

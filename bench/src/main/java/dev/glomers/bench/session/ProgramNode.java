@@ -6,8 +6,8 @@ import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.PeerTraffic;
 import dev.glomers.bench.sim.QuotedOutput;
 import dev.glomers.bench.sim.TestNode;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.history.ProgramOps;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.wire.Json;
 import dev.glomers.wire.Message;
 import java.util.ArrayDeque;
@@ -41,7 +41,7 @@ final class ProgramNode implements ClientListener {
     private final Deque<String> output = new ArrayDeque<>();
     private State state = State.UNSTARTED;
     private long startNanos;
-    private @Nullable Advice mistake;
+    private @Nullable Sentences mistake;
 
     /** @param onChange is called when the program begins to wait, exits, or makes a mistake */
     ProgramNode(String id, Cluster cluster, ReportedOps ops, boolean reportsOperations, Runnable onChange) {
@@ -66,7 +66,7 @@ final class ProgramNode implements ClientListener {
         if (mistake != null || line instanceof ReportedLine.Text) {
             return false;
         }
-        Optional<Advice> problem = Optional.empty();
+        Optional<Sentences> problem = Optional.empty();
         if (line instanceof ReportedLine.Heal) {
             problem = awaitHealing();
         } else if (!reportsOperations) {
@@ -75,7 +75,7 @@ final class ProgramNode implements ClientListener {
                     && operation.f().isString())) {
                 return false;
             }
-            problem = Optional.of(new Advice("the workload has no operations", "add operations and check to it"));
+            problem = Optional.of(new Sentences("the workload has no operations", "add operations and check to it"));
         } else if (line instanceof ReportedLine.Operation operation) {
             problem = ops.add(operation, state == State.FINISHING);
         } else if (line instanceof ReportedLine.Malformed malformed) {
@@ -83,16 +83,16 @@ final class ProgramNode implements ClientListener {
         }
         problem.ifPresent(why -> {
             String quoted = "The line: " + QuotedOutput.of(text, LINE_LENGTH);
-            mistake = new Advice(why.cause(), why.fix(), quoted)
+            mistake = new Sentences(why.cause(), why.fix(), quoted)
                     .after("The client " + id + " printed a line for the test, but ");
             onChange.run();
         });
         return problem.isEmpty();
     }
 
-    private Optional<Advice> awaitHealing() {
+    private Optional<Sentences> awaitHealing() {
         if (state != State.WORKING) {
-            return Optional.of(new Advice(
+            return Optional.of(new Sentences(
                     "it has asked to heal before", "print heal once, when all threads of the program have stopped"));
         }
         state = State.WAITING;
@@ -170,16 +170,16 @@ final class ProgramNode implements ClientListener {
     }
 
     /** A line that the program has got wrong. */
-    Optional<Advice> mistake() {
+    Optional<Sentences> mistake() {
         return Optional.ofNullable(mistake);
     }
 
     /** Says if the times of the program's operations cannot be right, so that a check could blame a correct system. */
-    Optional<Advice> wrongTimes() {
+    Optional<Sentences> wrongTimes() {
         if (!ops.areMostInstant() || node.peerTraffic() == PeerTraffic.NONE) {
             return Optional.empty();
         }
-        return Optional.of(new Advice(
+        return Optional.of(new Sentences(
                 "The client " + id + " uses the network, but reported almost all successful operations at the moment"
                         + " of their invocations, so their times cannot be right",
                 "print invoke before the request and the completion after it, and flush stdout after each line"));

@@ -17,12 +17,12 @@ import dev.glomers.bench.workload.generator.Interpreter.Worker;
 import dev.glomers.bench.workload.generator.OpRule;
 import dev.glomers.bench.workload.generator.Plan;
 import dev.glomers.bench.workload.generator.Step;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.history.Completion;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.ProgramOps;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +83,7 @@ final class ProgramRun {
                 || serving.get(0).speaksMaelstrom()) {
             throw new NodeFailure(
                     "",
-                    new Advice(
+                    new Sentences(
                                     what + ", but the test has no such client",
                                     "describe it below services in an experiment")
                             .text());
@@ -222,9 +222,9 @@ final class ProgramRun {
                 || nodes.stream().anyMatch(node -> node.mistake().isPresent());
     }
 
-    private void failOn(Function<ProgramNode, Optional<Advice>> problem) throws NodeFailure {
+    private void failOn(Function<ProgramNode, Optional<Sentences>> problem) throws NodeFailure {
         for (ProgramNode node : nodes) {
-            Optional<Advice> found = problem.apply(node);
+            Optional<Sentences> found = problem.apply(node);
             if (found.isPresent()) {
                 throw new NodeFailure(new Warning(Warning.Kind.CRASH, "", found.get()), "");
             }

@@ -1,8 +1,8 @@
 package dev.glomers.bench.session;
 
 import dev.glomers.bench.sim.TestNode.NodeLog;
-import dev.glomers.checkers.advice.Cut;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.text.Cut;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

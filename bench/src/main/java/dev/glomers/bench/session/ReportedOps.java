@@ -4,12 +4,12 @@ import dev.glomers.bench.client.JsonEdn;
 import dev.glomers.bench.client.ReportedLine;
 import dev.glomers.bench.workload.ClientProgram;
 import dev.glomers.bench.workload.generator.Interpreter;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.ClientAssignment;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.history.ProgramOps;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.wire.Json;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -58,11 +58,11 @@ final class ReportedOps {
     }
 
     /** Returns the mistake in the line, if it has one. Its cause is a clause that can follow the word "but". */
-    Optional<Advice> add(ReportedLine.Operation line, boolean isFinal) {
+    Optional<Sentences> add(ReportedLine.Operation line, boolean isFinal) {
         return line.type() == OpType.INVOKE ? invoke(line, isFinal) : complete(line);
     }
 
-    private Optional<Advice> invoke(ReportedLine.Operation line, boolean isFinal) {
+    private Optional<Sentences> invoke(ReportedLine.Operation line, boolean isFinal) {
         String f = line.f().stringValue("");
         Op earlier = open.get(line.process());
         if (!program.operations().contains(f)) {
@@ -93,7 +93,7 @@ final class ReportedOps {
         return Optional.empty();
     }
 
-    private Optional<Advice> complete(ReportedLine.Operation line) {
+    private Optional<Sentences> complete(ReportedLine.Operation line) {
         Op invocation = open.get(line.process());
         if (invocation == null) {
             return mistake(
@@ -180,7 +180,7 @@ final class ReportedOps {
         return program.isKeyed() ? Collections.unmodifiableList(Arrays.asList(key, value)) : value;
     }
 
-    private static Optional<Advice> mistake(String cause, String fix) {
-        return Optional.of(new Advice(cause, fix));
+    private static Optional<Sentences> mistake(String cause, String fix) {
+        return Optional.of(new Sentences(cause, fix));
     }
 }

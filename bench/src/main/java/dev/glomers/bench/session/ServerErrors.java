@@ -12,14 +12,14 @@ import dev.glomers.checkers.Explained;
 import dev.glomers.checkers.OpText;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Plural;
-import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -102,7 +102,7 @@ public final class ServerErrors {
             warnings.add(new Warning(
                     Warning.Kind.REMARK,
                     "",
-                    new Advice(
+                    new Sentences(
                             Plural.of(early.size(), "request") + " got the status " + status(early.get(0))
                                     + " before the first one succeeded",
                             "if the system was still starting, say with ready when it can serve requests")));

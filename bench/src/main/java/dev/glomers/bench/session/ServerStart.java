@@ -9,7 +9,7 @@ import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.NodeNames;
 import dev.glomers.bench.sim.Seconds;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ final class ServerStart implements ReadinessProbe.Fixes {
     private final Role role;
 
     /** Why each node is not ready yet. A node that is ready has no entry. */
-    private final Map<String, Advice> unready = new LinkedHashMap<>();
+    private final Map<String, Sentences> unready = new LinkedHashMap<>();
 
     private boolean isAbandoned;
 
@@ -58,7 +58,7 @@ final class ServerStart implements ReadinessProbe.Fixes {
 
     private void probe(List<String> ids, ReadinessProbe probe) {
         for (String id : ids) {
-            unready.put(id, new Advice("it did not answer", ""));
+            unready.put(id, new Sentences("it did not answer", ""));
             Client client = cluster.clients().open();
             probeUntilReady(probe, id, client, new HttpClient(client));
         }
@@ -78,7 +78,8 @@ final class ServerStart implements ReadinessProbe.Fixes {
 
     private void watchLog(String id) {
         if (cluster.node(id).awaitsLog() && !isAbandoned) {
-            unready.putIfAbsent(id, new Advice(missingLine(), "correct its readiness check, or raise startup-timeout"));
+            unready.putIfAbsent(
+                    id, new Sentences(missingLine(), "correct its readiness check, or raise startup-timeout"));
             loop.schedule(PAUSE_NANOS, () -> watchLog(id));
         } else {
             unready.remove(id);
@@ -99,8 +100,8 @@ final class ServerStart implements ReadinessProbe.Fixes {
      *
      * @param withContext adds what the caller knows about the other roles
      */
-    NodeFailure failure(UnaryOperator<Advice> withContext) {
-        Map.Entry<String, Advice> first = unready.entrySet().iterator().next();
+    NodeFailure failure(UnaryOperator<Sentences> withContext) {
+        Map.Entry<String, Sentences> first = unready.entrySet().iterator().next();
         boolean isOne = unready.size() == 1;
         String ofRole = cluster.plan().namedRoles().isEmpty() ? "" : " of the role " + role.name();
         String failed = NodeNames.subject(unready.keySet()) + ofRole + (isOne ? " was" : " were") + " not ready within "

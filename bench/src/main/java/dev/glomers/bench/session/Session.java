@@ -30,13 +30,13 @@ import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.Checks;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Scene;
-import dev.glomers.checkers.remark.HistoryWarnings;
-import dev.glomers.checkers.remark.UncheckedAnomalies;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
+import dev.glomers.checkers.warning.HistoryWarnings;
+import dev.glomers.checkers.warning.UncheckedAnomalies;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -172,20 +172,20 @@ public final class Session {
         if (plan.clock() == Clock.REAL && TracerProgram.ourProblem().isPresent()) {
             printOnce("Virtual time is not possible here. " + IsolationWarnings.REAL_CLOCK);
         }
-        isolation.departure().map(Advice::text).ifPresent(this::printOnce);
+        isolation.departure().map(Sentences::text).ifPresent(this::printOnce);
         try (recorder) {
             return judged(play());
         } catch (NodeFailure failure) {
             return endedEarly(failure);
         } finally {
-            isolation.exposure(nodes.sockets()).map(Advice::text).ifPresent(this::printOnce);
+            isolation.exposure(nodes.sockets()).map(Sentences::text).ifPresent(this::printOnce);
         }
     }
 
     /** Callers discard most results without a store, but the user has to learn that a test was not isolated. */
     private void printOnce(String warning) {
         if (setup.store.isEmpty() && PRINTED.add(warning)) {
-            System.err.println("Warning: " + Advice.indented(warning));
+            System.err.println("Warning: " + Sentences.indented(warning));
         }
     }
 
@@ -286,7 +286,7 @@ public final class Session {
         add(
                 all,
                 Warning.Kind.ISOLATION,
-                isolationWarnings(hasFailed).stream().map(Advice::text).toList());
+                isolationWarnings(hasFailed).stream().map(Sentences::text).toList());
         all.addAll(warnings.lateness());
         add(all, Warning.Kind.REMARK, workload.checker().warnings());
 
@@ -328,13 +328,13 @@ public final class Session {
     }
 
     /** What the nodes reached outside the test, or tried to. After a {@link NodeFailure}, that may be its cause. */
-    private List<Advice> isolationWarnings(boolean hasFailed) {
-        List<Advice> all = new ArrayList<>();
+    private List<Sentences> isolationWarnings(boolean hasFailed) {
+        List<Sentences> all = new ArrayList<>();
         String call = nodes.sockets().realTimeCall();
         isolation
                 .exposure(nodes.sockets())
                 .ifPresent(advice ->
-                        all.add(new Advice(advice.cause(), advice.fix(), Advice.more(advice.evidence(), call))));
+                        all.add(new Sentences(advice.cause(), advice.fix(), Sentences.more(advice.evidence(), call))));
         all.addAll(isolation.refusals(nodes.sockets(), hasFailed, plan.network() == NetworkMode.ISOLATED));
         return all;
     }
@@ -443,7 +443,7 @@ public final class Session {
                             + " did not answer on the real clock either, so the test runs in virtual time again");
         }
         if (setup.wantsAllWarnings && !schedule.isScripted()) {
-            for (Advice weakness : plan.workload().selfTest().apply(plan.forWorkload(new Seed(plan.seed())))) {
+            for (Sentences weakness : plan.workload().selfTest().apply(plan.forWorkload(new Seed(plan.seed())))) {
                 warnings.accept(new Warning(Warning.Kind.WEAK_WORKLOAD, "", weakness));
             }
         }

@@ -3,10 +3,10 @@ package dev.glomers.bench.session;
 import dev.glomers.bench.sim.NetworkLog;
 import dev.glomers.bench.sim.TestNode.NodeLog;
 import dev.glomers.bench.workload.generator.Interpreter.OpLog;
-import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.Warning;
 import java.io.IOException;
 
 /**

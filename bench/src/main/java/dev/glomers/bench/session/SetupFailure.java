@@ -8,12 +8,12 @@ import dev.glomers.bench.sim.RunningNode.Silence;
 import dev.glomers.bench.sim.Seconds;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Completion;
 import dev.glomers.checkers.history.OpType;
-import dev.glomers.checkers.remark.MalformedReplies;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
+import dev.glomers.checkers.warning.MalformedReplies;
 import dev.glomers.wire.ErrorCode;
 import dev.glomers.wire.Json;
 import dev.glomers.wire.Message;
@@ -72,7 +72,7 @@ public record SetupFailure(String id, AskedNode node, String type, String client
         Silence silence = silence();
         String within =
                 node.canSend() ? " within " + Seconds.shown(limitNanos) + ", " + nameOfLimit(type, limitNanos) : "";
-        Advice why =
+        Sentences why =
                 silence.why().after(failed + within + (silence.why().cause().isEmpty() ? "" : ": "));
         return failure(silence.isLate() ? Warning.Kind.LATE_START : Warning.Kind.CRASH, why, "");
     }
@@ -91,14 +91,14 @@ public record SetupFailure(String id, AskedNode node, String type, String client
         if (sent.stream().anyMatch(this::isAnswer)) {
             // The answer was still on its way.
             String fix = "do less before the response, and stop other programs on this machine";
-            return new Silence(new Advice("its response came too late", fix), true);
+            return new Silence(new Sentences("its response came too late", fix), true);
         }
         Message last = sent.get(sent.size() - 1);
-        Advice ofAnotherRequest = new Advice(
+        Sentences ofAnotherRequest = new Sentences(
                 "it sent no " + type + "_ok, but other messages",
                 "answer " + type + " with " + type + "_ok first",
                 "The last one: " + shown(last));
-        Advice ofThis = new Advice("", "answer it with " + type + "_ok, even if your node does not need it");
+        Sentences ofThis = new Sentences("", "answer it with " + type + "_ok, even if your node does not need it");
         return new Silence(last.type().equals("init_ok") ? ofThis : ofAnotherRequest, false);
     }
 
@@ -109,14 +109,14 @@ public record SetupFailure(String id, AskedNode node, String type, String client
         }
         Object error = completion.extra().get(Keyword.of("error"));
         Object response = error instanceof List<?> nameAndText ? nameAndText.get(1) : "there was no response";
-        Advice why = new Advice(
+        Sentences why = new Sentences(
                 "Node " + id + " did not do the setup: " + response,
                 "try the request below setup, beginning with an empty server");
         return Optional.of(failure(why, ""));
     }
 
     /** A failure whose message ends with what the node last wrote to STDERR. */
-    static NodeFailure withStderr(String id, TestNode node, Advice why) {
+    static NodeFailure withStderr(String id, TestNode node, Sentences why) {
         // Servers such as Redis write their log to stdout.
         String lines = node.stdoutTail();
         String stdout = lines.isEmpty()
@@ -126,11 +126,11 @@ public record SetupFailure(String id, AskedNode node, String type, String client
     }
 
     /** @param details what else the message says, before the node's output */
-    private NodeFailure failure(Advice why, String details) {
+    private NodeFailure failure(Sentences why, String details) {
         return failure(Warning.Kind.CRASH, why, details);
     }
 
-    private NodeFailure failure(Warning.Kind kind, Advice why, String details) {
+    private NodeFailure failure(Warning.Kind kind, Sentences why, String details) {
         return new NodeFailure(new Warning(kind, id, why), details + stderrOf(node));
     }
 
@@ -148,11 +148,11 @@ public record SetupFailure(String id, AskedNode node, String type, String client
         return message.dest().equals(client) && message.inReplyTo().equals(OptionalLong.of(msgId));
     }
 
-    private Advice mismatch(String failed, Message message) {
+    private Sentences mismatch(String failed, Message message) {
         String name = message.type().isEmpty() ? "message" : message.type();
         String evidence = "It sent: " + shown(message);
         if (!message.dest().equals(client)) {
-            return new Advice(
+            return new Sentences(
                     failed + "it sent " + name + " to " + message.dest() + " instead of " + client,
                     "send each response to the src of its request",
                     evidence);
@@ -162,10 +162,10 @@ public record SetupFailure(String id, AskedNode node, String type, String client
                 ? "its " + name + " has no in_reply_to in its body"
                 : "the in_reply_to of its " + name + " is " + Json.shown(reply)
                         + (reply.isIntegralNumber() ? "" : ", " + JsonKind.of(reply) + ",") + " instead of " + msgId;
-        return new Advice(failed + found, "copy the msg_id of the request as it is into in_reply_to", evidence);
+        return new Sentences(failed + found, "copy the msg_id of the request as it is into in_reply_to", evidence);
     }
 
-    private Advice wrongType(ObjectNode answer) {
+    private Sentences wrongType(ObjectNode answer) {
         JsonNode found = answer.path("type");
         if (found.asString("").equals("error")) {
             JsonNode code = answer.path("code");
@@ -176,15 +176,15 @@ public record SetupFailure(String id, AskedNode node, String type, String client
                     + known.map(each -> " (" + each.label() + ")").orElse("");
             return refusal(error, answer.path("text").asString(Json.text(answer)));
         }
-        return new Advice(
+        return new Sentences(
                 "Node " + id + " answered " + type + " with a message "
                         + (found.isMissingNode() ? "without a type" : "of type " + Json.shown(found)),
                 "answer it with " + type + "_ok",
                 "Its body: " + QuotedOutput.of(Json.text(answer), MAX_SHOWN));
     }
 
-    private Advice refusal(String error, String text) {
-        return new Advice(
+    private Sentences refusal(String error, String text) {
+        return new Sentences(
                 "Node " + id + " refused " + type + " with error " + error
                         + (text.isEmpty() ? "" : ": " + QuotedOutput.of(text, MAX_SHOWN)),
                 "answer it with " + type + "_ok");
@@ -198,7 +198,7 @@ public record SetupFailure(String id, AskedNode node, String type, String client
         }
         String explanation = String.valueOf(error).replaceFirst("^indeterminate: ", "");
         String why = MalformedReplies.reason(explanation);
-        Advice malformed = new Advice(
+        Sentences malformed = new Sentences(
                 "Node " + id + " answered " + type + " with a malformed message"
                         + (why.isEmpty() ? "" : ": " + QuotedOutput.of(why, MAX_SHOWN)),
                 MalformedReplies.fix(explanation));

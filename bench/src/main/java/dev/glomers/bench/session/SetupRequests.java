@@ -10,8 +10,8 @@ import dev.glomers.bench.sim.Seconds;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
 import dev.glomers.bench.workload.Workload;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.history.Completion;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.wire.Json;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -76,7 +76,7 @@ record SetupRequests(Cluster cluster) {
         if (nanos > limitNanos / 2) {
             String cause = "took " + Seconds.shown(nanos) + " to answer init; above " + Seconds.shown(limitNanos)
                     + ", which is " + SetupFailure.nameOfLimit("init", limitNanos) + ", the test would have crashed";
-            cluster.warnings().report(new NodeProblem(NodeProblem.Type.SLOW_INIT, id, new Advice(cause, "")));
+            cluster.warnings().report(new NodeProblem(NodeProblem.Type.SLOW_INIT, id, new Sentences(cause, "")));
         } else {
             cluster.warnings().info("Node " + id + " answered init after " + Seconds.shown(nanos));
         }

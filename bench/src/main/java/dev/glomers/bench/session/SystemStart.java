@@ -5,7 +5,7 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -119,19 +119,19 @@ final class SystemStart {
         return unstarted.stream().anyMatch(this::mayStart);
     }
 
-    private Advice withOtherRoles(Advice advice, Role late) {
+    private Sentences withOtherRoles(Sentences advice, Role late) {
         List<String> alsoLate = starting.stream()
                 .map(server -> server.role().name())
                 .filter(name -> !name.equals(late.name()))
                 .toList();
         String cause = advice.cause() + (alsoLate.isEmpty() ? "" : ". Also not ready: " + String.join(", ", alsoLate));
         if (unstarted.isEmpty()) {
-            return new Advice(cause, advice.fix(), advice.evidence());
+            return new Sentences(cause, advice.fix(), advice.evidence());
         }
         List<String> waiting = unstarted.stream().map(Role::name).toList();
         String order = "if " + late.name() + " needs " + (waiting.size() == 1 ? waiting.get(0) : "one of these")
                 + ", change the order with the key after, or with depends_on in a Compose file";
-        return new Advice(
+        return new Sentences(
                 cause + ". Not started yet: " + String.join(", ", waiting),
                 advice.fix().isEmpty() ? order : order + ". Otherwise, " + advice.fix(),
                 advice.evidence());

@@ -2,9 +2,9 @@ package dev.glomers.bench.session;
 
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.checkers.advice.Plural;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.Plural;
 import java.math.BigDecimal;
 import java.util.Locale;
 

@@ -11,10 +11,10 @@ import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.Workload;
 import dev.glomers.bench.workload.generator.Interpreter;
 import dev.glomers.bench.workload.generator.Interpreter.Worker;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.history.ClientAssignment;
 import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -121,12 +121,12 @@ record WorkloadRun(
         return hasCrashed;
     }
 
-    private Optional<Advice> hopeless(WorkloadClient client, boolean isConclusive) {
+    private Optional<Sentences> hopeless(WorkloadClient client, boolean isConclusive) {
         // The few requests of a scenario may all fail.
         return schedule.isScripted() ? Optional.empty() : client.hopeless(isConclusive);
     }
 
-    private static void failOn(Optional<Advice> mistake) throws NodeFailure {
+    private static void failOn(Optional<Sentences> mistake) throws NodeFailure {
         if (mistake.isPresent()) {
             throw new NodeFailure(new Warning(Warning.Kind.CRASH, "", mistake.get()), "");
         }

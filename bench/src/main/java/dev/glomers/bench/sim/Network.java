@@ -1,6 +1,6 @@
 package dev.glomers.bench.sim;
 
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.node.Timer;
 import dev.glomers.wire.Message;
 import java.nio.charset.StandardCharsets;
@@ -202,7 +202,7 @@ public final class Network {
         Optional<LateReply> late = lateReply(packet, now);
         Inbox inbox = inboxes.get(packet.dest());
         if (inbox == null && !(late.isPresent() && mayReplyLate.contains(packet.src()))) {
-            throw new NodeMistake(late.map(reply -> new Advice(
+            throw new NodeMistake(late.map(reply -> new Sentences(
                             reply.describe() + ", and left", "answer within that time, if only with an error"))
                     .orElseGet(() -> strayTo(packet)));
         }
@@ -265,7 +265,7 @@ public final class Network {
         return new String(packet.json(), StandardCharsets.UTF_8);
     }
 
-    private Advice strayTo(Packet packet) {
+    private Sentences strayTo(Packet packet) {
         String dest = packet.dest();
         Optional<String> asker = awaited.entrySet().stream()
                 .filter(wanted -> wanted.getValue().isReply(packet.message()))

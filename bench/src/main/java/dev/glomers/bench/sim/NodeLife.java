@@ -1,7 +1,7 @@
 package dev.glomers.bench.sim;
 
 import dev.glomers.bench.sim.Network.Receiver;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.node.Timer;
 import dev.glomers.wire.Message;
 import java.io.IOException;
@@ -40,7 +40,7 @@ public final class NodeLife implements Receiver {
     private boolean willWakeUp;
     private boolean hasExited;
     private boolean hasSeenDiskError;
-    private @Nullable Advice whyMuted;
+    private @Nullable Sentences whyMuted;
 
     /** Called after the exit, if the node has got its stop signal. */
     private @Nullable Runnable afterStop;
@@ -103,7 +103,7 @@ public final class NodeLife implements Receiver {
     }
 
     /** Empty unless the node is muted. */
-    Optional<Advice> whyMuted() {
+    Optional<Sentences> whyMuted() {
         return Optional.ofNullable(whyMuted);
     }
 
@@ -284,7 +284,7 @@ public final class NodeLife implements Receiver {
             observed.hasWarnedOfTrailingText = true;
             report(
                     NodeProblem.Type.TRAILING_TEXT,
-                    new Advice(
+                    new Sentences(
                             "printed more than a message on one line, whose rest is ignored, as in Maelstrom",
                             "print a line break after each message",
                             "The rest: " + text));
@@ -296,16 +296,16 @@ public final class NodeLife implements Receiver {
     }
 
     /** Warns the user about this node: {@code slept too long}. */
-    public void warn(Advice whatItDid) {
+    public void warn(Sentences whatItDid) {
         report(NodeProblem.Type.OTHER, whatItDid);
     }
 
     /** Warns of something that the node did in this life, but that may only turn out to matter later. */
-    public void warnEvenAfterEnd(Advice whatItDid) {
+    public void warnEvenAfterEnd(Sentences whatItDid) {
         context.problems().report(new NodeProblem(NodeProblem.Type.OTHER, id, whatItDid));
     }
 
-    private void report(NodeProblem.Type type, Advice advice) {
+    private void report(NodeProblem.Type type, Sentences advice) {
         if (isCurrent) {
             context.problems().report(new NodeProblem(type, id, advice));
         }
@@ -323,7 +323,7 @@ public final class NodeLife implements Receiver {
      * Reports an end without a kill: {@code exit status 1. It said: no memory}. All output must have been passed on
      * before.
      */
-    public void exited(Advice how) {
+    public void exited(Sentences how) {
         hasExited = true;
         if (isCurrent) {
             network.connections().end(id);
@@ -335,7 +335,7 @@ public final class NodeLife implements Receiver {
                 client.exited(node.exitStatus());
             }
         } else if (observed.hasCorruptFile) {
-            warn(new Advice(
+            warn(new Sentences(
                     "exited after the nemesis had corrupted a file. That does not count as a crash",
                     "",
                     how.evidence()));
@@ -345,7 +345,7 @@ public final class NodeLife implements Receiver {
     }
 
     /** Removes the fix from the advice about a server's exit, since the fixes are about Maelstrom's protocol. */
-    static Advice fitting(Advice advice, boolean isServer) {
-        return isServer ? new Advice(advice.cause(), "", advice.evidence()) : advice;
+    static Sentences fitting(Sentences advice, boolean isServer) {
+        return isServer ? new Sentences(advice.cause(), "", advice.evidence()) : advice;
     }
 }

@@ -1,6 +1,6 @@
 package dev.glomers.bench.sim;
 
-import dev.glomers.checkers.advice.WordTable;
+import dev.glomers.checkers.text.WordTable;
 import dev.glomers.wire.Json;
 import dev.glomers.wire.Message;
 import java.nio.charset.StandardCharsets;

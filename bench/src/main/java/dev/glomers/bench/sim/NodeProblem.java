@@ -1,8 +1,8 @@
 package dev.glomers.bench.sim;
 
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Warning;
-import dev.glomers.checkers.advice.Warning.Kind;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
+import dev.glomers.checkers.text.Warning.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param advice its cause is in the past tense, and has the subject "it" or none: {@code it printed a blank line},
  *     {@code died with ...}
  */
-public record NodeProblem(Type type, String node, Advice advice) {
+public record NodeProblem(Type type, String node, Sentences advice) {
     public enum Type {
         MUTED(Kind.MUTED, "was muted: ", "were muted"),
         LATE_REPLY(Kind.OTHER, "was late: ", "were late"),
@@ -96,12 +96,12 @@ public record NodeProblem(Type type, String node, Advice advice) {
             return first.warning();
         }
         Type type = first.type;
-        Advice advice = first.advice;
+        Sentences advice = first.advice;
         String subject = NodeNames.subject(group.stream().map(NodeProblem::node).toList());
         boolean areEqual = group.stream().allMatch(each -> each.advice.cause().equals(advice.cause()));
         String cause;
         // A further sentence in a cause speaks of one node.
-        boolean isOneSentence = Advice.firstSentence(advice.cause()).equals(advice.cause());
+        boolean isOneSentence = Sentences.firstSentence(advice.cause()).equals(advice.cause());
         if (type.summary.isEmpty() || areEqual && isOneSentence && type.introduction.isEmpty()) {
             cause = subject + " " + advice.cause();
         } else if (type.introduction.isEmpty()) {
@@ -111,6 +111,6 @@ public record NodeProblem(Type type, String node, Advice advice) {
             String actor = areEqual ? "each " : first.node + " ";
             cause = subject + " " + type.summary + lead + advice.cause().replaceFirst("^it ", actor);
         }
-        return new Warning(type.kind, first.node, new Advice(cause, advice.fix(), advice.evidence()));
+        return new Warning(type.kind, first.node, new Sentences(cause, advice.fix(), advice.evidence()));
     }
 }

@@ -1,6 +1,6 @@
 package dev.glomers.bench.sim;
 
-import dev.glomers.checkers.advice.Cut;
+import dev.glomers.checkers.text.Cut;
 import java.nio.charset.StandardCharsets;
 
 /** Quotes the output of a node for messages. Shortens it, and removes control characters. */

@@ -1,6 +1,6 @@
 package dev.glomers.bench.sim;
 
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -79,21 +79,21 @@ public interface RunningNode {
      * not muted.
      */
     default Crash crash(String whyMuted) {
-        return new Crash(new Advice("crashed", ""), "");
+        return new Crash(new Sentences("crashed", ""), "");
     }
 
     /** @param output its last output, for the end of the text */
-    record Crash(Advice why, String output) {}
+    record Crash(Sentences why, String output) {}
 
     default Silence explainSilence(long nanos) {
-        return new Silence(new Advice("it sent nothing", ""), false);
+        return new Silence(new Sentences("it sent nothing", ""), false);
     }
 
     /**
      * Why a node is silent: {@code it printed nothing to stdout}. If it is late, it may only need more time, as on a
      * busy machine.
      */
-    record Silence(Advice why, boolean isLate) {}
+    record Silence(Sentences why, boolean isLate) {}
 
     /** The last lines on stderr; nothing for a node that has no stderr. */
     default Optional<String> stderrTail() {

@@ -1,6 +1,6 @@
 package dev.glomers.bench.sim;
 
-import dev.glomers.checkers.advice.Cut;
+import dev.glomers.checkers.text.Cut;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;

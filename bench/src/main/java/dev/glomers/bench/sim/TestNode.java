@@ -1,7 +1,7 @@
 package dev.glomers.bench.sim;
 
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Warning;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.wire.Message;
 import java.io.IOException;
 import java.time.Duration;
@@ -193,7 +193,7 @@ public final class TestNode implements AskedNode {
                         stopping.hasExited() ? OptionalInt.of(stopping.node().exitStatus()) : OptionalInt.empty();
                 if (status.isEmpty()) {
                     warn(
-                            new Advice(
+                            new Sentences(
                                     "did not exit within " + Seconds.shown(gracePeriod.toNanos())
                                             + " of the stop signal, and had to be killed",
                                     "exit on that signal, or set the service's stop-signal, stop-grace-period or init-process"));
@@ -211,7 +211,7 @@ public final class TestNode implements AskedNode {
     }
 
     /** Warns the user about this node: {@code slept too long}. */
-    public void warn(Advice whatItDid) {
+    public void warn(Sentences whatItDid) {
         context.problems().report(new NodeProblem(NodeProblem.Type.OTHER, id, whatItDid));
     }
 
@@ -298,7 +298,7 @@ public final class TestNode implements AskedNode {
     public Optional<NodeFailure> stop() {
         int failures = failedRuns.getAndSet(0);
         if (failures >= FAILURES_OF_A_CRASH_LOOP) {
-            warn(new Advice(
+            warn(new Sentences(
                     "exited with an error " + failures + " times, and its restart policy started it again each time",
                     "read the node's log, since the test may have run without this service"));
         }
@@ -324,7 +324,7 @@ public final class TestNode implements AskedNode {
             }
         } else if (hadExited && crash == null && !ended.hasSeenDiskError() && !observed.hasCorruptFile) {
             RunningNode.Crash how =
-                    ended.node().crash(ended.whyMuted().map(Advice::text).orElse(""));
+                    ended.node().crash(ended.whyMuted().map(Sentences::text).orElse(""));
             crashProblem = new NodeProblem(NodeProblem.Type.CRASHED, id, NodeLife.fitting(how.why(), isServer));
             String damage = diskDamageAtStart.isEmpty()
                     ? ""
@@ -390,9 +390,9 @@ public final class TestNode implements AskedNode {
     @Override
     public RunningNode.Silence explainSilence(long nanos) {
         if (life == null) {
-            return new RunningNode.Silence(new Advice("it is not running", ""), false);
+            return new RunningNode.Silence(new Sentences("it is not running", ""), false);
         }
-        Optional<Advice> whyMuted = life.whyMuted();
+        Optional<Sentences> whyMuted = life.whyMuted();
         return whyMuted.isEmpty() ? life.node().explainSilence(nanos) : new RunningNode.Silence(whyMuted.get(), false);
     }
 

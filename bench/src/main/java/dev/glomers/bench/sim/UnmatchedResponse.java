@@ -1,6 +1,6 @@
 package dev.glomers.bench.sim;
 
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.wire.Json;
 import dev.glomers.wire.Message;
 import java.util.OptionalLong;
@@ -22,7 +22,8 @@ public record UnmatchedResponse(Message message, String type, long msgId) {
                 : "with in_reply_to " + Json.shown(found) + kind + " instead of " + msgId;
         String cause = "answered " + message.dest() + "'s " + type + " " + how + ", so the client ignored the response";
         Long number = found != null && found.isIntegralNumber() && found.canConvertToLong() ? found.longValue() : null;
-        Advice advice = new Advice(cause, fix(number, msgId), "It sent: " + QuotedOutput.of(Json.encode(message)));
+        Sentences advice =
+                new Sentences(cause, fix(number, msgId), "It sent: " + QuotedOutput.of(Json.encode(message)));
         return new NodeProblem(NodeProblem.Type.UNMATCHED_REPLY, message.src(), advice);
     }
 

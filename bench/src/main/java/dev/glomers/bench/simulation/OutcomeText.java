@@ -11,8 +11,8 @@ import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
-import dev.glomers.checkers.advice.Cut;
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Cut;
+import dev.glomers.checkers.text.Plural;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.glomers.bench.workload;
 
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -21,7 +21,7 @@ public record NamedWorkload(
         String flag,
         Optional<String> definition,
         Function<WorkloadOptions, Workload> source,
-        Function<WorkloadOptions, List<Advice>> selfTest,
+        Function<WorkloadOptions, List<Sentences>> selfTest,
         Optional<Servers> servers,
         Optional<ClientProgram> clientProgram,
         Optional<Functions> functions) {
@@ -31,7 +31,7 @@ public record NamedWorkload(
             String flag,
             Optional<String> definition,
             Function<WorkloadOptions, Workload> source,
-            Function<WorkloadOptions, List<Advice>> selfTest,
+            Function<WorkloadOptions, List<Sentences>> selfTest,
             Optional<Servers> servers,
             Optional<ClientProgram> clientProgram) {
         this(name, flag, definition, source, selfTest, servers, clientProgram, Optional.empty());
@@ -43,7 +43,7 @@ public record NamedWorkload(
             String flag,
             Optional<String> definition,
             Function<WorkloadOptions, Workload> source,
-            Function<WorkloadOptions, List<Advice>> selfTest,
+            Function<WorkloadOptions, List<Sentences>> selfTest,
             Optional<Servers> servers) {
         this(name, flag, definition, source, selfTest, servers, Optional.empty());
     }

@@ -2,9 +2,9 @@ package dev.glomers.bench.explain;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.Warning;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

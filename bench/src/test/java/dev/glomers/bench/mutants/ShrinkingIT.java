@@ -17,7 +17,7 @@ import dev.glomers.bench.session.recording.Recording;
 import dev.glomers.bench.sim.Latency;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
-import dev.glomers.checkers.advice.Warning;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.node.Fields;
 import dev.glomers.node.Node;
 import dev.glomers.node.Protocol;

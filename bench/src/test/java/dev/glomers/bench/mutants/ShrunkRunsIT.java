@@ -10,7 +10,7 @@ import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.session.recording.Recording;
-import dev.glomers.checkers.advice.Warning;
+import dev.glomers.checkers.text.Warning;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -10,7 +10,7 @@ import dev.glomers.bench.sim.RunningNode;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
 import dev.glomers.bench.sim.VirtualEventLoop;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.wire.Json;
 import dev.glomers.wire.Message;
 import java.time.Duration;
@@ -35,7 +35,7 @@ class SetupFailureTest {
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
-        return Advice.onOneLine(String.valueOf(new SetupFailure(
+        return Sentences.onOneLine(String.valueOf(new SetupFailure(
                         "n0", node, "init", "c0", 1, Duration.ofSeconds(10).toNanos())
                 .describe()
                 .getMessage()));

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.client.JsonEdn;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.wire.Json;
 import dev.glomers.wire.Message;
 import java.math.BigDecimal;
@@ -80,12 +80,12 @@ final class NodeLineTest {
     }
 
     private static String refusal(String body) {
-        return Advice.onOneLine(String.valueOf(
+        return Sentences.onOneLine(String.valueOf(
                 assertThrows(NodeMistake.class, () -> message(body)).getMessage()));
     }
 
     private static String whatIsWrong(String line) {
-        return Advice.onOneLine(String.valueOf(assertThrows(
+        return Sentences.onOneLine(String.valueOf(assertThrows(
                         NodeMistake.class, () -> NodeLine.read(line.getBytes(StandardCharsets.UTF_8), rest -> {}))
                 .getMessage()));
     }

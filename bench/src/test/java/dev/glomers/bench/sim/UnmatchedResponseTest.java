@@ -2,7 +2,7 @@ package dev.glomers.bench.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.wire.Json;
 import dev.glomers.wire.Message;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +26,7 @@ final class UnmatchedResponseTest {
         assertEquals(
                 "Node n0 answered c1's echo " + expected + " It sent: "
                         + Json.text(Json.parse("{\"src\":\"n0\",\"dest\":\"c1\",\"body\":" + body + "}")),
-                Advice.onOneLine(
+                Sentences.onOneLine(
                         new UnmatchedResponse(message, "echo", msgId).problem().text()));
     }
 }

@@ -1,7 +1,7 @@
 package dev.glomers.checkers.drawing;
 
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.drawing.LabelPlacement.Spot;
+import dev.glomers.checkers.text.UnitFormat;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;

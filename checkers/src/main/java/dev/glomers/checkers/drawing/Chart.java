@@ -1,6 +1,6 @@
 package dev.glomers.checkers.drawing;
 
-import dev.glomers.checkers.advice.WordTable;
+import dev.glomers.checkers.text.WordTable;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package dev.glomers.checkers.drawing;
 
-import dev.glomers.checkers.advice.Cut;
+import dev.glomers.checkers.text.Cut;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

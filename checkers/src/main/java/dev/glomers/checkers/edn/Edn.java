@@ -1,6 +1,6 @@
 package dev.glomers.checkers.edn;
 
-import dev.glomers.checkers.advice.Cut;
+import dev.glomers.checkers.text.Cut;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;

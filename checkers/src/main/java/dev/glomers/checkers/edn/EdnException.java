@@ -1,6 +1,6 @@
 package dev.glomers.checkers.edn;
 
-import dev.glomers.checkers.advice.Cut;
+import dev.glomers.checkers.text.Cut;
 
 /**
  * The input is not valid EDN, is not what was expected, or exceeds the {@link EdnLimits}. The message can be shown to

@@ -4,10 +4,10 @@ import static dev.glomers.checkers.ResultMap.get;
 import static dev.glomers.checkers.ResultMap.text;
 
 import dev.glomers.checkers.ResultMap;
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.edn.Tagged;
+import dev.glomers.checkers.text.UnitFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.glomers.checkers.evidence;
 
 import dev.glomers.checkers.ResultMap;
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.drawing.Markup;
 import dev.glomers.checkers.drawing.TextWidth;
 import dev.glomers.checkers.elle.TransactionAnomaly;
 import dev.glomers.checkers.elle.TransactionAnomaly.Reason;
+import dev.glomers.checkers.text.UnitFormat;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.glomers.checkers.evidence;
 
-import dev.glomers.checkers.advice.WordTable;
 import dev.glomers.checkers.drawing.Markup;
+import dev.glomers.checkers.text.WordTable;
 import java.util.List;
 
 /** The style of all drawings of errors, for light and dark screens and for paper. */

@@ -1,7 +1,6 @@
 package dev.glomers.checkers.evidence;
 
 import dev.glomers.checkers.ResultMap;
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.drawing.Markup;
 import dev.glomers.checkers.drawing.TextWidth;
 import dev.glomers.checkers.history.Op;
@@ -10,6 +9,7 @@ import dev.glomers.checkers.kafka.LogError;
 import dev.glomers.checkers.kafka.LogView;
 import dev.glomers.checkers.kafka.LogView.Pass;
 import dev.glomers.checkers.picture.Operation;
+import dev.glomers.checkers.text.UnitFormat;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

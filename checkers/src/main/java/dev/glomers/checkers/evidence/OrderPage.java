@@ -1,11 +1,11 @@
 package dev.glomers.checkers.evidence;
 
-import dev.glomers.checkers.advice.UnitFormat;
-import dev.glomers.checkers.advice.WordTable;
 import dev.glomers.checkers.drawing.Markup;
 import dev.glomers.checkers.evidence.CallLayout.Moment;
 import dev.glomers.checkers.linearizable.LinearizabilityError;
 import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.UnitFormat;
+import dev.glomers.checkers.text.WordTable;
 import java.util.List;
 
 /**

@@ -1,13 +1,13 @@
 package dev.glomers.checkers.history;
 
-import dev.glomers.checkers.advice.ControlCharacters;
-import dev.glomers.checkers.advice.Cut;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnException;
 import dev.glomers.checkers.edn.EdnLimits;
 import dev.glomers.checkers.edn.EdnReader;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.edn.Place;
+import dev.glomers.checkers.text.ControlCharacters;
+import dev.glomers.checkers.text.Cut;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

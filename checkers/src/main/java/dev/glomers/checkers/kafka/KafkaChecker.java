@@ -4,7 +4,6 @@ import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.Explained;
 import dev.glomers.checkers.Verdict;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnList;
 import dev.glomers.checkers.edn.Keyword;
@@ -13,6 +12,7 @@ import dev.glomers.checkers.elle.RealtimeOrder;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.text.Sentences;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -109,7 +109,7 @@ public record KafkaChecker(boolean isStrict, boolean isOfScenario) implements Ch
         String explanation =
                 new UnsentMessage(messages.get(0), observations).advice().text();
         if (!isStrict) {
-            return Verdict.unknown(Advice.more(
+            return Verdict.unknown(Sentences.more(
                     explanation, "The verdict is unknown, as in Maelstrom, and invalid with the option strict."));
         }
         List<Map<Keyword, @Nullable Object>> shown = messages.stream()

@@ -3,9 +3,9 @@ package dev.glomers.checkers.kafka;
 import static dev.glomers.checkers.ResultMap.get;
 
 import dev.glomers.checkers.ResultMap;
-import dev.glomers.checkers.advice.WordTable;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Tagged;
+import dev.glomers.checkers.text.WordTable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

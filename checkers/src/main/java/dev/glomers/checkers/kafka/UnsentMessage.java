@@ -1,9 +1,9 @@
 package dev.glomers.checkers.kafka;
 
 import dev.glomers.checkers.OpText;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.kafka.LogStep.Txn;
+import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -49,7 +49,7 @@ final class UnsentMessage {
         return pairs;
     }
 
-    Advice advice() {
+    Sentences advice() {
         Pair poll = polled.stream()
                 .filter(pair -> pair.log.equals(message.log) && Objects.equals(pair.value, message.value))
                 .findFirst()
@@ -68,7 +68,7 @@ final class UnsentMessage {
         String fix = send.filter(poll::isReverseOf).isPresent() && areAllPairsReversed()
                 ? "return pairs [offset, message]. All polls fit the sends if their pairs are reversed"
                 : "";
-        return new Advice(cause + contradicted, fix);
+        return new Sentences(cause + contradicted, fix);
     }
 
     private Optional<Pair> send(Predicate<Pair> which) {

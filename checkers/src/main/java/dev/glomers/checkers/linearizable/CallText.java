@@ -1,8 +1,8 @@
 package dev.glomers.checkers.linearizable;
 
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.text.UnitFormat;
 import java.util.List;
 
 /**

@@ -1,10 +1,10 @@
 package dev.glomers.checkers.linearizable;
 
 import dev.glomers.checkers.FaultText;
-import dev.glomers.checkers.advice.Cut;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.text.Cut;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

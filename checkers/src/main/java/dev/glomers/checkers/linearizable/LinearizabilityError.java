@@ -1,11 +1,11 @@
 package dev.glomers.checkers.linearizable;
 
-import dev.glomers.checkers.advice.Cut;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.linearizable.Linearizations.Step;
 import dev.glomers.checkers.linearizable.Outcome.Reached;
+import dev.glomers.checkers.text.Cut;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

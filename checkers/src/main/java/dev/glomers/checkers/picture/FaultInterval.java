@@ -1,8 +1,8 @@
 package dev.glomers.checkers.picture;
 
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.text.UnitFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package dev.glomers.checkers.picture;
 
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.text.UnitFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,5 @@
 package dev.glomers.checkers.picture;
 
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.drawing.Axis;
 import dev.glomers.checkers.drawing.CellReference;
 import dev.glomers.checkers.drawing.Chart;
@@ -10,6 +9,7 @@ import dev.glomers.checkers.drawing.MarkStyle;
 import dev.glomers.checkers.drawing.PointPanel;
 import dev.glomers.checkers.drawing.PointPanel.Point;
 import dev.glomers.checkers.drawing.Scale;
+import dev.glomers.checkers.text.UnitFormat;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.glomers.checkers.picture;
 
-import dev.glomers.checkers.advice.Plural;
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.drawing.CellReference;
 import dev.glomers.checkers.drawing.PointPanel.Point;
 import dev.glomers.checkers.drawing.Scale;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.UnitFormat;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.glomers.checkers.picture;
 
-import dev.glomers.checkers.advice.UnitFormat;
-import dev.glomers.checkers.advice.WordTable;
 import dev.glomers.checkers.drawing.MarkStyle;
 import dev.glomers.checkers.drawing.Markup;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.text.UnitFormat;
+import dev.glomers.checkers.text.WordTable;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -5,7 +5,6 @@ import dev.glomers.checkers.CheckerWrapper;
 import dev.glomers.checkers.UniqueIdsChecker;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.elle.ElleKinds;
@@ -13,6 +12,7 @@ import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.history.ProgramOps;
+import dev.glomers.checkers.text.Sentences;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,9 +98,9 @@ public final class AdaptedCheckers {
                 return ifEmptied;
             }
             String remaining = Edn.at(ifEmptied.results(), "lost-count") + " of the acknowledged elements";
-            Advice advice = mayBeDrained
-                    ? new Advice("A drain was indeterminate, so it is unknown whether it removed " + remaining, "")
-                    : new Advice(
+            Sentences advice = mayBeDrained
+                    ? new Sentences("A drain was indeterminate, so it is unknown whether it removed " + remaining, "")
+                    : new Sentences(
                             "No drain succeeded, so it is unknown whether " + remaining
                                     + " are lost or still in the queue",
                             history.has("drain")

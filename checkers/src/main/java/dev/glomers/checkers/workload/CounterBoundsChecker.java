@@ -5,11 +5,11 @@ import dev.glomers.checkers.CounterReadsChecker;
 import dev.glomers.checkers.Errors;
 import dev.glomers.checkers.OpText;
 import dev.glomers.checkers.Verdict;
-import dev.glomers.checkers.advice.Plural;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.text.Plural;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -13,8 +13,6 @@ import dev.glomers.checkers.Ranges;
 import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Plural;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.elle.ElleAnomalies;
@@ -23,6 +21,8 @@ import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpEdn;
 import dev.glomers.checkers.kafka.KafkaAnomalies;
 import dev.glomers.checkers.linearizable.Linearizability;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -107,7 +107,7 @@ public final class FailureSentences {
                     .collect(Collectors.joining(", "));
             String first = simplestExplanation(verdict.anomalies()).orElse("");
             Map<Keyword, @Nullable Object> results = new LinkedHashMap<>(verdict.results());
-            results.put(Keyword.of(Explained.KEY), Advice.more(first, "Anomalies: " + names + "."));
+            results.put(Keyword.of(Explained.KEY), Sentences.more(first, "Anomalies: " + names + "."));
             return verdict.with(Validity.INVALID, results);
         });
     }

@@ -7,10 +7,10 @@ import dev.glomers.checkers.Explained;
 import dev.glomers.checkers.IndependentChecker;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.text.Sentences;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -114,7 +114,7 @@ public record Guarantee(
             return combine(byKey);
         }
         for (History own : histories.values()) {
-            Optional<Advice> mismatch = typeMismatch(own);
+            Optional<Sentences> mismatch = typeMismatch(own);
             if (mismatch.isPresent()) {
                 return Verdict.unknown(mismatch.get().text());
             }
@@ -128,7 +128,7 @@ public record Guarantee(
     }
 
     private Judged judgeObject(History history) {
-        Optional<Advice> mismatch = typeMismatch(history);
+        Optional<Sentences> mismatch = typeMismatch(history);
         if (mismatch.isPresent()) {
             return new Judged(Verdict.unknown(mismatch.get().text()), false);
         }
@@ -142,7 +142,7 @@ public record Guarantee(
         return new CrashSafeChecker(checker).check(history);
     }
 
-    private Optional<Advice> typeMismatch(History history) {
+    private Optional<Sentences> typeMismatch(History history) {
         return types.stream().flatMap(type -> type.unmetBy(history).stream()).findFirst();
     }
 
@@ -152,7 +152,7 @@ public record Guarantee(
             return new Judged(verdict, false);
         }
         for (Needed needed : evidence) {
-            Optional<Advice> missing = needed.requirement.unmetBy(history);
+            Optional<Sentences> missing = needed.requirement.unmetBy(history);
             if (missing.isPresent()) {
                 Map<Keyword, @Nullable Object> results = new LinkedHashMap<>(verdict.results());
                 results.putAll(Verdict.unknown(missing.get().text()).results());
@@ -205,7 +205,7 @@ public record Guarantee(
     private static Verdict withExplainedException(Verdict verdict) {
         boolean isAboutHistory = isException(verdict) && Edn.at(verdict.results(), "error", "trace") == null;
         return isAboutHistory
-                ? Verdict.unknown(Advice.sentence(
+                ? Verdict.unknown(Sentences.sentence(
                         "The check cannot judge this history: " + Edn.at(verdict.results(), "error", "cause")))
                 : verdict;
     }

@@ -6,11 +6,11 @@ import dev.glomers.checkers.CrashSafeChecker;
 import dev.glomers.checkers.OpText;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.text.Sentences;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -108,7 +108,7 @@ public final class Locks {
             return ofHolders.validity() == Validity.INVALID
                     ? ofHolders
                     : Verdict.unknown(
-                            new Advice(cause, "if it is not a fencing token, rename it: result: {id: $reply.token}")
+                            new Sentences(cause, "if it is not a fencing token, rename it: result: {id: $reply.token}")
                                     .text());
         });
     }

@@ -1,7 +1,7 @@
 package dev.glomers.checkers.workload;
 
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.text.Sentences;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -9,11 +9,11 @@ import java.util.function.Predicate;
 @FunctionalInterface
 public interface Requirement {
     /** Says what the history lacks; empty if it meets the requirement. */
-    Optional<Advice> unmetBy(History history);
+    Optional<Sentences> unmetBy(History history);
 
     /** A requirement whose message does not depend on the history. The fix may be empty. */
     static Requirement of(Predicate<History> isMet, String cause, String fix) {
-        return history -> isMet.test(history) ? Optional.empty() : Optional.of(new Advice(cause, fix));
+        return history -> isMet.test(history) ? Optional.empty() : Optional.of(new Sentences(cause, fix));
     }
 
     /** Also met by a history that satisfies this condition. */

@@ -1,13 +1,13 @@
 package dev.glomers.checkers.workload;
 
 import dev.glomers.checkers.OpText;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.history.ProgramOps;
+import dev.glomers.checkers.text.Sentences;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -31,7 +31,7 @@ public final class Requirements {
             }
             List<String> sent = Stream.of(roles).filter(history::has).toList();
             String names = String.join(" or ", sent.isEmpty() ? List.of(roles[0]) : sent);
-            return Optional.of(new Advice(
+            return Optional.of(new Sentences(
                     "No " + names + " was " + (sent.isEmpty() ? "sent" : "acknowledged")
                             + ", so there is nothing to judge",
                     ""));
@@ -47,7 +47,7 @@ public final class Requirements {
     /** A read succeeded after the last fault and the last write. */
     public static Requirement finalRead() {
         return history -> finalOps(history, "read").isEmpty()
-                ? Optional.of(new Advice(
+                ? Optional.of(new Sentences(
                         "There was no final read, so lost writes cannot be detected",
                         ProgramOps.fixForFinalOps(history, "write at-end: also below the request that reads")))
                 : finalOpIfSent("read").unmetBy(history);
@@ -59,7 +59,7 @@ public final class Requirements {
             List<Op> sent = finalOps(history, role);
             return sent.isEmpty() || sent.stream().anyMatch(op -> history.end(op) == OpType.OK)
                     ? Optional.empty()
-                    : Optional.of(new Advice(
+                    : Optional.of(new Sentences(
                             "No final " + role + " succeeded (clients sent " + sent.size()
                                     + "), so lost writes cannot be detected",
                             ""));
@@ -110,7 +110,7 @@ public final class Requirements {
             Optional<Op> first = oks(history, read).findFirst();
             return first.filter(
                             op -> !resultsVary(history, read) && !JsonValues.contains(op.value(), written::contains))
-                    .map(op -> new Advice(
+                    .map(op -> new Sentences(
                             "Every successful " + read + " returned " + OpText.value(op.value())
                                     + ", so nothing shows that a write took effect",
                             ""));
@@ -124,7 +124,7 @@ public final class Requirements {
             return oks(history, "read")
                     .findFirst()
                     .filter(first -> !resultsVary(history, "read"))
-                    .map(first -> new Advice(
+                    .map(first -> new Sentences(
                             "No balance ever changed between two reads: every successful read returned "
                                     + OpText.value(first.value()),
                             isOnlyAtEnd ? "also read the balances while the transfers run" : ""));

@@ -1,11 +1,11 @@
 package dev.glomers.checkers.workload;
 
 import dev.glomers.checkers.OpText;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.text.Sentences;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class ValueTypes {
         return history -> history.clientOps()
                 .filter(op -> op.isInvocation(role) && !(op.value() instanceof Long))
                 .findFirst()
-                .map(op -> new Advice(
+                .map(op -> new Sentences(
                         "The check needs an integer as the value of each " + role + ", but " + describe(op, "sent"),
                         "write, for example, value: $1..5"));
     }
@@ -62,7 +62,7 @@ public final class ValueTypes {
         return history -> Requirements.oks(history, role)
                 .filter(op -> !hasType.test(op.value()))
                 .findFirst()
-                .map(op -> new Advice(
+                .map(op -> new Sentences(
                         "The check needs " + type + " as the result of each " + role + ", but " + describe(op, "got"),
                         RESULT_FIX));
     }
@@ -76,7 +76,7 @@ public final class ValueTypes {
             return history.clientOps()
                     .filter(op -> op.isInvocation(role) && history.end(op) != OpType.FAIL && !seen.add(op.value()))
                     .findFirst()
-                    .map(op -> new Advice(
+                    .map(op -> new Sentences(
                             "The check needs a different value in each " + role + ", but " + describe(op, "again sent"),
                             "use $unique in the value"));
         };
@@ -95,7 +95,7 @@ public final class ValueTypes {
                             && op.value() instanceof List<?> operations
                             && operations.stream().anyMatch(isAmbiguous))
                     .findFirst()
-                    .map(op -> new Advice(
+                    .map(op -> new Sentences(
                             "The check needs a different value other than null in each write to a key, but "
                                     + describe(op, "sent"),
                             "use $unique in the value"));

@@ -2,8 +2,8 @@ package dev.glomers.checkers.drawing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.glomers.checkers.advice.Plural;
-import dev.glomers.checkers.advice.UnitFormat;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.UnitFormat;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 

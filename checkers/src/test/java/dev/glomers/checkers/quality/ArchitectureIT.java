@@ -22,7 +22,7 @@ class ArchitectureIT {
 
     /** The packages from the bottom to the top. The empty name is the root package, which has the simple checkers. */
     private static final List<String> LAYERS = List.of(
-            ".advice",
+            ".text",
             ".edn",
             ".history",
             ".drawing",
@@ -34,7 +34,7 @@ class ArchitectureIT {
             ".workload",
             ".stored",
             ".evidence",
-            ".remark");
+            ".warning");
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())

@@ -104,11 +104,11 @@ public record Archive(Path folder) {
     }
 
     public List<Path> hunts() {
-        return newestFirst(foldersIn(folder), Hunt.MANIFEST);
+        return newestFirst(foldersIn(folder), HuntRecord.MANIFEST);
     }
 
     public List<Path> huntsOf(String experiment) {
-        return newestFirst(experiment(experiment), Hunt.MANIFEST);
+        return newestFirst(experiment(experiment), HuntRecord.MANIFEST);
     }
 
     /** The directories in these that have a file of this name. */
@@ -136,7 +136,7 @@ public record Archive(Path folder) {
     }
 
     public static List<Path> huntsBelow(Path directory) {
-        return below(directory, Hunt.MANIFEST, 0).toList();
+        return below(directory, HuntRecord.MANIFEST, 0).toList();
     }
 
     /** The directory itself if it has this file, else the directories below it that do. */
@@ -155,7 +155,7 @@ public record Archive(Path folder) {
 
     /** @param name {@code <experiment>/<hunt-id>}, or the path of a hunt's directory, which may end with a slash */
     public Optional<Path> hunt(String name) {
-        return named(name, Hunt.MANIFEST);
+        return named(name, HuntRecord.MANIFEST);
     }
 
     private Optional<Path> named(String name, String file) {

@@ -1,6 +1,6 @@
 package dev.glomers.runner.archive;
 
-import dev.glomers.checkers.advice.UnitFormat;
+import dev.glomers.checkers.text.UnitFormat;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -23,7 +23,7 @@ public record BehaviourCurve(List<Step> steps, long tests) {
     public record Step(long tests, long behaviours) {}
 
     /** Empty if no test has reported a behaviour. */
-    public static Optional<BehaviourCurve> of(Hunt hunt) {
+    public static Optional<BehaviourCurve> of(HuntRecord hunt) {
         long firstSeed = hunt.manifest().run().seed();
         Map<String, BitSet> played = new TreeMap<>();
         hunt.cells().forEach(tally -> played.put(tally.cell().id(), tally.seeds()));

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.glomers.bench.check.evidence.BasisText;
 import dev.glomers.bench.check.evidence.VerdictBasis;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -53,7 +53,7 @@ public record CellRecord(
         List<CellWarning> warnings,
         int tries,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable VerdictBasis basis,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Replay replay) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ReplayRecord replay) {
     /** Drops metrics that are infinite or not a number. */
     public CellRecord {
         DirectoryName.check("cell id", id);
@@ -140,7 +140,7 @@ public record CellRecord(
     }
 
     /** This cell with what a second run has shown. */
-    public CellRecord withReplay(@Nullable Replay second) {
+    public CellRecord withReplay(@Nullable ReplayRecord second) {
         return new CellRecord(
                 id,
                 name,
@@ -220,9 +220,9 @@ public record CellRecord(
 
     /** The warnings that the explanation does not repeat. */
     public List<CellWarning> otherWarnings() {
-        String told = Advice.onOneLine(explanation);
+        String told = Sentences.onOneLine(explanation);
         return warnings.stream()
-                .filter(warning -> !told.contains(Advice.onOneLine(warning.text())))
+                .filter(warning -> !told.contains(Sentences.onOneLine(warning.text())))
                 .toList();
     }
 

@@ -1,6 +1,6 @@
 package dev.glomers.runner.archive;
 
-import dev.glomers.checkers.advice.Cut;
+import dev.glomers.checkers.text.Cut;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.List;

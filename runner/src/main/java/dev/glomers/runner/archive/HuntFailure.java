@@ -32,7 +32,7 @@ public record HuntFailure(
         @Nullable String known,
         @Nullable Small small,
         @Nullable Again again,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Replay replay) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ReplayRecord replay) {
     public HuntFailure {
         DirectoryName.check("cell id", cell);
         Objects.requireNonNull(status);
@@ -89,7 +89,7 @@ public record HuntFailure(
         return cell.equals(other.cell) && failure.equals(other.failure);
     }
 
-    boolean isOf(Hunt.TestRecord play) {
+    boolean isOf(HuntRecord.TestRecord play) {
         return cell.equals(play.cell()) && failure.equals(play.failure());
     }
 
@@ -119,13 +119,13 @@ public record HuntFailure(
                 replay);
     }
 
-    public HuntFailure withReplay(Replay second) {
+    public HuntFailure withReplay(ReplayRecord second) {
         return new HuntFailure(
                 cell, failure, seed, status, explanation, argv, isVirtual, conditions, known, small, again, second);
     }
 
     /** Whether the seed should reproduce the failure, and no second run has shown otherwise. */
     public boolean mayReproduce() {
-        return isVirtual && !Replay.hasDiffered(replay);
+        return isVirtual && !ReplayRecord.hasDiffered(replay);
     }
 }

@@ -1,6 +1,6 @@
 package dev.glomers.runner.archive;
 
-import dev.glomers.runner.archive.Hunt.TestRecord;
+import dev.glomers.runner.archive.HuntRecord.TestRecord;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.Closeable;

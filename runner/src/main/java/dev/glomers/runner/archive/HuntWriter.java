@@ -17,7 +17,7 @@ public final class HuntWriter {
         this.manifest = manifest;
         this.lock = lock;
         writeManifest();
-        this.plays = new HuntLog(directory.resolve(Hunt.PLAYS));
+        this.plays = new HuntLog(directory.resolve(HuntRecord.PLAYS));
     }
 
     /** Makes the directory of a new hunt. If its id is taken, it gets the next number, like a run. */
@@ -32,7 +32,7 @@ public final class HuntWriter {
         return WriteLock.hold(
                 hunt,
                 resumption.argv(),
-                lock -> new HuntWriter(hunt, Hunt.manifest(hunt).resumed(resumption, seeds, budgetMs), lock));
+                lock -> new HuntWriter(hunt, HuntRecord.manifest(hunt).resumed(resumption, seeds, budgetMs), lock));
     }
 
     public Path directory() {
@@ -46,10 +46,10 @@ public final class HuntWriter {
 
     /** Makes the directory for the finds' files, and returns it. */
     public Path finds() {
-        return CellDirectory.create(directory.resolve(Hunt.FINDS));
+        return CellDirectory.create(directory.resolve(HuntRecord.FINDS));
     }
 
-    public synchronized void add(Hunt.TestRecord play) {
+    public synchronized void add(HuntRecord.TestRecord play) {
         plays.add(play);
     }
 
@@ -67,7 +67,7 @@ public final class HuntWriter {
     }
 
     private void writeManifest() {
-        ArchiveJson.write(directory.resolve(Hunt.MANIFEST), manifest);
+        ArchiveJson.write(directory.resolve(HuntRecord.MANIFEST), manifest);
     }
 
     /** Unlocks the hunt. Call this after the report is written. */

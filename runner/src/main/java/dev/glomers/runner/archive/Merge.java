@@ -60,9 +60,9 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
     public static Merge of(List<Path> directories) {
         List<String> problems = new ArrayList<>();
         List<Divided> all = new ArrayList<>();
-        String kind = directories.stream().anyMatch(Hunt::isHunt) ? "hunt" : "run";
+        String kind = directories.stream().anyMatch(HuntRecord::isHunt) ? "hunt" : "run";
         for (Path directory : new LinkedHashSet<>(directories)) {
-            HuntManifest hunt = kind.equals("hunt") ? Hunt.manifest(directory) : null;
+            HuntManifest hunt = kind.equals("hunt") ? HuntRecord.manifest(directory) : null;
             Shard shard = (hunt == null ? Archive.manifest(directory) : hunt.run()).shard();
             if (shard == null) {
                 problems.add("%s: found a %s that is not divided\n    expected one of glomers %s --shard: leave it out"
@@ -178,7 +178,7 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
         RunManifest manifest = manifest(shards.stream().map(Divided::run).toList());
         if (shards.get(0).hunt() != null) {
             return new MergedHunt(shards.stream()
-                            .map(shard -> Hunt.read(shard.directory()))
+                            .map(shard -> HuntRecord.read(shard.directory()))
                             .toList())
                     .into(archive, manifest);
         }

@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /** All tests of a hunt's shards, and each find once. */
-record MergedHunt(List<Hunt> shards) {
+record MergedHunt(List<HuntRecord> shards) {
     Path into(Archive archive, RunManifest manifest) {
         HuntManifest first = shards.get(0).manifest();
         HuntWriter writer = HuntWriter.start(
@@ -27,7 +27,7 @@ record MergedHunt(List<Hunt> shards) {
             Instant end = last(hunt -> Objects.requireNonNull(hunt.run().end()));
             // If a shard did not try all of its seeds, its reason counts.
             HuntStop stop = last(hunt -> Objects.requireNonNullElse(hunt.stop(), HuntStop.INTERRUPTED));
-            writer.writeEnd(end, Hunt.read(writer.directory()).outcome(stop), known());
+            writer.writeEnd(end, HuntRecord.read(writer.directory()).outcome(stop), known());
         } finally {
             writer.release();
         }
@@ -58,7 +58,7 @@ record MergedHunt(List<Hunt> shards) {
 
     private <T extends Comparable<? super T>> T last(Function<HuntManifest, T> fact) {
         return shards.stream()
-                .map(Hunt::manifest)
+                .map(HuntRecord::manifest)
                 .map(fact)
                 .max(Comparator.naturalOrder())
                 .orElseThrow();

@@ -1,6 +1,6 @@
 package dev.glomers.runner.archive;
 
-import dev.glomers.checkers.advice.WordTable;
+import dev.glomers.checkers.text.WordTable;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;

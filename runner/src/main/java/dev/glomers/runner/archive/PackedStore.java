@@ -1,7 +1,7 @@
 package dev.glomers.runner.archive;
 
-import dev.glomers.checkers.advice.WordTable;
 import dev.glomers.checkers.history.StoreFile;
+import dev.glomers.checkers.text.WordTable;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;

@@ -1,7 +1,7 @@
 package dev.glomers.runner.archive;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.glomers.checkers.advice.Cut;
+import dev.glomers.checkers.text.Cut;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;

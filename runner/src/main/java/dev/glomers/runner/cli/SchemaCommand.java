@@ -1,6 +1,6 @@
 package dev.glomers.runner.cli;
 
-import dev.glomers.checkers.advice.WordTable;
+import dev.glomers.checkers.text.WordTable;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.GlomersCommand;
 import picocli.CommandLine.Command;

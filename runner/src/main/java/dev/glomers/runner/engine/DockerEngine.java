@@ -14,7 +14,7 @@ import dev.glomers.bench.process.load.LoadMonitor;
 import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.bench.session.stored.TracerReport;
 import dev.glomers.bench.support.store.WarningsFile;
-import dev.glomers.checkers.advice.Warning;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.support.Unpacker;
 import java.io.IOException;
 import java.io.InterruptedIOException;

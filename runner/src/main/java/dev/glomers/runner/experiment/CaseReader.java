@@ -5,7 +5,7 @@ import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.bench.support.yaml.Yaml;
-import dev.glomers.checkers.advice.WordTable;
+import dev.glomers.checkers.text.WordTable;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.RunManifest.PublishedRecord;
 import java.nio.file.Path;

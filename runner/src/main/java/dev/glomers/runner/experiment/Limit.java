@@ -1,6 +1,6 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.checkers.advice.Rounding;
+import dev.glomers.checkers.text.Rounding;
 import dev.glomers.runner.archive.Metric;
 import java.math.BigDecimal;
 import java.util.List;

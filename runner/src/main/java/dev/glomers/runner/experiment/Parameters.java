@@ -3,7 +3,7 @@ package dev.glomers.runner.experiment;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.bench.support.OptionWords;
-import dev.glomers.checkers.advice.WordTable;
+import dev.glomers.checkers.text.WordTable;
 import dev.glomers.protocol.Programs;
 import dev.glomers.runner.archive.Metric;
 import java.util.ArrayList;

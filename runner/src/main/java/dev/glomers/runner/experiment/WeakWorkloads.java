@@ -3,7 +3,7 @@ package dev.glomers.runner.experiment;
 import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.workload.WorkloadOptions;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -17,7 +17,7 @@ public final class WeakWorkloads {
             return new SelfTest(cell.workload(), WorkloadOptions.forChecker(models, isStrict));
         }
 
-        List<Advice> run() {
+        List<Sentences> run() {
             return WorkloadLoader.find(workload, Path.of("")).selfTest().apply(options);
         }
     }
@@ -32,7 +32,7 @@ public final class WeakWorkloads {
                 .map(SelfTest::of)
                 .distinct()
                 .flatMap(test -> test.run().stream())
-                .map(Advice::text)
+                .map(Sentences::text)
                 .distinct()
                 .toList();
     }

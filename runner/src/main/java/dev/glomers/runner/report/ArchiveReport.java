@@ -2,13 +2,13 @@ package dev.glomers.runner.report;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.glomers.checkers.advice.Plural;
-import dev.glomers.checkers.advice.UnitFormat;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.AtomicFile;
 import dev.glomers.runner.archive.CellGroup;
-import dev.glomers.runner.archive.Hunt;
 import dev.glomers.runner.archive.HuntManifest;
+import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.RunSummary;
@@ -137,7 +137,7 @@ public record ArchiveReport(
         List<HuntRow> hunts = archive.huntsOf(name).stream()
                 .limit(HUNTS_SHOWN)
                 .flatMap(directory ->
-                        read(directory, Hunt::manifest).map(hunt -> new HuntRow(link(directory), hunt)).stream())
+                        read(directory, HuntRecord::manifest).map(hunt -> new HuntRow(link(directory), hunt)).stream())
                 .toList();
         if (!runs.isEmpty()) {
             RunMetrics newest = runs.get(0);

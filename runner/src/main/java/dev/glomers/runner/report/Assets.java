@@ -2,8 +2,8 @@ package dev.glomers.runner.report;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.glomers.checkers.advice.WordTable;
 import dev.glomers.checkers.drawing.Chart;
+import dev.glomers.checkers.text.WordTable;
 import dev.glomers.runner.archive.AtomicFile;
 import dev.glomers.runner.archive.CellDirectory;
 import dev.glomers.runner.archive.Removal;

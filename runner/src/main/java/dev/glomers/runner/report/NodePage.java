@@ -1,8 +1,8 @@
 package dev.glomers.runner.report;
 
-import dev.glomers.checkers.advice.Plural;
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.drawing.Scale;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.AtomicFile;
 import dev.glomers.runner.archive.CellDirectory;
 import dev.glomers.runner.archive.CellRecord;

@@ -1,6 +1,6 @@
 package dev.glomers.runner.report;
 
-import dev.glomers.checkers.advice.UnitFormat;
+import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CsvText;

@@ -2,8 +2,8 @@ package dev.glomers.runner.report;
 
 import static java.util.Comparator.comparing;
 
-import dev.glomers.checkers.advice.Plural;
-import dev.glomers.checkers.advice.UnitFormat;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;

@@ -5,7 +5,7 @@ import dev.glomers.bench.session.divergence.ReplayComparison;
 import dev.glomers.runner.archive.CellRecord.ExpectationResult;
 import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Grade;
-import dev.glomers.runner.archive.Replay;
+import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.archive.results.CellResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ record CellReplay(Optional<ReplayComparison> comparison, boolean isRequired) {
     static final CellReplay NONE = new CellReplay(Optional.empty(), false);
 
     @Nullable
-    Replay toReplay() {
+    ReplayRecord toReplay() {
         return comparison.map(SecondRun::toReplay).orElse(null);
     }
 
@@ -39,7 +39,7 @@ record CellReplay(Optional<ReplayComparison> comparison, boolean isRequired) {
             return new Grading(result, grading.results(), grading.grade(), grading.misses());
         }
         List<ExpectationResult> results = new ArrayList<>(grading.results());
-        results.add(Replay.missedExpectation(comparison.isPresent() ? "no" : "unknown"));
+        results.add(ReplayRecord.missedExpectation(comparison.isPresent() ? "no" : "unknown"));
         String why = comparison.isPresent()
                 ? describe()
                 : "There are no two runs to compare, because one of them left virtual time or did not end.";

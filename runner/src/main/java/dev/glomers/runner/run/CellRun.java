@@ -4,7 +4,7 @@ import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.nemesis.FaultEffects.Missed;
 import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.bench.support.Enumeration;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.archive.CellDetail;
@@ -300,7 +300,7 @@ record CellRun(
             return test.conditions().map(MachineLoad::reason).orElse("the machine was busy");
         }
         return (cell.status() == CellStatus.UNREADABLE ? "it left no results: " : "it crashed: ")
-                + Advice.firstSentence(cell.explanation());
+                + Sentences.firstSentence(cell.explanation());
     }
 
     /** @param remarks warnings that are not about the test itself */

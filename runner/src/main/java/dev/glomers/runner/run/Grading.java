@@ -5,7 +5,7 @@ import dev.glomers.bench.session.FailureKind;
 import dev.glomers.bench.support.Enumeration;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.runner.archive.CellRecord.ExpectationResult;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CsvText;
@@ -126,7 +126,7 @@ public record Grading(CellResult result, List<ExpectationResult> results, Grade 
 
     /** Why the test is not valid, and which limits it has missed. */
     public String explanation() {
-        return misses.stream().reduce(result.explanation(), Advice::more);
+        return misses.stream().reduce(result.explanation(), Sentences::more);
     }
 
     /** How the test fails: as its result says, or else by the first limit that it misses. */

@@ -1,7 +1,7 @@
 package dev.glomers.runner.run;
 
 import dev.glomers.bench.support.ShellWords;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunWriter;
@@ -59,7 +59,7 @@ public record RunLog(RunWriter writer, Clock clock) implements Consumer<RunEvent
                     ? ""
                     : ", expectations " + cell.grade().label();
             String outcome = cell.cell() + ": " + cell.status().label() + grade
-                    + (cell.explanation().isEmpty() ? "" : ": " + inRun(Advice.onOneLine(cell.explanation())));
+                    + (cell.explanation().isEmpty() ? "" : ": " + inRun(Sentences.onOneLine(cell.explanation())));
             if (cell.retryReason().isEmpty()) {
                 return "cell ends: " + outcome + "; took " + Timing.show(cell.durationS()) + read(cell.read());
             }

@@ -3,7 +3,7 @@ package dev.glomers.runner.run;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.session.divergence.ComparisonText;
 import dev.glomers.bench.session.divergence.ReplayComparison;
-import dev.glomers.runner.archive.Replay;
+import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.engine.HarnessOutcome;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ public final class SecondRun {
                 : Optional.empty();
     }
 
-    public static Replay toReplay(ReplayComparison comparison) {
-        return new Replay(comparison.isReproduced(), new ComparisonText(comparison).summary());
+    public static ReplayRecord toReplay(ReplayComparison comparison) {
+        return new ReplayRecord(comparison.isReproduced(), new ComparisonText(comparison).summary());
     }
 }

@@ -1,6 +1,6 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -36,7 +36,7 @@ final class BehaviourCurveTest {
     }
 
     private static BehaviourCurve curve(Path hunt) {
-        return BehaviourCurve.of(Hunt.read(hunt)).orElseThrow();
+        return BehaviourCurve.of(HuntRecord.read(hunt)).orElseThrow();
     }
 
     @Test
@@ -60,7 +60,7 @@ final class BehaviourCurveTest {
     @Test
     void theReportHasTheCurve() throws IOException {
         Path hunt = hunt(row("a", 1, 1L));
-        String page = Files.readString(HuntReport.write(Hunt.read(hunt), Archive.open(folder)));
+        String page = Files.readString(HuntReport.write(HuntRecord.read(hunt), Archive.open(folder)));
 
         assertTrue(page.contains("Behaviours: 1 seen"), page);
         assertTrue(Files.readString(hunt.resolve("report.md")).contains("(hunt-behaviours.svg)"));
@@ -69,6 +69,6 @@ final class BehaviourCurveTest {
 
     @Test
     void aHuntOfAnEarlierReleaseHasNoCurve() {
-        assertEquals(Optional.empty(), BehaviourCurve.of(Hunt.read(hunt())));
+        assertEquals(Optional.empty(), BehaviourCurve.of(HuntRecord.read(hunt())));
     }
 }

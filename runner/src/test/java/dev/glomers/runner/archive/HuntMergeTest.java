@@ -3,9 +3,9 @@ package dev.glomers.runner.archive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.runner.archive.Hunt.TestRecord;
 import dev.glomers.runner.archive.HuntManifest.HuntOutcome;
 import dev.glomers.runner.archive.HuntManifest.HuntStop;
+import dev.glomers.runner.archive.HuntRecord.TestRecord;
 import dev.glomers.runner.archive.RunManifest.Resumption;
 import dev.glomers.runner.archive.RunManifest.Shard;
 import java.io.IOException;
@@ -27,10 +27,10 @@ final class HuntMergeTest {
                 List.of(plays));
     }
 
-    private Hunt merged(Path... shards) {
+    private HuntRecord merged(Path... shards) {
         Merge merge = Merge.of(List.of(shards));
         assertEquals(List.of(), merge.problems());
-        return Hunt.read(merge.into(Archive.open(folder.resolve("merged"))));
+        return HuntRecord.read(merge.into(Archive.open(folder.resolve("merged"))));
     }
 
     @Test
@@ -39,7 +39,7 @@ final class HuntMergeTest {
         Path second = shard(
                 2, 2, SampleHunts.play("a", 2, "lost"), SampleHunts.play("a", 4, "lost"), SampleHunts.play("a", 6, ""));
 
-        Hunt hunt = merged(first, second);
+        HuntRecord hunt = merged(first, second);
 
         assertEquals(5, hunt.played());
         assertEquals(
@@ -61,10 +61,11 @@ final class HuntMergeTest {
         HuntFailure.Small small = new HuntFailure.Small("1 op", true, "", null);
         writer.write(SampleHunts.find("a", 5, "lost", "gone").with(small, null));
         Files.writeString(writer.finds().resolve("a,seed=5.txt"), "seed 5");
-        writer.writeEnd(SampleCells.START.plusSeconds(99), Hunt.read(first).outcome(HuntStop.OUT_OF_TIME), List.of());
+        writer.writeEnd(
+                SampleCells.START.plusSeconds(99), HuntRecord.read(first).outcome(HuntStop.OUT_OF_TIME), List.of());
         writer.release();
 
-        Hunt hunt = merged(first, second);
+        HuntRecord hunt = merged(first, second);
 
         assertEquals(5, hunt.finds().get(0).seed());
         assertEquals("seed 5", Files.readString(hunt.findsFolder().resolve("a,seed=5.txt")));

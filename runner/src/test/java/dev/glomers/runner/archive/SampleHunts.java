@@ -1,8 +1,8 @@
 package dev.glomers.runner.archive;
 
-import dev.glomers.runner.archive.Hunt.TestRecord;
 import dev.glomers.runner.archive.HuntManifest.HuntOutcome;
 import dev.glomers.runner.archive.HuntManifest.HuntStop;
+import dev.glomers.runner.archive.HuntRecord.TestRecord;
 import dev.glomers.runner.archive.RunManifest.PlannedCell;
 import dev.glomers.runner.archive.RunManifest.Shard;
 import java.nio.file.Path;
@@ -85,11 +85,11 @@ public final class SampleHunts {
         plays.forEach(writer::add);
         plays.stream().filter(play -> !play.isPassed()).forEach(play -> {
             HuntFailure find = find(play.cell(), play.seed(), play.failure(), "It was not as expected.");
-            if (Hunt.read(writer.directory()).finds().stream().noneMatch(find::isSameAs)) {
+            if (HuntRecord.read(writer.directory()).finds().stream().noneMatch(find::isSameAs)) {
                 writer.write(find);
             }
         });
-        HuntOutcome outcome = Hunt.read(writer.directory()).outcome(HuntStop.ALL_TRIED);
+        HuntOutcome outcome = HuntRecord.read(writer.directory()).outcome(HuntStop.ALL_TRIED);
         writer.writeEnd(manifest.run().start().plusSeconds(60), outcome, List.of());
         writer.release();
         return writer.directory();
@@ -122,7 +122,7 @@ public final class SampleHunts {
                 }
             }
         }
-        HuntOutcome outcome = Hunt.read(writer.directory()).outcome(HuntStop.ALL_TRIED);
+        HuntOutcome outcome = HuntRecord.read(writer.directory()).outcome(HuntStop.ALL_TRIED);
         writer.writeEnd(start.plus(Duration.ofSeconds(20)), outcome, List.of());
         writer.release();
         return writer.directory();

@@ -9,7 +9,7 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.glomers.bench.process.tracer.TracerProgram;
-import dev.glomers.runner.cli.machine.DoctorCommand.Diagnosis;
+import dev.glomers.runner.cli.machine.DoctorCommand.MachineReport;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -82,7 +82,7 @@ final class DoctorCommandIT {
     }
 
     private static List<String> complaints(String json) throws IOException {
-        try (InputStream in = Objects.requireNonNull(Diagnosis.class.getResourceAsStream("doctor-1.schema.json"))) {
+        try (InputStream in = Objects.requireNonNull(MachineReport.class.getResourceAsStream("doctor-1.schema.json"))) {
             String schema = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
                     .getSchema(schema, InputFormat.JSON)

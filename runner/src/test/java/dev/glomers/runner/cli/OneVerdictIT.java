@@ -17,7 +17,7 @@ import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.bench.support.ShellWords;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -229,9 +229,10 @@ final class OneVerdictIT {
         expect(ending.status == CellStatus.VALID, outcome.isValid(), "the Java API", printed);
 
         if (ending.status != CellStatus.VALID) {
-            String reason = Advice.firstSentence(json.path("findings").path(0).asString());
+            String reason =
+                    Sentences.firstSentence(json.path("findings").path(0).asString());
             expect(true, explanationOfCell.startsWith(reason), "run, with " + explanationOfCell, replayed);
-            expect(reason, Advice.firstSentence(outcome.explanations().get(0)), "the Java API", replayed);
+            expect(reason, Sentences.firstSentence(outcome.explanations().get(0)), "the Java API", replayed);
         }
     }
 

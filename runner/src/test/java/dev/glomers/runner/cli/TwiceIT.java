@@ -13,9 +13,9 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Grade;
-import dev.glomers.runner.archive.Hunt;
 import dev.glomers.runner.archive.HuntFailure;
-import dev.glomers.runner.archive.Replay;
+import dev.glomers.runner.archive.HuntRecord;
+import dev.glomers.runner.archive.ReplayRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,8 +80,8 @@ final class TwiceIT {
                 .get(0);
     }
 
-    private Hunt onlyHunt() {
-        return Hunt.read(
+    private HuntRecord onlyHunt() {
+        return HuntRecord.read(
                 Archive.open(directory.resolve("results")).huntsOf("experiment").get(0));
     }
 
@@ -159,7 +159,7 @@ final class TwiceIT {
         CellRecord cell = onlyCell();
         assertEquals(CellStatus.VALID, cell.status());
         assertEquals(Grade.MISSED, cell.grade());
-        assertTrue(Replay.isExpectationMissedBy(cell) && Replay.hasDiffered(cell.replay()));
+        assertTrue(ReplayRecord.isExpectationMissedBy(cell) && ReplayRecord.hasDiffered(cell.replay()));
         assertTrue(cell.explanation().contains(counter.toString()), cell::explanation);
     }
 
@@ -178,7 +178,7 @@ final class TwiceIT {
 
         CellRecord cell = onlyCell();
         assertEquals(CellStatus.INVALID, cell.status());
-        assertTrue(Replay.hasDiffered(cell.replay()));
+        assertTrue(ReplayRecord.hasDiffered(cell.replay()));
         assertEquals(1, cell.warnings(CellWarning.Kind.NONDETERMINISM).size());
     }
 
@@ -196,7 +196,7 @@ final class TwiceIT {
 
         HuntFailure find = onlyHunt().finds().get(0);
         assertEquals("not-reproducible", find.failure());
-        assertTrue(Replay.hasDiffered(find.replay()));
+        assertTrue(ReplayRecord.hasDiffered(find.replay()));
         assertEquals("2\n", Files.readString(counter));
     }
 
@@ -204,9 +204,9 @@ final class TwiceIT {
     void aHuntReplaysAMissedLimitAndKeepsItsFilesIfItDiffers() throws IOException {
         glomers(1, "hunt --seeds 1 " + experiment("ids", "ops: '< 1'"));
 
-        Hunt hunt = onlyHunt();
+        HuntRecord hunt = onlyHunt();
         HuntFailure find = hunt.finds().get(0);
-        assertTrue(Replay.hasDiffered(find.replay()));
+        assertTrue(ReplayRecord.hasDiffered(find.replay()));
         assertNull(find.small());
         assertTrue(Files.exists(hunt.findsFolder().resolve(find.name()).resolve("store/second-run/history.edn")));
     }

@@ -4,8 +4,8 @@ import static dev.glomers.runner.manual.GeneratedSection.code;
 import static dev.glomers.runner.manual.GeneratedSection.paragraph;
 import static dev.glomers.runner.manual.GeneratedSection.table;
 
-import dev.glomers.checkers.advice.WordTable;
 import dev.glomers.checkers.elle.ConsistencyModels;
+import dev.glomers.checkers.text.WordTable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.glomers.bench.support.yaml.Problems;
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.support.yaml.YamlReader;
-import dev.glomers.checkers.advice.WordTable;
+import dev.glomers.checkers.text.WordTable;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

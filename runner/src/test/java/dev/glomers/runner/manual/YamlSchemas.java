@@ -19,7 +19,7 @@ import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.support.yaml.Key;
 import dev.glomers.bench.support.yaml.KeyTable;
-import dev.glomers.checkers.advice.WordTable;
+import dev.glomers.checkers.text.WordTable;
 import dev.glomers.protocol.Programs;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.experiment.ExperimentKeys;

@@ -2,8 +2,8 @@ package dev.glomers.bench.check.evidence;
 
 import dev.glomers.bench.workload.CheckScope;
 import dev.glomers.checkers.Availability;
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.text.UnitFormat;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;

@@ -5,8 +5,8 @@ import dev.glomers.bench.input.ScenarioFile;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.checkers.Validity;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.wire.Json;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ public record OrdersSummary(Orders.Result orders, Path file) {
 
     private void printFailure(Orders.Failure failure, Screen screen, Path directory) throws IOException {
         screen.headline(Validity.INVALID, "order " + failure.number() + " fails");
-        screen.paragraph(Advice.sentence(failure.why()));
+        screen.paragraph(Sentences.sentence(failure.why()));
         if (failure.delays().isEmpty()) {
             screen.paragraph("This is the scenario's own order.");
         } else {

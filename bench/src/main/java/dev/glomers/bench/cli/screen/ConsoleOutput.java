@@ -1,6 +1,6 @@
 package dev.glomers.bench.cli.screen;
 
-import dev.glomers.checkers.advice.ControlCharacters;
+import dev.glomers.checkers.text.ControlCharacters;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;

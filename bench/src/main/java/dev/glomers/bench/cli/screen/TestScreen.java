@@ -22,9 +22,9 @@ import dev.glomers.bench.session.output.UnfinishedTest;
 import dev.glomers.bench.session.regression.Regression;
 import dev.glomers.bench.support.store.Store;
 import dev.glomers.checkers.Validity;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Plural;
-import dev.glomers.checkers.advice.Warning;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -103,14 +103,14 @@ public final class TestScreen implements TestProgress {
     }
 
     @Override
-    public void isolationChanged(Advice warning) {
+    public void isolationChanged(Sentences warning) {
         printWarning(warning.text());
     }
 
     @Override
     public void warned(Warning warning, String at) {
         warned.add(warning.text());
-        printOnce(Advice.indented(at + warning.text()));
+        printOnce(Sentences.indented(at + warning.text()));
         if (warning.kind() == Warning.Kind.MUTED) {
             printOnce("  The simulator ignores everything that a muted node prints, like Maelstrom.");
         }
@@ -154,7 +154,7 @@ public final class TestScreen implements TestProgress {
     }
 
     private void print(Explanation explanation) {
-        out.println(Advice.indented(explanation.text()));
+        out.println(Sentences.indented(explanation.text()));
     }
 
     /** Jepsen's closing lines, which scripts look for, and three of our own for tests that Jepsen would not fail. */
@@ -186,7 +186,7 @@ public final class TestScreen implements TestProgress {
     }
 
     private void printWarning(String text) {
-        out.println("Warning: " + Advice.indented(text));
+        out.println("Warning: " + Sentences.indented(text));
     }
 
     private void printOnce(String text) {

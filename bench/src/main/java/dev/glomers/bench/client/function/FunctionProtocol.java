@@ -13,7 +13,7 @@ import dev.glomers.bench.client.Schema;
 import dev.glomers.bench.client.Transport;
 import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.support.yaml.Yaml;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.wire.ErrorCode;
 import dev.glomers.wire.Json;
 import java.time.Duration;
@@ -74,7 +74,7 @@ public final class FunctionProtocol implements ClientProtocol<FunctionProtocol.C
     private static void noteMistake(Mistakes mistakes, String node, Call call, Reply<ObjectNode> reply) {
         if (reply.problem().orElse(null) instanceof Cause.ErrorMessage error
                 && error.body().path("code").asLong(0) == ErrorCode.NOT_SUPPORTED.code()) {
-            mistakes.recordCertain(new Advice(
+            mistakes.recordCertain(new Sentences(
                     "The test has no verdict, because " + node + " has no function " + call.function() + ": "
                             + error.body().path("text").asString(""),
                     "correct the name after call, or give the function to serve"));

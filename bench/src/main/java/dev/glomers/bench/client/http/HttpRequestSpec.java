@@ -63,7 +63,7 @@ record HttpRequestSpec(
         return examples;
     }
 
-    Outcome outcome(HttpMessage response) {
+    RequestOutcome outcome(HttpMessage response) {
         ResponseBody parsed = ResponseBody.of(response);
         Meaning named = patterns.stream()
                 .filter(pattern -> pattern.matches(response, parsed))
@@ -71,27 +71,27 @@ record HttpRequestSpec(
                 .findFirst()
                 .orElse(null);
         if (named == Meaning.REFUSED) {
-            return new Outcome.Refused();
+            return new RequestOutcome.Refused();
         }
         if (named == Meaning.ABSENT) {
-            return new Outcome.Absent();
+            return new RequestOutcome.Absent();
         }
         boolean isText = whole.filter(Schema.TEXT::equals).isPresent();
         if (named == null) {
             if (response.status() / 100 != 2 || patterns.stream().anyMatch(each -> each.meaning() == Meaning.OK)) {
-                return new Outcome.Unmatched();
+                return new RequestOutcome.Unmatched();
             }
             // Flask and PHP send this content type with every body by default, so the body must look like HTML too.
             if (!isText
                     && !acceptsHtml
                     && response.hasType("html")
                     && response.body().strip().startsWith("<")) {
-                return new Outcome.Page();
+                return new RequestOutcome.Page();
             }
         }
         ResponseBody body = isText ? ResponseBody.asText(response) : parsed;
         Optional<String> problem = problem(body);
-        return problem.isPresent() ? new Outcome.WrongBody(problem.get()) : new Outcome.Ok(body);
+        return problem.isPresent() ? new RequestOutcome.WrongBody(problem.get()) : new RequestOutcome.Ok(body);
     }
 
     private Optional<String> problem(ResponseBody body) {

@@ -6,7 +6,7 @@ import dev.glomers.bench.client.Response;
 import dev.glomers.bench.client.Schema;
 import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.client.template.ValuePath;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.wire.Json;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +74,7 @@ record HttpResponse(
                     .signOfMore(message, json(), onOnePage)
                     .ifPresent(sign -> mistakes.count(
                             cause,
-                            new Advice(
+                            new Sentences(
                                     cause,
                                     "write pages: below " + spec.name()
                                             + " with the url, cursor, number or offset of the next page, or else pages: none",

@@ -7,7 +7,7 @@ import dev.glomers.bench.client.Reply;
 import dev.glomers.bench.client.Response;
 import dev.glomers.bench.client.Transport;
 import dev.glomers.bench.sim.EventLoop;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.wire.ErrorCode;
 import java.util.List;
 import java.util.Optional;
@@ -43,22 +43,23 @@ final class HttpTransport implements Transport<HttpRequestSpec> {
         client.send(node, message, options, answer -> {
             if (answer instanceof HttpAnswer.Reply reply) {
                 cookies.store(message.path(), reply.message(), loop.nowNanos());
-                Outcome outcome = request.outcome(reply.message());
+                RequestOutcome outcome = request.outcome(reply.message());
                 recordResponse(request, reply, outcome);
                 done.accept(reply(request, fields, reply.message(), outcome));
             } else {
-                HttpAdvice.protocolMismatch(request.port(), answer)
-                        .or(() -> HttpAdvice.onFailure(request, node, answer))
+                UnexpectedResponses.protocolMismatch(request.port(), answer)
+                        .or(() -> UnexpectedResponses.onFailure(request, node, answer))
                         .ifPresent(advice -> mistakes.count(advice.cause(), advice));
                 done.accept(withoutResponse(answer));
             }
         });
     }
 
-    private void recordResponse(HttpRequestSpec request, HttpAnswer.Reply reply, Outcome outcome) {
-        Optional<Advice> mistake = HttpAdvice.onResponse(request, reply.message(), outcome);
+    private void recordResponse(HttpRequestSpec request, HttpAnswer.Reply reply, RequestOutcome outcome) {
+        Optional<Sentences> mistake = UnexpectedResponses.onResponse(request, reply.message(), outcome);
         if (mistake.isPresent()) {
-            Advice advice = HttpAdvice.protocolMismatch(request.port(), reply).orElse(mistake.get());
+            Sentences advice =
+                    UnexpectedResponses.protocolMismatch(request.port(), reply).orElse(mistake.get());
             mistakes.count(advice.cause(), advice);
         } else if (!request.isPreparation()) {
             // A successful login does not show that the workload's other requests are right.
@@ -67,22 +68,24 @@ final class HttpTransport implements Transport<HttpRequestSpec> {
         }
     }
 
-    private Reply<Response> reply(HttpRequestSpec request, JsonNode fields, HttpMessage response, Outcome outcome) {
-        if (outcome instanceof Outcome.Ok || outcome instanceof Outcome.Absent) {
-            Optional<ResponseBody> body = outcome instanceof Outcome.Ok ok ? Optional.of(ok.body()) : Optional.empty();
+    private Reply<Response> reply(
+            HttpRequestSpec request, JsonNode fields, HttpMessage response, RequestOutcome outcome) {
+        if (outcome instanceof RequestOutcome.Ok || outcome instanceof RequestOutcome.Absent) {
+            Optional<ResponseBody> body =
+                    outcome instanceof RequestOutcome.Ok ok ? Optional.of(ok.body()) : Optional.empty();
             return new Reply.Succeeded<>(
                     new HttpResponse(request, fields, response, body, cookies.byName(loop.nowNanos()), mistakes));
         }
-        if (outcome instanceof Outcome.Refused) {
+        if (outcome instanceof RequestOutcome.Refused) {
             ErrorCode code = UNAVAILABLE.contains(response.status())
                     ? ErrorCode.TEMPORARILY_UNAVAILABLE
                     : ErrorCode.PRECONDITION_FAILED;
             return new Reply.Failed<>(new Cause.Described(code, response.quoted()));
         }
-        if (outcome instanceof Outcome.Unmatched && response.status() >= 500) {
+        if (outcome instanceof RequestOutcome.Unmatched && response.status() >= 500) {
             return new Reply.Indeterminate<>(new Cause.ServerError(response.status(), response.quoted()));
         }
-        String problem = outcome instanceof Outcome.WrongBody wrong ? wrong.problem() + " in " : "";
+        String problem = outcome instanceof RequestOutcome.WrongBody wrong ? wrong.problem() + " in " : "";
         return new Reply.Indeterminate<>(new Cause.Described(ErrorCode.CRASH, problem + response.quoted()));
     }
 
@@ -93,6 +96,6 @@ final class HttpTransport implements Transport<HttpRequestSpec> {
         if (answer instanceof HttpAnswer.Unsent unsent) {
             return new Reply.Failed<>(new Cause.Described(ErrorCode.TEMPORARILY_UNAVAILABLE, unsent.why()));
         }
-        return new Reply.Indeterminate<>(new Cause.Described(ErrorCode.CRASH, HttpAdvice.describe(answer)));
+        return new Reply.Indeterminate<>(new Cause.Described(ErrorCode.CRASH, UnexpectedResponses.describe(answer)));
     }
 }

@@ -1,6 +1,6 @@
 package dev.glomers.bench.client.http;
 
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +40,7 @@ public final class ReadinessProbe {
     }
 
     /** Probes a node once. {@code done} takes the reason why the node is not ready, which is empty if it is ready. */
-    public void probe(HttpClient client, String node, Consumer<Optional<Advice>> done) {
+    public void probe(HttpClient client, String node, Consumer<Optional<Sentences>> done) {
         HttpMessage message = request.isPresent() ? new HttpMessage(request.get(), Map.of(), "") : CONNECT_ONLY;
         client.send(node, message, options(port), answer -> {
             if (answer instanceof HttpAnswer.Unsent unsent) {
@@ -48,8 +48,8 @@ public final class ReadinessProbe {
             } else if (request.isEmpty() || isSuccess(answer)) {
                 done.accept(Optional.empty());
             } else {
-                done.accept(
-                        Optional.of(HttpAdvice.protocolMismatch(port, answer).orElseGet(() -> unready(answer))));
+                done.accept(Optional.of(
+                        UnexpectedResponses.protocolMismatch(port, answer).orElseGet(() -> unready(answer))));
             }
         });
     }
@@ -72,22 +72,23 @@ public final class ReadinessProbe {
         return HttpClient.Options.withoutKeepAlive(port, TIMEOUT_NANOS);
     }
 
-    private Advice unreachable(HttpAnswer.Unsent unsent) {
+    private Sentences unreachable(HttpAnswer.Unsent unsent) {
         String cause = "at port " + port + ", " + unsent.why();
         if (otherOpenPort != null) {
-            return new Advice(
+            return new Sentences(
                     cause + ", but it listens at port " + otherOpenPort, fixes.changePort(Optional.of(otherOpenPort)));
         }
-        return new Advice(
+        return new Sentences(
                 cause,
                 "look in its log for what it waits for. If it listens only at localhost, let it listen at $ADDRESS:"
                         + port + ". If it uses another port, " + fixes.changePort(Optional.empty()));
     }
 
-    private Advice unready(HttpAnswer answer) {
-        String how =
-                answer instanceof HttpAnswer.TimedOut ? "no response came within 1 s" : HttpAdvice.describe(answer);
-        return new Advice(
+    private Sentences unready(HttpAnswer answer) {
+        String how = answer instanceof HttpAnswer.TimedOut
+                ? "no response came within 1 s"
+                : UnexpectedResponses.describe(answer);
+        return new Sentences(
                 "after " + request.orElseThrow() + ", " + how,
                 "let it answer with a status 2xx once it is ready, or " + fixes.changeRequest());
     }

@@ -1,7 +1,7 @@
 package dev.glomers.bench.client.template;
 
 import dev.glomers.bench.client.template.Template.Reference;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -100,7 +100,7 @@ public final class UnresolvedVariables {
     }
 
     /** The first required variable that never resolved. */
-    public Optional<Advice> error() {
+    public Optional<Sentences> error() {
         for (Map.Entry<Variable, Tally> entry : tallies.entrySet()) {
             Variable variable = entry.getKey();
             Tally tally = entry.getValue();
@@ -130,7 +130,7 @@ public final class UnresolvedVariables {
         return warnings;
     }
 
-    private static Advice advice(String cause, Variable variable, Tally tally) {
-        return new Advice(cause, variable.use.fix, "First occurrence: " + tally.why);
+    private static Sentences advice(String cause, Variable variable, Tally tally) {
+        return new Sentences(cause, variable.use.fix, "First occurrence: " + tally.why);
     }
 }

@@ -5,7 +5,7 @@ import dev.glomers.bench.process.binary.Memory;
 import dev.glomers.bench.process.binary.UnreadableException;
 import dev.glomers.bench.process.inspection.MemoryMapping;
 import dev.glomers.bench.process.inspection.StoppedThread;
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

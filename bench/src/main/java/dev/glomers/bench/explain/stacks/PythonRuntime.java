@@ -9,7 +9,7 @@ import dev.glomers.bench.process.binary.UnreadableException;
 import dev.glomers.bench.process.binary.Unwinder;
 import dev.glomers.bench.process.inspection.MemoryMapping;
 import dev.glomers.bench.process.inspection.StoppedThread;
-import dev.glomers.checkers.advice.WordTable;
+import dev.glomers.checkers.text.WordTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.glomers.bench.hunt.shrink;
 
 import dev.glomers.bench.session.FailureKind;
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
 
 /** What {@link Shrinker} found. */
 public sealed interface ShrinkResult {

@@ -2,7 +2,7 @@ package dev.glomers.bench.input.compose;
 
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.bench.support.yaml.Yaml;
-import dev.glomers.checkers.advice.WordTable;
+import dev.glomers.checkers.text.WordTable;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import dev.glomers.bench.support.Nearest;
 import dev.glomers.bench.support.yaml.Problems;
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.support.yaml.YamlReader;
-import dev.glomers.checkers.advice.WordTable;
+import dev.glomers.checkers.text.WordTable;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

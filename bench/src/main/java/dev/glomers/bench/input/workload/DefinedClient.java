@@ -14,11 +14,11 @@ import dev.glomers.bench.client.template.UnresolvedVariables.Filled;
 import dev.glomers.bench.support.EdnJson;
 import dev.glomers.bench.workload.Functions;
 import dev.glomers.checkers.OnceChecker;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.ClientAssignment;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.ProgramOps;
+import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,12 +62,12 @@ final class DefinedClient implements WorkloadClient {
     }
 
     @Override
-    public Optional<Advice> error() {
+    public Optional<Sentences> error() {
         return shared.mocks.variables().error().or(shared.variables::error).or(shared.mistakes::error);
     }
 
     @Override
-    public Optional<Advice> hopeless(boolean isConclusive) {
+    public Optional<Sentences> hopeless(boolean isConclusive) {
         return shared.mistakes.hopeless(isConclusive);
     }
 

@@ -3,10 +3,10 @@ package dev.glomers.bench.input.workload;
 import dev.glomers.bench.client.Schema;
 import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.client.template.Template.Reference;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ record FencingTokens(Map<String, Optional<List<String>>> paths, List<String> war
                     if (path.isEmpty() && schema.equals(Schema.INT)) {
                         String cause = "The lock has no fencing tokens, though " + name + " returns " + field;
                         String fix = "if that is one, write result: {token: $reply." + field + "}";
-                        warnings.add(new Advice(cause, fix).text());
+                        warnings.add(new Sentences(cause, fix).text());
                     }
                 });
             }

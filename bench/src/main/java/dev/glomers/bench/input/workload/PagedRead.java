@@ -4,7 +4,7 @@ import dev.glomers.bench.client.Exchange;
 import dev.glomers.bench.client.Mistakes;
 import dev.glomers.bench.client.Response;
 import dev.glomers.bench.client.template.UnresolvedVariables.Filled;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -71,7 +71,8 @@ final class PagedRead {
                 String cause = "The second page of " + request.name() + " was equal to the first";
                 mistakes.count(
                         cause,
-                        new Advice(cause, "if the list has more items, correct the name of the parameter below pages"));
+                        new Sentences(
+                                cause, "if the list has more items, correct the name of the parameter below pages"));
             }
             done.accept(items);
             return;
@@ -82,7 +83,8 @@ final class PagedRead {
             done.accept(items);
         } else if (pages == MAX_PAGES) {
             String cause = request.name() + " has more than " + MAX_PAGES + " pages";
-            mistakes.count(cause, new Advice(cause, "ask for larger pages, or correct pages if they lead in a circle"));
+            mistakes.count(
+                    cause, new Sentences(cause, "ask for larger pages, or correct pages if they lead in a circle"));
             exchange.unusableReply(cause);
         } else {
             exchange.call(

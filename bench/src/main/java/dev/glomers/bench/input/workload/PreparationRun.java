@@ -10,7 +10,7 @@ import dev.glomers.bench.client.template.TemplateReader;
 import dev.glomers.bench.client.template.UnresolvedVariables.Filled;
 import dev.glomers.bench.sim.QuotedOutput;
 import dev.glomers.bench.support.EdnJson;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.wire.ErrorCode;
 import java.util.Map;
 import java.util.TreeMap;
@@ -84,7 +84,7 @@ final class PreparationRun {
                 String cause = request.name() + " could not capture " + capture.name();
                 mistakes.count(
                         cause,
-                        new Advice(
+                        new Sentences(
                                 cause,
                                 "correct the capture, or the request",
                                 "The first time, " + value.problem().get()));

@@ -3,7 +3,7 @@ package dev.glomers.bench.input.workload;
 import dev.glomers.bench.check.standin.Defect;
 import dev.glomers.bench.workload.WorkloadOptions;
 import dev.glomers.checkers.Validity;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -26,12 +26,12 @@ record SelfTest(Definition definition, List<Check> checks, CheckedData data, Wor
     private static final int TRIALS = 3;
 
     /** One warning for each piece of data whose loss or staleness the workload cannot detect. */
-    static List<Advice> warnings(Definition definition, WorkloadOptions options) {
+    static List<Sentences> warnings(Definition definition, WorkloadOptions options) {
         List<Check> all = definition.checks().checks();
         if (all.stream().anyMatch(Check::isOfUser)) {
             return List.of(); // A class of the user's may detect anything.
         }
-        List<Advice> warnings = new ArrayList<>();
+        List<Sentences> warnings = new ArrayList<>();
         for (List<Check> related : groupByData(all)) {
             new SelfTest(definition, related, sharedData(related), options)
                     .warning()
@@ -66,7 +66,7 @@ record SelfTest(Definition definition, List<Check> checks, CheckedData data, Wor
         return new CheckedData(first.type(), roles);
     }
 
-    private Optional<Advice> warning() {
+    private Optional<Sentences> warning() {
         boolean serviceChoosesValues =
                 writes().stream().anyMatch(write -> write.result().isPresent());
         if (serviceChoosesValues) {
@@ -77,7 +77,7 @@ record SelfTest(Definition definition, List<Check> checks, CheckedData data, Wor
                 && !reads.isEmpty()
                 && reads.stream().noneMatch(Request::resultDependsOnResponse)) {
             String read = reads.get(0).name();
-            return Optional.of(new Advice(
+            return Optional.of(new Sentences(
                     "This workload cannot detect lost or stale data: no check sees what " + read + " returns",
                     "say with reply: or result: which part of the response to " + read + " is the value"));
         }
@@ -89,7 +89,7 @@ record SelfTest(Definition definition, List<Check> checks, CheckedData data, Wor
         String what = missed.stream().map(SelfTest::symptom).collect(Collectors.joining(" or "));
         String cause = "This workload cannot detect " + what + " data: a stand-in that " + behaviour(missed.get(0))
                 + " passes " + checks.stream().map(Check::name).collect(Collectors.joining(" and "));
-        return Optional.of(new Advice(cause, fix(missed)));
+        return Optional.of(new Sentences(cause, fix(missed)));
     }
 
     private boolean passes(Defect defect) {

@@ -5,7 +5,7 @@ import dev.glomers.bench.check.CheckTrait;
 import dev.glomers.bench.workload.CheckScope;
 import dev.glomers.bench.workload.ScopedChecker;
 import dev.glomers.bench.workload.WorkloadOptions;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ record WorkloadChecks(List<Check> checks, List<String> ignored) {
             String names = checks.stream().map(Check::name).collect(Collectors.joining(" and "));
             String cause = (checks.size() == 1 ? "The check " + names + " ignores" : "The checks " + names + " ignore")
                     + " the request " + String.join(" and ", ignored) + ", so any response to it is valid";
-            warnings.add(new Advice(cause, "add a check for it, or name its role below check").text());
+            warnings.add(new Sentences(cause, "add a check for it, or name its role below check").text());
         }
         checks.forEach(check -> warnings.addAll(check.warnings()));
         return warnings;

@@ -4,10 +4,10 @@ import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.CheckerWrapper;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +66,7 @@ record WrittenValues(Checker checker, CheckedData data, Map<String, Request> req
     }
 
     private static Verdict valuesAreUnknown(String request) {
-        return Verdict.unknown(Advice.onOneLine(new Advice(
+        return Verdict.unknown(Sentences.onOneLine(new Sentences(
                         "The check failed, but that proves nothing: the value of " + request
                                 + " comes from its result:, so an indeterminate " + request
                                 + " may have written a value that the history lacks",

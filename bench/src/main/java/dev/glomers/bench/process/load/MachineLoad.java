@@ -1,6 +1,6 @@
 package dev.glomers.bench.process.load;
 
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.SortedMap;

@@ -1,6 +1,6 @@
 package dev.glomers.bench.process.nodelog;
 
-import dev.glomers.checkers.advice.Cut;
+import dev.glomers.checkers.text.Cut;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,6 +1,6 @@
 package dev.glomers.bench.process.nodelog;
 
-import dev.glomers.checkers.advice.WordTable;
+import dev.glomers.checkers.text.WordTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -1,6 +1,6 @@
 package dev.glomers.bench.process.program;
 
-import dev.glomers.checkers.advice.WordTable;
+import dev.glomers.checkers.text.WordTable;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;

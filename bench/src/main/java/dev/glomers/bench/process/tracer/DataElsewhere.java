@@ -2,7 +2,7 @@ package dev.glomers.bench.process.tracer;
 
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.sim.NodeLife;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +48,7 @@ final class DataElsewhere {
     private void warnOfSharedFile(DiskReport.Elsewhere file, NodeLife life) {
         if (mayWarn) {
             mayWarn = false;
-            life.warnEvenAfterEnd(new Advice(
+            life.warnEvenAfterEnd(new Sentences(
                     "keeps a file in a shared volume, where faults of its disk have no effect",
                     "to test whether the file survives them, mount its volume in only one node",
                     "The file: " + file.path()));
@@ -67,7 +67,7 @@ final class DataElsewhere {
     private void warn(NodeLife life, String verb, DiskReport.Elsewhere file) {
         if (mayWarn) {
             mayWarn = false;
-            life.warnEvenAfterEnd(new Advice(
+            life.warnEvenAfterEnd(new Sentences(
                     verb + " a file outside the storage directory, where faults of the disk have no effect",
                     "keep the data in the directory that GLOMERS_STORAGE names, which is $STORAGE in a command"
                             + (isInImage ? ", or add its directory to the service's volumes" : ""),

@@ -6,7 +6,7 @@ import dev.glomers.bench.process.tracer.SocketUse.Endpoint;
 import dev.glomers.bench.sim.NodeLife;
 import dev.glomers.bench.sim.QuotedOutput;
 import dev.glomers.bench.sim.Seconds;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.util.Optional;
 
 /**
@@ -78,7 +78,7 @@ final class TracedNodeEvents {
             writesFiles = true;
         } else if (event instanceof TracerEvent.SharesDirectory shared) {
             life.warn(
-                    new Advice(
+                    new Sentences(
                             "writes to " + shared.path()
                                     + ", which already exists on this machine, so all nodes and later"
                                     + " tests share that directory",
@@ -105,8 +105,8 @@ final class TracedNodeEvents {
                 program.observers().onBusyLoop().accept("used " + limit + " of CPU time without a pause" + thread);
             }
             case REAL_CONNECTION -> program.observers().sockets().noteRealTime(where);
-            case SLEPT_IN_KERNEL -> life.warn(new Advice(SLEPT_IN_KERNEL, "", where));
-            case REAL_STATE -> life.warn(new Advice(REAL_STATE, "", where));
+            case SLEPT_IN_KERNEL -> life.warn(new Sentences(SLEPT_IN_KERNEL, "", where));
+            case REAL_STATE -> life.warn(new Sentences(REAL_STATE, "", where));
         }
     }
 

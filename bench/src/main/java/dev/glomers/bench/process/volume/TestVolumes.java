@@ -5,7 +5,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import dev.glomers.bench.process.image.ContainerFiles;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.process.volume.Mount.Place;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +66,7 @@ public final class TestVolumes {
      *
      * @param warn takes words that follow the node's name
      */
-    public List<String> prepare(String node, NodeDirectories directories, Consumer<Advice> warn) throws IOException {
+    public List<String> prepare(String node, NodeDirectories directories, Consumer<Sentences> warn) throws IOException {
         List<String> flags = new ArrayList<>(List.of("-I", imageOf(node).root().toString()));
         Path own = directories.storage().resolve(VOLUMES);
         Path shared = temporary.path().resolve(VOLUMES);
@@ -112,7 +112,7 @@ public final class TestVolumes {
     }
 
     /** Like Compose, this fills all volumes before any node uses one. */
-    private void createShared(Path shared, Consumer<Advice> warn) throws IOException {
+    private void createShared(Path shared, Consumer<Sentences> warn) throws IOException {
         if (Files.exists(shared)) {
             return;
         }
@@ -185,7 +185,7 @@ public final class TestVolumes {
      * An ordinary user's namespace lacks the ids of other users and groups, so an overlay could not copy their files when
      * a node changes them. They are therefore copied into its upper directory in advance.
      */
-    private static void prepareOverlay(Mount mount, Path layer, Consumer<Advice> warn) throws IOException {
+    private static void prepareOverlay(Mount mount, Path layer, Consumer<Sentences> warn) throws IOException {
         String ownIds = FileTree.ownIds();
         if (!Files.exists(mount.source())) {
             throw new IOException("The source of the mount at " + mount.target() + " is missing: " + mount.source());
@@ -205,16 +205,16 @@ public final class TestVolumes {
     private static void requireReadable(Path source) throws IOException {
         if (!Files.isReadable(source) || (Files.isDirectory(source) && !Files.isExecutable(source))) {
             throw new IOException(
-                    new Advice("A service mounts " + source + ", which you may not read", MAKE_READABLE).text());
+                    new Sentences("A service mounts " + source + ", which you may not read", MAKE_READABLE).text());
         }
     }
 
-    private static FileTree readable(Path source, Consumer<Advice> warn) throws IOException {
+    private static FileTree readable(Path source, Consumer<Sentences> warn) throws IOException {
         requireReadable(source);
         FileTree tree = FileTree.ofUser(source);
         if (!tree.unreadable().isEmpty()) {
             int more = tree.unreadable().size() - 1;
-            warn.accept(new Advice(
+            warn.accept(new Sentences(
                     "lacks a part of a mounted directory, because you may not read "
                             + tree.unreadable().get(0) + (more == 0 ? "" : " and " + more + " more"),
                     MAKE_READABLE));

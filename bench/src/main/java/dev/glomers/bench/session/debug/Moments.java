@@ -2,10 +2,10 @@ package dev.glomers.bench.session.debug;
 
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.session.TestResult;
-import dev.glomers.checkers.advice.Cut;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.text.Cut;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.glomers.bench.session.divergence;
 
 import dev.glomers.bench.session.Status;
-import dev.glomers.checkers.advice.Plural;
 import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.text.Plural;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;

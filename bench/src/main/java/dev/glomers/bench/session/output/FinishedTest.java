@@ -5,7 +5,7 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.session.divergence.ReplayComparison;
 import dev.glomers.bench.support.store.Store;
-import dev.glomers.checkers.advice.Warning;
+import dev.glomers.checkers.text.Warning;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,7 +2,7 @@ package dev.glomers.bench.session.output;
 
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.support.store.TestLog;
-import dev.glomers.checkers.advice.Warning;
+import dev.glomers.checkers.text.Warning;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

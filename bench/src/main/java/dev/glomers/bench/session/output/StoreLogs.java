@@ -4,7 +4,7 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.support.store.Store;
 import dev.glomers.bench.support.store.TestLog;
 import dev.glomers.bench.support.store.WarningsFile;
-import dev.glomers.checkers.advice.Warning;
+import dev.glomers.checkers.text.Warning;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

@@ -17,12 +17,12 @@ import dev.glomers.bench.sim.TestNode.NodeLog;
 import dev.glomers.bench.support.store.Store;
 import dev.glomers.bench.support.store.WarningsFile;
 import dev.glomers.bench.workload.NamedWorkload;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ final class StoreWriter implements SessionObserver, AutoCloseable {
     private volatile Optional<History> history = Optional.empty();
     private volatile boolean hasTimeBegun;
     private Optional<Store> store = Optional.empty();
-    private Optional<Advice> departure = Optional.empty();
+    private Optional<Sentences> departure = Optional.empty();
     private TestProgress progress = TestProgress.NONE;
 
     private record Attempt(Session session, Store store, StoreLogs logs, TestAnalysis analysis) {}
@@ -129,7 +129,7 @@ final class StoreWriter implements SessionObserver, AutoCloseable {
     public void warn(String node, String line) {
         attempt().logs.warn(line);
         if (!node.isEmpty()) {
-            attempt().analysis.lines().add(node, Advice.onOneLine(line), true);
+            attempt().analysis.lines().add(node, Sentences.onOneLine(line), true);
         }
     }
 

@@ -3,8 +3,8 @@ package dev.glomers.bench.session.output;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.session.AssertionCoverage;
 import dev.glomers.bench.support.store.Store;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Warning;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import java.nio.file.Path;
 
 /** Is told what happens while a test runs, so that a user who waits can see it. The methods do nothing by default. */
@@ -15,7 +15,7 @@ public interface TestProgress {
     default void started(PreparedTest request) {}
 
     /** The nodes can reach programs outside the test in the next attempt. */
-    default void isolationChanged(Advice warning) {}
+    default void isolationChanged(Sentences warning) {}
 
     /**
      * A node has made a mistake, or the workload is weak. If the test restarts, a warning can arrive again.

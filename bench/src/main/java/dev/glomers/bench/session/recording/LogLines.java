@@ -1,7 +1,7 @@
 package dev.glomers.bench.session.recording;
 
 import dev.glomers.bench.picture.LogLine;
-import dev.glomers.checkers.advice.Cut;
+import dev.glomers.checkers.text.Cut;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;

@@ -7,7 +7,7 @@ import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.session.output.FinishedTest;
 import dev.glomers.bench.session.output.TestRunner;
 import dev.glomers.bench.session.recording.Recording;
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,10 +5,10 @@ import dev.glomers.bench.process.os.MachineLimits;
 import dev.glomers.bench.process.program.ProgramFile;
 import dev.glomers.bench.sim.QuotedOutput;
 import dev.glomers.bench.support.EdnJson;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.edn.Edn;
-import dev.glomers.checkers.remark.MalformedReplies;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
+import dev.glomers.checkers.warning.MalformedReplies;
 import dev.glomers.wire.Json;
 import java.nio.file.Path;
 import java.util.List;
@@ -112,7 +112,7 @@ record Crash(Kind kind, List<String> found, List<String> rest) {
             case NO_INIT -> logs.isMuted(node()) ? "" : logs.silence(node()).text();
             case OTHER_THAN_INIT_OK, REFUSED -> {
                 String request = logs.harness().has(HarnessLog.Fact.BEGUN) ? "the first request" : "init";
-                Advice refusal = new Advice(
+                Sentences refusal = new Sentences(
                         "A node did not answer " + request + " as it must",
                         "answer init with init_ok, and topology with topology_ok",
                         "It sent: " + json(found.get(0)));
@@ -136,7 +136,7 @@ record Crash(Kind kind, List<String> found, List<String> rest) {
                 logs.nodes().panic(node()),
                 lastLine.isEmpty() ? lastLineOfStderr() : lastLine,
                 status == 0 ? logs.longestMessage(node()) : 0);
-        Advice why = end.crash(hasPrinted ? "" : suspicion(status, logs), hasPrinted);
+        Sentences why = end.crash(hasPrinted ? "" : suspicion(status, logs), hasPrinted);
         return why.after("Node " + node() + " ").text();
     }
 
@@ -154,7 +154,7 @@ record Crash(Kind kind, List<String> found, List<String> rest) {
                 // The harness only knows the shell that starts a node in the node's own directory.
                 .or(() -> executable.flatMap(
                         file -> new ProgramFile(file).suspicion().map(what -> file + ": " + what)))
-                .map(Advice::sentence)
+                .map(Sentences::sentence)
                 .orElse("");
     }
 
@@ -169,7 +169,7 @@ record Crash(Kind kind, List<String> found, List<String> rest) {
 
     private static String timeout(TestLogs logs) {
         String meanwhile = logs.meanwhile();
-        Advice late = new Advice(
+        Sentences late = new Sentences(
                 "A node did not answer the first request after init within 5 s, Maelstrom's limit." + meanwhile,
                 meanwhile.isEmpty()
                         ? "answer it; in broadcast, this is topology, with topology_ok"

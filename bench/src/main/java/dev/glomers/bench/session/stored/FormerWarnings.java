@@ -1,7 +1,7 @@
 package dev.glomers.bench.session.stored;
 
-import dev.glomers.checkers.advice.Warning;
-import dev.glomers.checkers.advice.Warning.Kind;
+import dev.glomers.checkers.text.Warning;
+import dev.glomers.checkers.text.Warning.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package dev.glomers.bench.session.stored;
 
 import dev.glomers.bench.process.os.MachineLimits;
-import dev.glomers.checkers.advice.Warning;
+import dev.glomers.checkers.text.Warning;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;

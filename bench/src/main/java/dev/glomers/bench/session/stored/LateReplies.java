@@ -4,11 +4,11 @@ import dev.glomers.bench.explain.Timeouts;
 import dev.glomers.bench.picture.Outage;
 import dev.glomers.bench.sim.Network.LateReply;
 import dev.glomers.bench.sim.Seconds;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +57,7 @@ record LateReplies(Scene scene) {
         String fix = wasDown(muted.node(), last)
                 ? "after a pause or a restart, don't answer requests that have waited"
                 : "answer within that time, if only with an error";
-        return new MutedNode(muted.node(), muted.seconds(), new Advice(cause, fix), muted.answer());
+        return new MutedNode(muted.node(), muted.seconds(), new Sentences(cause, fix), muted.answer());
     }
 
     /** Whether the node was killed or paused while the client waited. */

@@ -8,9 +8,9 @@ import dev.glomers.bench.sim.AskedNode;
 import dev.glomers.bench.sim.RunningNode.Silence;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
 import dev.glomers.bench.support.store.NetJournal.Sent;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.edn.Keyword;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.wire.Message;
 import java.time.Duration;
 import java.util.List;
@@ -69,20 +69,20 @@ record MaelstromNode(String id, List<Sent> journal, Optional<Panic> panic, Strin
         }
         if (context.disturbance().isPresent()) {
             return new Silence(
-                    new Advice(
+                    new Sentences(
                             "the machine was too busy: " + context.disturbance().get(),
                             "stop other programs, or use fewer nodes, and run it again"),
                     true);
         }
         if (context.isOurs()) {
-            return new Silence(new Advice("it starts too slowly", "use fewer nodes, or --engine embedded"), true);
+            return new Silence(new Sentences("it starts too slowly", "use fewer nodes, or --engine embedded"), true);
         }
-        Advice why = new NoOutput(nanos, 0, 0, panic).explain().why();
+        Sentences why = new NoOutput(nanos, 0, 0, panic).explain().why();
         return new Silence(
-                new Advice(
+                new Sentences(
                         why.cause(),
                         why.fix(),
-                        (lastLine.isEmpty() ? "" : "On stderr it said: " + Advice.sentence(lastLine) + " ")
+                        (lastLine.isEmpty() ? "" : "On stderr it said: " + Sentences.sentence(lastLine) + " ")
                                 + "Maelstrom also ignores all that a node prints after a line that begins like a list,"
                                 + " such as \"[2026-01-01 10:00] up\", and does not say so."),
                 true);

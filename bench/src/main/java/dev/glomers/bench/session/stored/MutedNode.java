@@ -4,11 +4,11 @@ import dev.glomers.bench.sim.NodeLine;
 import dev.glomers.bench.sim.NodeMistake;
 import dev.glomers.bench.sim.NodeProblem;
 import dev.glomers.bench.support.EdnJson;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Cut;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.edn.Tagged;
+import dev.glomers.checkers.text.Cut;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.wire.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @see <a href="https://github.com/jepsen-io/maelstrom/blob/v0.2.4/src/maelstrom/process.clj">maelstrom.process,
  *     parse-msg and io-thread</a>
  */
-record MutedNode(String node, double seconds, Advice mistake, Optional<Answer> answer) {
+record MutedNode(String node, double seconds, Sentences mistake, Optional<Answer> answer) {
     /** A message to a client. Its body has keywords as keys. */
     record Answer(String client, Map<?, ?> body) {}
 
@@ -62,7 +62,7 @@ record MutedNode(String node, double seconds, Advice mistake, Optional<Answer> a
         return new MutedNode(node, error.seconds(), mistake(thrown, lines), Optional.empty());
     }
 
-    private static Advice mistake(String thrown, List<String> lines) {
+    private static Sentences mistake(String thrown, List<String> lines) {
         if (thrown.endsWith("printed a line to STDOUT which was not well-formed JSON:")) {
             return ofLine(lines.size() > 1 ? lines.get(1) : "");
         }
@@ -75,23 +75,23 @@ record MutedNode(String node, double seconds, Advice mistake, Optional<Answer> a
         }
         Matcher noObject = NO_OBJECT.matcher(thrown);
         if (!noObject.matches()) {
-            return new Advice("it printed a line that made the harness fail: \"" + Cut.at(thrown, 160) + "\"", FORM);
+            return new Sentences("it printed a line that made the harness fail: \"" + Cut.at(thrown, 160) + "\"", FORM);
         }
         if (lines.stream().noneMatch(line -> line.contains(IN_BODY))) {
-            return new Advice("it printed a line to stdout which is JSON, but not an object", FORM);
+            return new Sentences("it printed a line to stdout which is JSON, but not an object", FORM);
         }
         String kind = switch (noObject.group(1)) {
             case "Character" -> "a string";
             case "Boolean" -> "a boolean";
             default -> "a number";
         };
-        return new Advice("it printed a message whose \"body\" is " + kind + ", not an object", FORM);
+        return new Sentences("it printed a message whose \"body\" is " + kind + ", not an object", FORM);
     }
 
-    private static Advice ofLine(String line) {
+    private static Sentences ofLine(String line) {
         try {
             NodeLine.read(line.getBytes(StandardCharsets.UTF_8), rest -> {});
-            return new Advice("it printed a line that made the harness fail: " + line, FORM);
+            return new Sentences("it printed a line that made the harness fail: " + line, FORM);
         } catch (NodeMistake e) {
             return e.advice();
         }

@@ -11,17 +11,17 @@ import dev.glomers.bench.session.TestEvidence;
 import dev.glomers.bench.session.TestMetrics;
 import dev.glomers.bench.session.TestResult;
 import dev.glomers.checkers.Validity;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnException;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.picture.Scene;
-import dev.glomers.checkers.remark.HistoryWarnings;
-import dev.glomers.checkers.remark.UnsentValues;
 import dev.glomers.checkers.stored.StoredResults;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
+import dev.glomers.checkers.warning.HistoryWarnings;
+import dev.glomers.checkers.warning.UnsentValues;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -254,7 +254,7 @@ public final class StoredRun {
         for (String text : texts) {
             if (!text.isEmpty()
                     && warnings.stream()
-                            .noneMatch(known -> Advice.sentence(known.text()).equals(Advice.sentence(text)))) {
+                            .noneMatch(known -> Sentences.sentence(known.text()).equals(Sentences.sentence(text)))) {
                 warnings.add(new Warning(
                         text.equals(busyMachine) ? Warning.Kind.BUSY_MACHINE : Warning.Kind.REMARK, "", text));
             }

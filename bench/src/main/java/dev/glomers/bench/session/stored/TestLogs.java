@@ -3,10 +3,10 @@ package dev.glomers.bench.session.stored;
 import dev.glomers.bench.check.StoredSpacetime;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.support.store.NetJournal;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.wire.Json;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,7 +68,7 @@ record TestLogs(HarnessLog harness, NodeLogs nodes, Optional<Path> store, Option
                 .filter(sent -> Packet.isClient(sent.src()))
                 .flatMap(request -> node(request.dest(), all).problemOf(request, isAnswered).stream())
                 .findFirst()
-                .map(problem -> Advice.more(problem.text(), nodes.place(problem.node())));
+                .map(problem -> Sentences.more(problem.text(), nodes.place(problem.node())));
     }
 
     private MaelstromNode node(String id, List<NetJournal.Sent> journal) {

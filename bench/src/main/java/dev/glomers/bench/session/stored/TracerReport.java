@@ -2,8 +2,8 @@ package dev.glomers.bench.session.stored;
 
 import dev.glomers.bench.process.tracer.NodeCpu;
 import dev.glomers.bench.sim.Seconds;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.Sentences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ public record TracerReport(
         List<String> warnings = new ArrayList<>();
         long guesses = guesses(timeLimit);
         if (guesses > 0) {
-            warnings.add(Advice.more(
+            warnings.add(Sentences.more(
                     "This test may not reproduce from its seed: " + Plural.of(guesses, "time")
                             + ", a program waited in a way that virtual time can't control.",
                     firstCause));

@@ -1,7 +1,7 @@
 package dev.glomers.bench.support.store;
 
-import dev.glomers.checkers.advice.ControlCharacters;
 import dev.glomers.checkers.history.StoreFile;
+import dev.glomers.checkers.text.ControlCharacters;
 import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.Flushable;

@@ -1,11 +1,11 @@
 package dev.glomers.bench.support.store;
 
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Warning;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnException;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.StoreFile;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
@@ -30,7 +30,7 @@ public final class WarningsFile {
     private WarningsFile() {}
 
     public static synchronized void add(Path store, Warning warning) throws IOException {
-        Advice advice = warning.advice();
+        Sentences advice = warning.advice();
         String line = Edn.write(Edn.map(
                 "kind", label(warning.kind()),
                 "node", warning.node(),
@@ -54,7 +54,7 @@ public final class WarningsFile {
                             .filter(each -> label(each).equals(name))
                             .findFirst()
                             .orElse(Warning.Kind.OTHER); // of a later version
-                    Advice advice = new Advice(text(map, "cause"), text(map, "fix"), text(map, "evidence"));
+                    Sentences advice = new Sentences(text(map, "cause"), text(map, "fix"), text(map, "evidence"));
                     warnings.add(new Warning(kind, text(map, "node"), advice));
                 }
             });

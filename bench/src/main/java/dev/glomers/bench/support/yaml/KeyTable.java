@@ -1,6 +1,6 @@
 package dev.glomers.bench.support.yaml;
 
-import dev.glomers.checkers.advice.WordTable;
+import dev.glomers.checkers.text.WordTable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@ package dev.glomers.bench.support.yaml;
 
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.bench.support.TimeWithUnit;
-import dev.glomers.checkers.advice.Cut;
+import dev.glomers.checkers.text.Cut;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;

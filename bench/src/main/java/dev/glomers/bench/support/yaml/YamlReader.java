@@ -1,8 +1,8 @@
 package dev.glomers.bench.support.yaml;
 
 import dev.glomers.bench.support.Nearest;
-import dev.glomers.checkers.advice.Cut;
-import dev.glomers.checkers.advice.WordTable;
+import dev.glomers.checkers.text.Cut;
+import dev.glomers.checkers.text.WordTable;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

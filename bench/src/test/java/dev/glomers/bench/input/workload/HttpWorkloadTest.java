@@ -22,12 +22,12 @@ import dev.glomers.bench.sim.VirtualEventLoop;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.Workload;
 import dev.glomers.bench.workload.WorkloadOptions;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Completion;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.text.Sentences;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -197,7 +197,7 @@ class HttpWorkloadTest {
         assertEquals(Optional.empty(), client.hopeless(true));
         end(client, clients.open(), "write", false);
         assertEquals(Optional.empty(), client.hopeless(false));
-        Advice obstacle = client.hopeless(true).orElseThrow();
+        Sentences obstacle = client.hopeless(true).orElseThrow();
         assertEquals(cause + "\n" + fix, obstacle.cause() + "\n" + obstacle.fix());
     }
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.client.http.HttpMessage;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -78,7 +78,7 @@ class LoginAndSetupTest {
     void aCaptureThatFindsNothingIsNamedAsTheReasonWhyNoRequestSucceeds() {
         WebService service = new WebService(FORM.replace("$html.token", "$html.tokn"), LoginAndSetupTest::site);
         assertTrue(service.user().invoke("add").startsWith("fail"));
-        Advice why = service.workload.client().get().hopeless(true).orElseThrow();
+        Sentences why = service.workload.client().get().hopeless(true).orElseThrow();
         assertEquals("login[0] could not capture token", why.cause());
         assertTrue(why.text().contains("there is no field tokn in {\"token\":\"t 1\"}"), why::text);
     }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.BenchRun;
 import dev.glomers.bench.workload.WorkloadOptions;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,16 +32,16 @@ final class SelfTestIT {
         return Files.writeString(folder.resolve("workload.yaml"), text);
     }
 
-    private List<Advice> warnings(String check, String... requests) throws IOException {
+    private List<Sentences> warnings(String check, String... requests) throws IOException {
         return warnings(workload(check, requests), "strict-serializable");
     }
 
-    private List<Advice> warnings(Path workload, String consistencyModel) {
+    private List<Sentences> warnings(Path workload, String consistencyModel) {
         WorkloadOptions options = WorkloadOptions.forChecker(List.of(consistencyModel), false);
         return WorkloadLoader.find(workload.toString(), folder).selfTest().apply(options);
     }
 
-    private static void assertWarns(String data, String fix, List<Advice> warnings) {
+    private static void assertWarns(String data, String fix, List<Sentences> warnings) {
         assertEquals(1, warnings.size(), warnings::toString);
         assertTrue(
                 warnings.get(0).cause().startsWith("This workload cannot detect " + data + " data"),
@@ -102,7 +102,7 @@ final class SelfTestIT {
 
     @Test
     void aSoundCheckOfOtherDataDoesNotHideAWeakOne() throws IOException {
-        List<Advice> warnings = warnings(
+        List<Sentences> warnings = warnings(
                 "[{linearizable: register}, {counter: {add: add, read: count}}]",
                 CONSTANT_WRITE,
                 READ,

@@ -17,7 +17,7 @@ import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.Anomaly;
-import dev.glomers.checkers.advice.Warning;
+import dev.glomers.checkers.text.Warning;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

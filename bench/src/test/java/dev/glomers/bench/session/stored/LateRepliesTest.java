@@ -2,10 +2,10 @@ package dev.glomers.bench.session.stored;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.Sentences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ final class LateRepliesTest {
                         + "{:time 7000000000, :type :info, :process 1, :f :broadcast, :value 5, :error :net-timeout}\n");
         MutedNode.Answer answer =
                 new MutedNode.Answer("c4", Map.of(Keyword.of("type"), "broadcast_ok", Keyword.of("in_reply_to"), 1L));
-        MutedNode muted = new MutedNode("n1", 8, new Advice("", ""), Optional.of(answer));
+        MutedNode muted = new MutedNode("n1", 8, new Sentences("", ""), Optional.of(answer));
         String text = new LateReplies(
                         new Scene("", "", List.of("n0", "n1", "n2"), 3, List.of(), HistoryFile.read(file)))
                 .explained(muted, 8)

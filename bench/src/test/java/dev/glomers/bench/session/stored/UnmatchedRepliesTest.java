@@ -3,8 +3,8 @@ package dev.glomers.bench.session.stored;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.glomers.bench.support.store.NetJournal.Sent;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Keyword;
+import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +30,7 @@ final class UnmatchedRepliesTest {
     }
 
     private String said() {
-        return Advice.onOneLine(String.join("|", UnmatchedReplies.describe(journal)))
+        return Sentences.onOneLine(String.join("|", UnmatchedReplies.describe(journal)))
                 .replaceFirst(" It sent: .*", "");
     }
 

@@ -1,7 +1,7 @@
 package dev.glomers.runner.archive.query;
 
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.checkers.advice.WordTable;
+import dev.glomers.checkers.text.WordTable;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.Metric;

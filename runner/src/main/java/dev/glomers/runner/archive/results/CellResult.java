@@ -5,8 +5,8 @@ import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.session.stored.NodeLogs;
 import dev.glomers.checkers.Lazy;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Warning;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.archive.CellDetail;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
@@ -70,7 +70,7 @@ public record CellResult(
         String all = "";
         for (String text : texts) {
             boolean hasNoFix = all.lines().count() == 1 && !text.isEmpty();
-            all = hasNoFix ? Advice.sentence(all) + " " + text : Advice.more(all, text);
+            all = hasNoFix ? Sentences.sentence(all) + " " + text : Sentences.more(all, text);
         }
         return all;
     }
@@ -96,7 +96,7 @@ public record CellResult(
             case MUTED -> "All later output was ignored.";
             default -> "";
         };
-        return Advice.more(warning.text(), addition);
+        return Sentences.more(warning.text(), addition);
     }
 
     private String inCell(Explanation explanation) {
@@ -107,7 +107,7 @@ public record CellResult(
         }
         boolean isCrash =
                 explanation.kind() == Explanation.Kind.CRASH || explanation.kind() == Explanation.Kind.LATE_START;
-        return Advice.more(explanation.text(), isCrash ? logs.place(explanation.node()) : "");
+        return Sentences.more(explanation.text(), isCrash ? logs.place(explanation.node()) : "");
     }
 
     /** By their labels. */

@@ -4,7 +4,7 @@ import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.session.stored.NodeLogs;
 import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.Verdict;
-import dev.glomers.checkers.advice.Cut;
+import dev.glomers.checkers.text.Cut;
 import dev.glomers.runner.archive.CellDetail;
 import dev.glomers.runner.archive.CellDetail.TimeSeries;
 import java.util.Map;

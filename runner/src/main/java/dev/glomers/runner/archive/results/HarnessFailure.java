@@ -2,8 +2,8 @@ package dev.glomers.runner.archive.results;
 
 import dev.glomers.bench.cli.screen.Abort;
 import dev.glomers.bench.process.os.MachineLimits;
-import dev.glomers.checkers.advice.ControlCharacters;
-import dev.glomers.checkers.advice.Cut;
+import dev.glomers.checkers.text.ControlCharacters;
+import dev.glomers.checkers.text.Cut;
 import dev.glomers.runner.archive.CellStatus;
 import java.util.Optional;
 

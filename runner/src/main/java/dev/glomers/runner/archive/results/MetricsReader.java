@@ -2,12 +2,12 @@ package dev.glomers.runner.archive.results;
 
 import dev.glomers.bench.session.TestResult;
 import dev.glomers.checkers.ResultMap;
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Ratio;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.Metric;
 import java.time.Duration;
 import java.util.EnumMap;

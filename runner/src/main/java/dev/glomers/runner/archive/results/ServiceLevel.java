@@ -3,7 +3,7 @@ package dev.glomers.runner.archive.results;
 import static java.util.Comparator.comparingLong;
 
 import dev.glomers.bench.session.Session;
-import dev.glomers.checkers.advice.UnitFormat;
+import dev.glomers.checkers.text.UnitFormat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.glomers.runner.archive.results;
 
 import dev.glomers.bench.nemesis.Fault;
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.drawing.Scale;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.FaultInterval;
+import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.CellDetail.TimeSeries;
 import java.math.BigDecimal;
 import java.math.MathContext;

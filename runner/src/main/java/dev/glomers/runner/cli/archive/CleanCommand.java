@@ -6,12 +6,12 @@ import dev.glomers.bench.process.os.OrphanedProcesses;
 import dev.glomers.bench.process.os.OwnedDirectories;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.support.Nearest;
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.archive.Baselines;
 import dev.glomers.runner.archive.CellRecord;
-import dev.glomers.runner.archive.Hunt;
+import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.PackedStore;
 import dev.glomers.runner.archive.Removal;
 import dev.glomers.runner.archive.Run;
@@ -209,7 +209,7 @@ public final class CleanCommand extends ArchiveCommand {
             boolean isChosen = names.isEmpty() || names.contains(experiment);
             boolean isProtected =
                     Archive.isBeingWritten(run) || Baselines.beside(run).name(run);
-            String kind = experiment + (Hunt.isHunt(run) ? " hunts" : "");
+            String kind = experiment + (HuntRecord.isHunt(run) ? " hunts" : "");
             if (isChosen && !isProtected && kept.merge(kind, 1, Integer::sum) > keep) {
                 surplus.add(run);
             }

@@ -1,7 +1,7 @@
 package dev.glomers.runner.cli.archive;
 
 import dev.glomers.bench.support.Nearest;
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.AtomicFile;
 import dev.glomers.runner.archive.Baselines;

@@ -1,7 +1,7 @@
 package dev.glomers.runner.cli.archive;
 
 import dev.glomers.bench.process.os.DryRun;
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.Removal;
 import dev.glomers.runner.archive.Run;

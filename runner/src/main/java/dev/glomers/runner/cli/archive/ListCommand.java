@@ -6,8 +6,8 @@ import static dev.glomers.runner.support.TextTable.text;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
-import dev.glomers.runner.archive.Hunt;
 import dev.glomers.runner.archive.HuntManifest;
+import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.RunSummary;
 import dev.glomers.runner.archive.RunTable;
 import dev.glomers.runner.cli.common.ArchiveAsJson;
@@ -64,13 +64,13 @@ public final class ListCommand extends ArchiveCommand {
         List<Path> hunts = archive.open().hunts();
         if (format.isJson()) {
             List<ObjectNode> all = new ArrayList<>(read(runs, RunTable::read, ArchiveAsJson::of));
-            all.addAll(read(hunts, Hunt::manifest, ArchiveAsJson::of));
+            all.addAll(read(hunts, HuntRecord::manifest, ArchiveAsJson::of));
             out().println(ArchiveAsJson.array(all));
         } else if (runs.isEmpty() && hunts.isEmpty()) {
             out().println("No runs in " + archive.folder() + " yet. Start one with glomers run EXPERIMENT.");
         } else {
             print(RUNS, rows(runs));
-            print(HUNTS, read(hunts, Hunt::manifest, ListCommand::row));
+            print(HUNTS, read(hunts, HuntRecord::manifest, ListCommand::row));
         }
         return ExitCode.MET;
     }

@@ -1,7 +1,7 @@
 package dev.glomers.runner.cli.archive;
 
 import dev.glomers.runner.archive.Archive;
-import dev.glomers.runner.archive.Hunt;
+import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.Merge;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.cli.common.ArchiveCommand;
@@ -57,7 +57,7 @@ public final class MergeCommand extends ArchiveCommand {
         merge.passedOver().forEach(line -> out().println("skipped: " + Terminal.printable(line)));
         Path merged = merge.into(archive.open());
         if (runs.isEmpty()) {
-            Hunt hunt = Hunt.read(merged);
+            HuntRecord hunt = HuntRecord.read(merged);
             new HuntSummary(terminal()).print(hunt);
             archive.printReports(HuntReport.write(hunt, archive.open()), out());
             return hunt.news().isEmpty() ? ExitCode.MET : ExitCode.MISSED;

@@ -1,7 +1,7 @@
 package dev.glomers.runner.cli.archive;
 
-import dev.glomers.checkers.advice.Cut;
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Cut;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellTable;
 import dev.glomers.runner.archive.CsvText;

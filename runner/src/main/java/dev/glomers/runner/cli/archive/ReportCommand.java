@@ -2,7 +2,7 @@ package dev.glomers.runner.cli.archive;
 
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
-import dev.glomers.runner.archive.Hunt;
+import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.GlomersCommand;
@@ -40,8 +40,8 @@ public final class ReportCommand extends GlomersCommand {
         ci.check();
         Path experiment = directory.toAbsolutePath().normalize().resolveSibling("");
         Archive archive = Archive.open(experiment.resolveSibling(""));
-        if (Hunt.isHunt(directory)) {
-            out().println("Report: " + HuntReport.write(Hunt.read(directory), archive));
+        if (HuntRecord.isHunt(directory)) {
+            out().println("Report: " + HuntReport.write(HuntRecord.read(directory), archive));
             out().println("All runs: " + ArchiveReport.write(archive));
             return ExitCode.MET;
         }

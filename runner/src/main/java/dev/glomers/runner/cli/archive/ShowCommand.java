@@ -2,7 +2,7 @@ package dev.glomers.runner.cli.archive;
 
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.archive.Archive;
-import dev.glomers.runner.archive.Hunt;
+import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.cli.common.ArchiveAsJson;
@@ -44,7 +44,7 @@ public final class ShowCommand extends ArchiveCommand {
     protected ExitCode run() {
         Optional<Path> hunt = archive.open().hunt(name);
         if (hunt.isPresent()) {
-            show(Hunt.read(hunt.get()));
+            show(HuntRecord.read(hunt.get()));
         } else {
             show(Archive.read(archive.run(name)));
         }
@@ -69,7 +69,7 @@ public final class ShowCommand extends ArchiveCommand {
         terminal().println("Report: " + (Files.exists(report) ? report : missing));
     }
 
-    private void show(Hunt hunt) {
+    private void show(HuntRecord hunt) {
         if (format.isJson()) {
             out().println(ArchiveAsJson.of(hunt.directory(), hunt.manifest()));
             return;

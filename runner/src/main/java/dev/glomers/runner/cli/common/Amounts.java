@@ -1,6 +1,6 @@
 package dev.glomers.runner.cli.common;
 
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.glomers.runner.cli.common;
 
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.support.WordWrap;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.ControlCharacters;
-import dev.glomers.checkers.advice.Cut;
+import dev.glomers.checkers.text.ControlCharacters;
+import dev.glomers.checkers.text.Cut;
+import dev.glomers.checkers.text.Sentences;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -109,7 +109,7 @@ public record Terminal(PrintWriter out, boolean isInteractive, boolean hasColour
         remarkLines(heading, style, text).forEach(this::println);
     }
 
-    /** The lines of an {@link Advice} stay lines. */
+    /** The lines of {@link Sentences} stay lines. */
     public List<String> remarkLines(String heading, Style style, String text) {
         String[] parts = text.split("\n", MAX_REMARK_LINES);
         List<String> lines = new ArrayList<>(folded(heading + ": " + printable(parts[0]), INDENT));

@@ -3,7 +3,7 @@ package dev.glomers.runner.cli.debug;
 import dev.glomers.bench.session.debug.DebugException;
 import dev.glomers.bench.session.debug.Investigation;
 import dev.glomers.bench.session.debug.Moments;
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.cli.common.Terminal;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;

@@ -42,34 +42,34 @@ public final class DoctorCommand extends ArchiveCommand {
 
     @Override
     protected ExitCode run() {
-        Diagnosis diagnosis = diagnosis();
+        MachineReport report = report();
         if (json) {
-            out().println(diagnosis.json());
+            out().println(report.json());
         } else {
-            print(diagnosis);
+            print(report);
         }
         return ExitCode.MET;
     }
 
-    private void print(Diagnosis diagnosis) {
+    private void print(MachineReport report) {
         terminal().println("Engines");
-        for (EngineChoice.Status engine : diagnosis.engines()) {
+        for (EngineChoice.Status engine : report.engines()) {
             List<String> lines = engine.works() ? List.of(engine.summary()) : engine.missing();
             print(new Check(engine.name().name(), engine.works(), lines.get(0)));
             lines.stream().skip(1).forEach(more -> terminal().println(INDENT + more));
         }
-        if (!diagnosis.daemon().isEmpty()) {
+        if (!report.daemon().isEmpty()) {
             terminal().println("\nDocker daemon");
-            diagnosis.daemon().forEach(this::print);
+            report.daemon().forEach(this::print);
         }
         terminal().println("\nThis machine");
-        print(new Check("JDK", true, diagnosis.jdk()));
-        diagnosis.checks().forEach(this::print);
-        diagnosis.programs().forEach(program -> {
+        print(new Check("JDK", true, report.jdk()));
+        report.checks().forEach(this::print);
+        report.programs().forEach(program -> {
             String text = program.found() ? "on the PATH" : "not on the PATH: " + program.without();
             print(new Check(program.name(), program.found(), text));
         });
-        print(new Check("home", true, diagnosis.home()));
+        print(new Check("home", true, report.home()));
     }
 
     private void print(Check check) {
@@ -80,7 +80,7 @@ public final class DoctorCommand extends ArchiveCommand {
                         .formatted(mark, check.name(), check.text().replace("\n", "\n" + INDENT)));
     }
 
-    private Diagnosis diagnosis() {
+    private MachineReport report() {
         Optional<DockerDaemon> found = Docker.answers() ? Optional.of(Docker.daemon()) : Optional.empty();
         List<Check> daemon = new ArrayList<>();
         found.ifPresent(each -> {
@@ -109,7 +109,7 @@ public final class DoctorCommand extends ArchiveCommand {
             String allowed = "each node gets its own network and /tmp, so servers can be tested";
             checks.add(new Check("namespaces", missing.isEmpty(), missing.isEmpty() ? allowed : missing));
         }
-        return new Diagnosis(
+        return new MachineReport(
                 1,
                 List.of(engineChoice.docker(), engineChoice.local(), engineChoice.embedded()),
                 daemon,
@@ -130,7 +130,7 @@ public final class DoctorCommand extends ArchiveCommand {
      * Its JSON form has the schema {@code doctor-1.schema.json} beside this class. Without a Docker daemon,
      * {@code daemon} is empty.
      */
-    public record Diagnosis(
+    public record MachineReport(
             int schema,
             List<EngineChoice.Status> engines,
             List<Check> daemon,

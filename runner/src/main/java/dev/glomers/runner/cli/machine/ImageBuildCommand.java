@@ -1,8 +1,8 @@
 package dev.glomers.runner.cli.machine;
 
 import dev.glomers.bench.process.tracer.LinuxContainer;
-import dev.glomers.checkers.advice.Cut;
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Cut;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.cli.common.Amounts;
 import dev.glomers.runner.cli.common.ConfirmOption;
 import dev.glomers.runner.cli.common.ExitCode;

@@ -1,6 +1,6 @@
 package dev.glomers.runner.cli.run;
 
-import dev.glomers.checkers.advice.Cut;
+import dev.glomers.checkers.text.Cut;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.cli.common.BarLine;
 import dev.glomers.runner.cli.common.Terminal;

@@ -2,7 +2,7 @@ package dev.glomers.runner.cli.run;
 
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.support.ShellWords;
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.cli.common.BarLine;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.Terminal;

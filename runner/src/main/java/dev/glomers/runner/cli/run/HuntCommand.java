@@ -5,15 +5,15 @@ import static dev.glomers.bench.hunt.Hunt.byName;
 import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.bench.session.divergence.ComparisonText;
 import dev.glomers.bench.support.TimeWithUnit;
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.BehaviourFile;
 import dev.glomers.runner.archive.CellStatus;
-import dev.glomers.runner.archive.Hunt;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.HuntManifest;
 import dev.glomers.runner.archive.HuntManifest.HuntStop;
+import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.HuntWriter;
-import dev.glomers.runner.archive.Replay;
+import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.cli.common.BarLine;
 import dev.glomers.runner.cli.common.ExitCode;
@@ -169,8 +169,8 @@ public final class HuntCommand extends SearchCommand {
                 experiment.name(),
                 archive.open().huntsOf(experiment.name()),
                 archive.open()::hunt,
-                directory -> !isDone(Hunt.manifest(directory), planned),
-                directory -> Hunt.manifest(directory).differences(planned)));
+                directory -> !isDone(HuntRecord.manifest(directory), planned),
+                directory -> HuntRecord.manifest(directory).differences(planned)));
         RunManifest.Resumption resumption = new RunManifest.Resumption(run.start(), run.argv());
         HuntWriter writer = unfinished
                 .map(hunt -> HuntWriter.resume(hunt, resumption, seeds, planned.budgetMs()))
@@ -189,7 +189,7 @@ public final class HuntCommand extends SearchCommand {
                         + " but not the timing. Each failure is tested again, to see how often it happens.");
             }
             if (unfinished.isPresent()) {
-                Hunt before = Hunt.read(writer.directory());
+                HuntRecord before = HuntRecord.read(writer.directory());
                 huntRun.resume(before);
                 terminal.println("Resuming " + writer.directory() + ", after " + Plural.of(before.played(), "test"));
             }
@@ -232,10 +232,11 @@ public final class HuntCommand extends SearchCommand {
         HuntStop stop = huntRun.execute().stop();
         watcher.line().clear();
         HuntSummary summary = new HuntSummary(terminal());
-        Hunt hunt = Hunt.read(writer.directory());
+        HuntRecord hunt = HuntRecord.read(writer.directory());
         summary.printRates(hunt);
         List<HuntFailure> whole = hunt.news().stream()
-                .filter(find -> find.small() == null && find.again() == null && !Replay.hasDiffered(find.replay()))
+                .filter(find ->
+                        find.small() == null && find.again() == null && !ReplayRecord.hasDiffered(find.replay()))
                 .toList();
         if (!leavesFinds && watcher.isOnBench() && stop != HuntStop.INTERRUPTED && !whole.isEmpty()) {
             // On Maelstrom, a test can't be reduced to a scenario.
@@ -250,7 +251,7 @@ public final class HuntCommand extends SearchCommand {
             }
         }
         writer.writeEnd(Instant.now(), hunt.outcome(stop), watcher.known().standing(hunt));
-        Hunt ended = Hunt.read(writer.directory());
+        HuntRecord ended = HuntRecord.read(writer.directory());
         huntRun.neverReached()
                 .forEach(event -> terminal().text("Never reached in any test: " + event, Terminal.Style.DOUBTFUL));
         summary.printResult(ended);
@@ -324,7 +325,7 @@ public final class HuntCommand extends SearchCommand {
             terminal.println(terminal.styled("✗ " + find.cell() + ", seed " + find.seed(), Terminal.Style.BAD) + ": "
                     + outcome + Terminal.printable(find.explanation()));
             terminal.println("    " + RerunCommands.of(writer.manifest(), find, writer.directory()));
-            if (Replay.hasDiffered(find.replay())) {
+            if (ReplayRecord.hasDiffered(find.replay())) {
                 terminal.detail(find.repetition() + " See " + ComparisonText.GUIDE + ".");
                 terminal.println("    files of the test: " + writer.finds().resolve(find.name()));
             }
@@ -336,7 +337,7 @@ public final class HuntCommand extends SearchCommand {
         }
 
         @Override
-        public void played(Hunt.TestRecord play, long played, int failed) {
+        public void played(HuntRecord.TestRecord play, long played, int failed) {
             writer.add(play);
             line.accept(Plural.of(played, "test") + ", " + failed + " failed");
         }

@@ -1,6 +1,6 @@
 package dev.glomers.runner.cli.run;
 
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.RunManifest.Shard;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.machine.EngineChoice;

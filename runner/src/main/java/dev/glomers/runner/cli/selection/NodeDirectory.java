@@ -2,7 +2,7 @@ package dev.glomers.runner.cli.selection;
 
 import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.bench.support.ShellWords;
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.discovery.Assignment;

@@ -1,11 +1,11 @@
 package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.support.ShellWords;
-import dev.glomers.checkers.advice.Plural;
 import dev.glomers.checkers.history.StoreFile;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
-import dev.glomers.runner.archive.Hunt;
+import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.cli.common.ArchiveOption;
 import dev.glomers.runner.cli.selection.CellSelection;
@@ -33,9 +33,9 @@ record ArchivedTests(ArchiveOption archive, CellSelection selection) {
     Optional<Path> locate(String text) {
         Path path = Path.of(text);
         Optional<Path> hunt =
-                Hunt.isHunt(path) ? Optional.of(path) : archive.open().hunt(text);
+                HuntRecord.isHunt(path) ? Optional.of(path) : archive.open().hunt(text);
         if (hunt.isPresent()) {
-            return Optional.of(onlyFailure(text, Hunt.read(hunt.get())));
+            return Optional.of(onlyFailure(text, HuntRecord.read(hunt.get())));
         }
         Optional<Path> run =
                 ArchiveOption.isRun(path) ? Optional.of(path) : archive.open().run(text);
@@ -64,7 +64,7 @@ record ArchivedTests(ArchiveOption archive, CellSelection selection) {
 
     /** The JSON file of a hunt's failure, given that file, the failure's directory, or its shrunk scenario. */
     static Optional<Path> failureFile(Path path) {
-        if (!Hunt.isHunt(path.toAbsolutePath().resolve("../..").normalize())) {
+        if (!HuntRecord.isHunt(path.toAbsolutePath().resolve("../..").normalize())) {
             return Optional.empty();
         }
         String name = String.valueOf(path.getFileName()).replaceFirst("\\.(json|txt)$", "");
@@ -116,7 +116,7 @@ record ArchivedTests(ArchiveOption archive, CellSelection selection) {
         return new UserError(text + ": found " + ids.size() + " cells; choose one:" + listed("--cell ", ids));
     }
 
-    private static Path onlyFailure(String text, Hunt hunt) {
+    private static Path onlyFailure(String text, HuntRecord hunt) {
         List<Path> files = hunt.finds().stream()
                 .map(find -> hunt.findsFolder().resolve(find.name() + JSON))
                 .toList();

@@ -2,7 +2,7 @@ package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.experiment.Expectation;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import dev.glomers.bench.cli.common.ShrinkSummary;
 import dev.glomers.bench.hunt.shrink.ScenarioRun;
 import dev.glomers.bench.hunt.shrink.ShrinkListener;
 import dev.glomers.bench.session.FailureKind;
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.cli.common.BarLine;
 import dev.glomers.runner.cli.common.Terminal;
 import java.util.function.BooleanSupplier;

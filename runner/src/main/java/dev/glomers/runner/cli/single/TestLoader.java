@@ -16,8 +16,8 @@ import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.history.TextFile;
 import dev.glomers.protocol.Programs;
 import dev.glomers.runner.archive.CellRecord;
-import dev.glomers.runner.archive.Hunt;
 import dev.glomers.runner.archive.HuntFailure;
+import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.cli.common.ArchiveOption;
 import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.cli.common.Home;
@@ -171,7 +171,7 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
                     + Terminal.command(List.of(Launchers.GLOMERS, "test", "echo", "--node", path.toString())));
         }
         TestDraft overrides = arguments.settings(values).defaultSeed(0);
-        Optional<HuntFailure> failure = ArchivedTests.failureFile(path).map(Hunt::readFind);
+        Optional<HuntFailure> failure = ArchivedTests.failureFile(path).map(HuntRecord::readFind);
         if (failure.isPresent()) {
             return ofFailure(failure.get(), path, overrides);
         }

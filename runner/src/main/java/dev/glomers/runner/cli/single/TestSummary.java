@@ -8,8 +8,8 @@ import dev.glomers.bench.session.output.FinishedTest;
 import dev.glomers.bench.session.output.TestProgress;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.Validity;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Warning;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.run.Grading;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ final class TestSummary implements TestProgress {
     }
 
     @Override
-    public void isolationChanged(Advice warning) {
+    public void isolationChanged(Sentences warning) {
         warnOnce("", warning.text());
     }
 

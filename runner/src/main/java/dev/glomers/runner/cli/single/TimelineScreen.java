@@ -1,7 +1,7 @@
 package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.session.stored.TimelineEntry;
-import dev.glomers.checkers.advice.ControlCharacters;
+import dev.glomers.checkers.text.ControlCharacters;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
 import java.math.BigDecimal;

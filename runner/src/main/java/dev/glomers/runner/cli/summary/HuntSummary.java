@@ -3,14 +3,14 @@ package dev.glomers.runner.cli.summary;
 import static dev.glomers.runner.support.TextTable.figure;
 import static dev.glomers.runner.support.TextTable.text;
 
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.BehaviourCurve;
 import dev.glomers.runner.archive.CellStatus;
-import dev.glomers.runner.archive.Hunt;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.HuntManifest.HuntStop;
 import dev.glomers.runner.archive.HuntManifest.KnownFailure;
-import dev.glomers.runner.archive.Replay;
+import dev.glomers.runner.archive.HuntRecord;
+import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
 import dev.glomers.runner.report.command.FailureHints;
@@ -25,18 +25,18 @@ import java.util.Optional;
 
 /** Prints the results of a hunt: the pass rates, the shrunk failures, and what to do next. */
 public record HuntSummary(Terminal terminal) {
-    private static final TextTable<Hunt.Tally> TABLE = new TextTable<>(
+    private static final TextTable<HuntRecord.Tally> TABLE = new TextTable<>(
             text("cell", tally -> tally.cell().id()),
             figure("passed", tally -> tally.rate().ofTotal()),
             text("rate, 95 % interval", tally -> tally.rate().percentWithInterval()));
 
-    public void print(Hunt hunt) {
+    public void print(HuntRecord hunt) {
         printRates(hunt);
         hunt.news().forEach(find -> printShrunk(find, hunt.findsFolder()));
         printResult(hunt);
     }
 
-    public void printRates(Hunt hunt) {
+    public void printRates(HuntRecord hunt) {
         terminal.println();
         TABLE.lines(hunt.cells()).forEach(terminal::println);
     }
@@ -73,7 +73,7 @@ public record HuntSummary(Terminal terminal) {
         }
     }
 
-    public void printResult(Hunt hunt) {
+    public void printResult(HuntRecord hunt) {
         terminal.println();
         terminal.println("Tried: " + Plural.of(hunt.played(), "test") + " in "
                 + Timing.show(Duration.ofMillis(hunt.spentMs())) + "; " + hunt.stopInWords() + ".");
@@ -103,16 +103,16 @@ public record HuntSummary(Terminal terminal) {
         terminal.text("Next: " + next(hunt, curve.filter(BehaviourCurve::isFlat).isPresent()));
     }
 
-    private void printFound(Hunt hunt, HuntFailure find) {
+    private void printFound(HuntRecord hunt, HuntFailure find) {
         terminal.println("    " + find.cell() + ": " + Terminal.printable(find.failure()) + ", in "
                 + Plural.of(hunt.count(find), "test")
-                + (Replay.hasDiffered(find.replay()) ? "; its seed does not reproduce it" : ""));
+                + (ReplayRecord.hasDiffered(find.replay()) ? "; its seed does not reproduce it" : ""));
         FailureHints.of(find, hunt.findsFolder())
                 .forEach(hint -> terminal.println("      " + Terminal.printable(hint.toString())));
     }
 
-    private static String next(Hunt hunt, boolean isRepeating) {
-        if (hunt.news().stream().anyMatch(find -> Replay.hasDiffered(find.replay()))) {
+    private static String next(HuntRecord hunt, boolean isRepeating) {
+        if (hunt.news().stream().anyMatch(find -> ReplayRecord.hasDiffered(find.replay()))) {
             return "find out why a test differs between runs, by replacing \"test\" with \"test --twice\" in its command.";
         }
         if (!hunt.news().isEmpty()) {

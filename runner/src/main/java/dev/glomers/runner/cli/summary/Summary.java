@@ -8,8 +8,8 @@ import dev.glomers.bench.check.StoredSpacetime;
 import dev.glomers.bench.check.evidence.BasisText;
 import dev.glomers.bench.check.evidence.VerdictBasis;
 import dev.glomers.bench.session.divergence.ComparisonText;
-import dev.glomers.checkers.advice.Plural;
-import dev.glomers.checkers.advice.Rounding;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.Rounding;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
@@ -19,7 +19,7 @@ import dev.glomers.runner.archive.EvidenceExpectation;
 import dev.glomers.runner.archive.FileToRead;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Metric;
-import dev.glomers.runner.archive.Replay;
+import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest.PublishedRecord;
 import dev.glomers.runner.cli.common.Terminal;
@@ -79,7 +79,7 @@ public record Summary(Terminal terminal, Run run) {
         }
         run.cells().stream()
                 .filter(cell -> cell.status() == CellStatus.INVALID)
-                .filter(cell -> cell.argv().contains("--nemesis") && !Replay.hasDiffered(cell.replay()))
+                .filter(cell -> cell.argv().contains("--nemesis") && !ReplayRecord.hasDiffered(cell.replay()))
                 .findFirst()
                 .flatMap(cell -> RerunCommands.shrink(cell, run.manifest(), run.directory()))
                 .ifPresent(command ->
@@ -92,7 +92,7 @@ public record Summary(Terminal terminal, Run run) {
     /** Says how many cells had the same history in both of their runs. */
     public void printSecondRuns() {
         long twice = count(cell -> cell.replay() != null);
-        long reproduced = twice - count(cell -> Replay.hasDiffered(cell.replay()));
+        long reproduced = twice - count(cell -> ReplayRecord.hasDiffered(cell.replay()));
         terminal.text(
                 "Reproduced: " + reproduced + " of " + Plural.of(twice, "cell") + " that ran twice."
                         + (reproduced == twice ? "" : " See " + ComparisonText.GUIDE + "."),
@@ -153,7 +153,7 @@ public record Summary(Terminal terminal, Run run) {
             case NONE -> "  ";
         };
         boolean isOnlyMissed = cell.grade() == Grade.MISSED && cell.status() == CellStatus.VALID;
-        if (isOnlyMissed && Replay.isExpectationMissedBy(cell)) {
+        if (isOnlyMissed && ReplayRecord.isExpectationMissedBy(cell)) {
             return sign + "diverged";
         }
         return sign + (isOnlyMissed ? "missed" : cell.status().label());

@@ -3,7 +3,7 @@ package dev.glomers.runner.engine.image;
 import com.github.dockerjava.api.command.BuildImageCmd;
 import com.github.dockerjava.api.exception.DockerException;
 import dev.glomers.bench.process.os.TemporaryDirectory;
-import dev.glomers.checkers.advice.Cut;
+import dev.glomers.checkers.text.Cut;
 import dev.glomers.runner.engine.Docker;
 import dev.glomers.runner.engine.GlomersImage;
 import dev.glomers.runner.engine.NodeJarImage;

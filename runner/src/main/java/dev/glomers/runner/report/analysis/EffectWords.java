@@ -3,8 +3,8 @@ package dev.glomers.runner.report.analysis;
 import static java.util.stream.Collectors.joining;
 
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.checkers.advice.Plural;
-import dev.glomers.checkers.advice.UnitFormat;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.effects.Change;
 import dev.glomers.runner.report.effects.Condition;

@@ -1,6 +1,6 @@
 package dev.glomers.runner.report.analysis;
 
-import dev.glomers.checkers.advice.UnitFormat;
+import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.effects.Change;
 import dev.glomers.runner.report.effects.Outages;

@@ -2,7 +2,7 @@ package dev.glomers.runner.report.analysis;
 
 import static java.util.Comparator.comparing;
 
-import dev.glomers.checkers.advice.Rounding;
+import dev.glomers.checkers.text.Rounding;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;

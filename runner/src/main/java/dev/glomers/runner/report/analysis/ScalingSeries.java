@@ -2,9 +2,9 @@ package dev.glomers.runner.report.analysis;
 
 import static java.util.Comparator.comparing;
 
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Plural;
-import dev.glomers.checkers.advice.UnitFormat;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -112,7 +112,7 @@ public record ScalingSeries(String name, Parameter over, List<CellGroup> steps) 
     private Optional<BreakingPoint> limitOf(CellGroup step) {
         for (CellRecord cell : step.cells()) {
             if (cell.status() != CellStatus.VALID) {
-                String cause = Advice.firstSentence(cell.explanation());
+                String cause = Sentences.firstSentence(cell.explanation());
                 return Optional.of(new BreakingPoint(step, cell.status().label(), cause));
             }
         }

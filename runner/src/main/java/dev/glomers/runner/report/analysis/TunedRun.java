@@ -2,7 +2,7 @@ package dev.glomers.runner.report.analysis;
 
 import static java.util.Comparator.comparing;
 
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;

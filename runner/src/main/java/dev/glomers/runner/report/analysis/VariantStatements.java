@@ -3,7 +3,7 @@ package dev.glomers.runner.report.analysis;
 import static java.util.Comparator.comparingInt;
 
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Metric;

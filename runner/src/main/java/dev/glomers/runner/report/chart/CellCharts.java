@@ -1,7 +1,5 @@
 package dev.glomers.runner.report.chart;
 
-import dev.glomers.checkers.advice.Plural;
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.drawing.Axis;
 import dev.glomers.checkers.drawing.Chart;
 import dev.glomers.checkers.drawing.MarkStyle;
@@ -10,6 +8,8 @@ import dev.glomers.checkers.drawing.RowPanel.Mark;
 import dev.glomers.checkers.drawing.RowPanel.Row;
 import dev.glomers.checkers.drawing.RowPanel.Span;
 import dev.glomers.checkers.drawing.Scale;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;

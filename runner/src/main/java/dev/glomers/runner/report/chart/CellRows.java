@@ -4,7 +4,6 @@ import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingInt;
 import static java.util.stream.Collectors.joining;
 
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.drawing.Axis;
 import dev.glomers.checkers.drawing.CellReference;
 import dev.glomers.checkers.drawing.Chart;
@@ -14,6 +13,7 @@ import dev.glomers.checkers.drawing.RowPanel;
 import dev.glomers.checkers.drawing.RowPanel.Mark;
 import dev.glomers.checkers.drawing.RowPanel.Row;
 import dev.glomers.checkers.drawing.Scale;
+import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;

@@ -1,8 +1,8 @@
 package dev.glomers.runner.report.chart;
 
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.drawing.PointPanel.Point;
 import dev.glomers.checkers.picture.TimeChart;
+import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.CellDetail.TimeSeries;
 import dev.glomers.runner.report.chart.Figure.Picture;
 import java.util.ArrayList;

@@ -2,7 +2,6 @@ package dev.glomers.runner.report.chart;
 
 import static java.util.Comparator.comparingDouble;
 
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.drawing.Axis;
 import dev.glomers.checkers.drawing.CellReference;
 import dev.glomers.checkers.drawing.Chart;
@@ -12,6 +11,7 @@ import dev.glomers.checkers.drawing.PointPanel;
 import dev.glomers.checkers.drawing.PointPanel.Line;
 import dev.glomers.checkers.drawing.PointPanel.Point;
 import dev.glomers.checkers.drawing.Scale;
+import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;

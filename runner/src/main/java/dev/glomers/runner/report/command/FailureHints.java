@@ -7,7 +7,7 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.HuntFailure;
-import dev.glomers.runner.archive.Replay;
+import dev.glomers.runner.archive.ReplayRecord;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ public final class FailureHints {
                 showsFailure
                         && recorded.isOfProcesses()
                         && !recorded.isNodeGone()
-                        && !Replay.hasDiffered(cell.replay())
+                        && !ReplayRecord.hasDiffered(cell.replay())
                         && SavedTests.isInVirtualTime(directory));
     }
 
@@ -64,7 +64,7 @@ public final class FailureHints {
         boolean isRepeatable = find.status() != CellStatus.VALID
                 && find.isVirtual()
                 && recorded.has("--seed")
-                && !Replay.hasDiffered(find.replay());
+                && !ReplayRecord.hasDiffered(find.replay());
         List<Hint> hints = new ArrayList<>(of(file, isRepeatable && recorded.isOfProcesses()));
         if (isRepeatable && find.small() != null) {
             hints.add(keep(file));

@@ -5,9 +5,9 @@ import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
-import dev.glomers.runner.archive.Hunt;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.HuntManifest;
+import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.RunInputs;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunSummary;
@@ -125,7 +125,7 @@ public record RerunCommands(String engine, String note, String glomers, String h
             return RecordedArguments.of(find.argv())
                     .forGlomers()
                     .map(words -> start.command(Launchers.GLOMERS, words))
-                    .orElse(TestHints.replay(Hunt.findsFolder(directory).resolve(find.name() + ".json")));
+                    .orElse(TestHints.replay(HuntRecord.findsFolder(directory).resolve(find.name() + ".json")));
         }
         List<String> seed = new ArrayList<>(List.of("--from", Long.toString(find.seed()), "--seeds", "1"));
         if (!find.conditions().isEmpty()) {

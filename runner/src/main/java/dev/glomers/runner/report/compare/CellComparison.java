@@ -6,7 +6,7 @@ import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.EvidenceExpectation;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Metric;
-import dev.glomers.runner.archive.Replay;
+import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.report.effects.Difference;
 import dev.glomers.runner.report.effects.Repeats;
 import dev.glomers.runner.support.statistics.PassRate;
@@ -36,7 +36,7 @@ record CellComparison(CellGroup base, CellGroup other, List<Delta> deltas) {
         if (EvidenceExpectation.isMissedBy(cell)) {
             return cell.status().label() + ", evidence missing";
         }
-        if (Replay.isExpectationMissedBy(cell)) {
+        if (ReplayRecord.isExpectationMissedBy(cell)) {
             return cell.status().label() + ", not reproducible";
         }
         boolean isBeyond = cell.status() == CellStatus.VALID && cell.grade() == Grade.MISSED;

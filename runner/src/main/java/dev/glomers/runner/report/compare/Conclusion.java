@@ -3,8 +3,8 @@ package dev.glomers.runner.report.compare;
 import static java.util.Comparator.comparing;
 
 import dev.glomers.bench.process.program.Launchers;
-import dev.glomers.checkers.advice.Plural;
-import dev.glomers.checkers.advice.UnitFormat;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.support.statistics.PassRate;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ public record Conclusion(
                 .filter(judgement -> run.count(judgement) > 0)
                 .findFirst()
                 .orElse(Judgement.NOT_JUDGED);
-        SeedAdvice advice = SeedAdvice.of(run, metrics);
+        MissingSeeds advice = MissingSeeds.of(run, metrics);
         return new Conclusion(overall, headline(run, overall), findings, advice.text(), advice.command());
     }
 

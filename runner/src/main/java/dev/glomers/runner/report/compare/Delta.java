@@ -1,6 +1,6 @@
 package dev.glomers.runner.report.compare;
 
-import dev.glomers.checkers.advice.UnitFormat;
+import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.RunClock;

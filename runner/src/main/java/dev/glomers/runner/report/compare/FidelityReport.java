@@ -1,12 +1,12 @@
 package dev.glomers.runner.report.compare;
 
-import dev.glomers.checkers.advice.Plural;
 import dev.glomers.checkers.drawing.Axis;
 import dev.glomers.checkers.drawing.CellReference;
 import dev.glomers.checkers.drawing.Chart;
 import dev.glomers.checkers.drawing.MarkStyle;
 import dev.glomers.checkers.drawing.RowPanel;
 import dev.glomers.checkers.drawing.Scale;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunClock;

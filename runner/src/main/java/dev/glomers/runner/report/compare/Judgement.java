@@ -1,6 +1,6 @@
 package dev.glomers.runner.report.compare;
 
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Labeled;
 
 /** What the evidence says about a verdict or a metric of a cell in two runs. Tables list their rows in this order. */

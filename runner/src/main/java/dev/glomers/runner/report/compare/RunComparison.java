@@ -7,7 +7,7 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;

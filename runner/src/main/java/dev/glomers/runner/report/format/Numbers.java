@@ -1,7 +1,7 @@
 package dev.glomers.runner.report.format;
 
-import dev.glomers.checkers.advice.Rounding;
-import dev.glomers.checkers.advice.UnitFormat;
+import dev.glomers.checkers.text.Rounding;
+import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
 import java.math.BigDecimal;

@@ -1,7 +1,7 @@
 package dev.glomers.runner.report.format;
 
-import dev.glomers.checkers.advice.Cut;
-import dev.glomers.checkers.advice.UnitFormat;
+import dev.glomers.checkers.text.Cut;
+import dev.glomers.checkers.text.UnitFormat;
 import java.util.regex.Pattern;
 
 /** Cuts the output of nodes, and replaces what steers terminals or the direction of text. cell.json has all of it. */

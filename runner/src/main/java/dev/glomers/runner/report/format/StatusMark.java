@@ -4,7 +4,7 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.EvidenceExpectation;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Labeled;
-import dev.glomers.runner.archive.Replay;
+import dev.glomers.runner.archive.ReplayRecord;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,9 @@ public enum StatusMark implements Labeled {
             case VALID ->
                 switch (cell.grade()) {
                     case MISSED ->
-                        EvidenceExpectation.isMissedBy(cell) || Replay.isExpectationMissedBy(cell) ? UNSURE : OVER;
+                        EvidenceExpectation.isMissedBy(cell) || ReplayRecord.isExpectationMissedBy(cell)
+                                ? UNSURE
+                                : OVER;
                     case DISTURBED -> DISTURBED;
                     case MET, NONE -> GOOD;
                 };

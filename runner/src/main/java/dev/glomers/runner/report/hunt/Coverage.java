@@ -3,7 +3,6 @@ package dev.glomers.runner.report.hunt;
 import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingInt;
 
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.drawing.Axis;
 import dev.glomers.checkers.drawing.CellReference;
 import dev.glomers.checkers.drawing.Chart;
@@ -11,7 +10,8 @@ import dev.glomers.checkers.drawing.MarkStyle;
 import dev.glomers.checkers.drawing.RowPanel;
 import dev.glomers.checkers.drawing.RowPanel.Row;
 import dev.glomers.checkers.drawing.Scale;
-import dev.glomers.runner.archive.Hunt;
+import dev.glomers.checkers.text.UnitFormat;
+import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.support.statistics.PassRate;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -50,7 +50,7 @@ record Coverage(List<Condition> conditions) {
         }
     }
 
-    static Coverage of(Hunt hunt) {
+    static Coverage of(HuntRecord hunt) {
         Map<String, SortedMap<String, String>> parameters = new TreeMap<>();
         hunt.cells().forEach(it -> parameters.put(it.cell().id(), it.cell().parameters()));
         Set<String> drawn = new TreeSet<>();

@@ -1,8 +1,8 @@
 package dev.glomers.runner.report.hunt;
 
 import dev.glomers.runner.archive.Archive;
-import dev.glomers.runner.archive.Hunt;
 import dev.glomers.runner.archive.HuntFailure;
+import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.report.format.ProvenanceLines;
 import dev.glomers.runner.support.statistics.Interval;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Changes since the previous hunt: finds, and cells that clearly pass more or less often (95 % intervals). */
 public record HuntNews(String since, List<String> changes) {
     /** Null if no earlier hunt ended. */
-    static @Nullable HuntNews of(Hunt hunt, Archive archive) {
+    static @Nullable HuntNews of(HuntRecord hunt, Archive archive) {
         return archive.huntsOf(hunt.manifest().run().experiment()).stream()
                 .flatMap(directory -> earlier(directory, hunt).stream())
                 .findFirst()
@@ -24,15 +24,15 @@ public record HuntNews(String since, List<String> changes) {
                 .orElse(null);
     }
 
-    private static Optional<Hunt> earlier(Path directory, Hunt hunt) {
+    private static Optional<HuntRecord> earlier(Path directory, HuntRecord hunt) {
         // The page of all hunts reports the ones that can't be read. Here, an older one takes their place.
-        return IfReadable.get(() -> Hunt.manifest(directory).run())
+        return IfReadable.get(() -> HuntRecord.manifest(directory).run())
                 .filter(run -> run.start().isBefore(hunt.manifest().run().start()))
                 .filter(run -> run.end() != null && run.shard() == null)
-                .flatMap(run -> IfReadable.get(() -> Hunt.read(directory)));
+                .flatMap(run -> IfReadable.get(() -> HuntRecord.read(directory)));
     }
 
-    private static HuntNews between(Hunt before, Hunt now) {
+    private static HuntNews between(HuntRecord before, HuntRecord now) {
         List<String> changes = new ArrayList<>();
         add(changes, "new: ", now.finds(), find -> before.finds().stream().noneMatch(find::isSameAs));
         add(changes, "again: ", now.finds(), find -> before.finds().stream().anyMatch(find::isSameAs));
@@ -45,8 +45,8 @@ public record HuntNews(String since, List<String> changes) {
                 "not found this time: ",
                 before.finds(),
                 find -> played.contains(find.cell()) && now.finds().stream().noneMatch(find::isSameAs));
-        for (Hunt.Tally cell : now.cells()) {
-            for (Hunt.Tally old : before.cells()) {
+        for (HuntRecord.Tally cell : now.cells()) {
+            for (HuntRecord.Tally old : before.cells()) {
                 Interval rise = old.rate().riseTo(cell.rate());
                 if (old.cell().id().equals(cell.cell().id()) && (rise.isAboveZero() || rise.isBelowZero())) {
                     changes.add("%s passes %s often: %s, before %s"

@@ -1,17 +1,17 @@
 package dev.glomers.runner.report.hunt;
 
-import dev.glomers.checkers.advice.Plural;
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.drawing.Axis;
 import dev.glomers.checkers.drawing.Chart;
 import dev.glomers.checkers.drawing.MarkStyle;
 import dev.glomers.checkers.drawing.RowPanel;
 import dev.glomers.checkers.drawing.Scale;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.AtomicFile;
 import dev.glomers.runner.archive.BehaviourCurve;
-import dev.glomers.runner.archive.Hunt;
 import dev.glomers.runner.archive.HuntManifest;
+import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.report.Assets;
 import dev.glomers.runner.report.chart.Figure.Picture;
 import dev.glomers.runner.report.format.Markdown;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * earlier hunt, a test, conditions that varied, or recorded behaviours.
  */
 public record HuntReport(
-        Hunt hunt,
+        HuntRecord hunt,
         @Nullable HuntNews news,
         List<ReportedFailure> finds,
         @Nullable Picture rates,
@@ -45,7 +45,7 @@ public record HuntReport(
             new Chart.Entry(MarkStyle.ofSeries(0, false), "no test failed"));
 
     /** Writes them into the hunt's directory, with what changed since the previous hunt in the archive. */
-    public static Path write(Hunt hunt, Archive archive) {
+    public static Path write(HuntRecord hunt, Archive archive) {
         Coverage coverage = Coverage.of(hunt);
         HuntReport report = new HuntReport(
                 hunt,
@@ -77,10 +77,10 @@ public record HuntReport(
     }
 
     /** The failure rate of each cell, with its 95 % interval. */
-    private static @Nullable Picture rates(Hunt hunt) {
+    private static @Nullable Picture rates(HuntRecord hunt) {
         List<RowPanel.Row> rows = new ArrayList<>();
         List<Double> measurements = new ArrayList<>();
-        for (Hunt.Tally tally : hunt.cells()) {
+        for (HuntRecord.Tally tally : hunt.cells()) {
             PassRate rate = tally.rate();
             if (!rate.isEmpty()) {
                 PassRate failed = new PassRate(rate.total() - rate.passes(), rate.total());

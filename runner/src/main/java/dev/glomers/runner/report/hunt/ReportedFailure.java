@@ -1,10 +1,10 @@
 package dev.glomers.runner.report.hunt;
 
-import dev.glomers.checkers.advice.Plural;
-import dev.glomers.checkers.advice.UnitFormat;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.DirectoryName;
-import dev.glomers.runner.archive.Hunt;
 import dev.glomers.runner.archive.HuntFailure;
+import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.report.CellFiles;
 import dev.glomers.runner.report.command.FailureHints;
@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** A find of a hunt, with what the report shows of it. Texts are empty if there is nothing to show. */
-public record ReportedFailure(Hunt hunt, HuntFailure find) {
+public record ReportedFailure(HuntRecord hunt, HuntFailure find) {
 
     /** The page does not show longer scenarios. */
     private static final int MAX_LINES = 100;

@@ -1,6 +1,6 @@
 package dev.glomers.runner.report.serve;
 
-import dev.glomers.checkers.advice.UnitFormat;
+import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.archive.CellDirectory;

@@ -1,8 +1,8 @@
 package dev.glomers.runner.report.serve;
 
-import dev.glomers.checkers.advice.Plural;
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.edn.EdnException;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.report.format.SafeText;
 import java.io.IOException;
 import java.io.UncheckedIOException;

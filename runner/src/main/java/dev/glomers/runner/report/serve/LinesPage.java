@@ -1,7 +1,7 @@
 package dev.glomers.runner.report.serve;
 
 import dev.glomers.bench.support.CutLines;
-import dev.glomers.checkers.advice.UnitFormat;
+import dev.glomers.checkers.text.UnitFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

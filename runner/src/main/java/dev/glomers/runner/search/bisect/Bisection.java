@@ -1,6 +1,6 @@
 package dev.glomers.runner.search.bisect;
 
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.experiment.Git;
 import dev.glomers.runner.experiment.NodeInGit;

@@ -10,10 +10,10 @@ import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.bench.process.tracer.TracerFailure;
-import dev.glomers.checkers.advice.Plural;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.HuntFailure;
-import dev.glomers.runner.archive.Replay;
+import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.run.Grading;
@@ -63,7 +63,7 @@ public final class FailureShrinker {
         // A failure that only its status names has nothing that a smaller test could show, too.
         boolean isUndecided = Stream.of(CellStatus.TIMED_OUT, CellStatus.OUT_OF_MEMORY, CellStatus.UNKNOWN)
                 .anyMatch(status -> status.label().equals(find.failure()));
-        if (isStopped || isUndecided || Replay.hasDiffered(find.replay())) {
+        if (isStopped || isUndecided || ReplayRecord.hasDiffered(find.replay())) {
             return Optional.empty();
         }
         Path file = folder.resolve(find.name() + ".txt");

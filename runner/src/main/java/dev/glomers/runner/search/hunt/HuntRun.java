@@ -2,9 +2,9 @@ package dev.glomers.runner.search.hunt;
 
 import dev.glomers.runner.archive.BehaviourFile;
 import dev.glomers.runner.archive.FirstSeeds;
-import dev.glomers.runner.archive.Hunt;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.HuntManifest.HuntStop;
+import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.run.TestPool;
@@ -71,7 +71,7 @@ public final class HuntRun {
         default void showed(BehaviourFile.Row behaviours) {}
 
         /** A test ended. The counts include it. */
-        void played(Hunt.TestRecord play, long played, int failed);
+        void played(HuntRecord.TestRecord play, long played, int failed);
     }
 
     /** @param method the name of a hunt of the bench, which chooses the conditions of each test */
@@ -95,7 +95,7 @@ public final class HuntRun {
      * Continues an earlier hunt: does not repeat its tests, and counts its time. Its failures don't count towards the
      * limit.
      */
-    public void resume(Hunt hunt) {
+    public void resume(HuntRecord hunt) {
         hunt.cells().forEach(cell -> before.put(cell.cell().id(), cell.seeds()));
         hunt.finds().forEach(find -> failures.add(key(find)));
         played = hunt.played();
@@ -244,7 +244,7 @@ public final class HuntRun {
         played++;
         failed += find != null && !watcher.isKnown(find) ? 1 : 0;
         String failure = find == null ? "" : find.failure();
-        watcher.played(new Hunt.TestRecord(cell.id(), seed, atMs, failure, test.conditions()), played, failed);
+        watcher.played(new HuntRecord.TestRecord(cell.id(), seed, atMs, failure, test.conditions()), played, failed);
         if (failed >= limits.failures) {
             end(HuntStop.ENOUGH_FOUND);
         }

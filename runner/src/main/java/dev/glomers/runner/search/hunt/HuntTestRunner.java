@@ -4,7 +4,7 @@ import dev.glomers.bench.session.FailureKind;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.FileToRead;
 import dev.glomers.runner.archive.HuntFailure;
-import dev.glomers.runner.archive.Replay;
+import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.engine.Engine;
@@ -47,10 +47,10 @@ public record HuntTestRunner(TestPool pool) {
                 result.faults(), result.test().hasGrounds(), result.test().coverage());
         Grading grading = Grading.of(planned.expected(), result, test.disturbance());
         boolean hasPassed = !planned.isFailure(grading);
-        Optional<Replay> replay = test.outcome() instanceof HarnessOutcome.Completed completed
+        Optional<ReplayRecord> replay = test.outcome() instanceof HarnessOutcome.Completed completed
                 ? completed.test().replay().map(SecondRun::toReplay)
                 : Optional.empty();
-        if (hasPassed && !Replay.hasDiffered(replay.orElse(null))) {
+        if (hasPassed && !ReplayRecord.hasDiffered(replay.orElse(null))) {
             return new HuntTestResult(planned.conditions(), reached, Optional.empty(), output);
         }
         HuntFailure find = new HuntFailure(

@@ -5,10 +5,10 @@ import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.session.Session;
 import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.runner.archive.CsvText;
-import dev.glomers.runner.archive.Hunt;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.HuntManifest.KnownFailure;
 import dev.glomers.runner.archive.HuntManifest.KnownFailure.Standing;
+import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
@@ -86,7 +86,7 @@ public final class KnownFailures {
                 .map(known -> known.entry().why() + " (since " + known.entry().since() + ")");
     }
 
-    public List<KnownFailure> standing(Hunt hunt) {
+    public List<KnownFailure> standing(HuntRecord hunt) {
         return all.stream()
                 .map(Meant::entry)
                 .distinct()
@@ -94,7 +94,7 @@ public final class KnownFailures {
                 .toList();
     }
 
-    private Standing standing(KnownEntry entry, Hunt hunt) {
+    private Standing standing(KnownEntry entry, HuntRecord hunt) {
         boolean isPlayed = entry.kind().isEmpty();
         boolean fails = all.stream()
                 .filter(known -> known.entry().equals(entry))

@@ -3,7 +3,7 @@ package dev.glomers.runner.cli.summary;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.checkers.advice.Rounding;
+import dev.glomers.checkers.text.Rounding;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.SampleCells;

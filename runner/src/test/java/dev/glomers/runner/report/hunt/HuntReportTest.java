@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.Archive;
-import dev.glomers.runner.archive.Hunt;
 import dev.glomers.runner.archive.HuntManifest;
+import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.HuntWriter;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleHunts;
@@ -25,7 +25,7 @@ final class HuntReportTest {
     private Path folder = Path.of("");
 
     private String page(Path hunt) throws IOException {
-        return Files.readString(HuntReport.write(Hunt.read(hunt), Archive.open(folder)));
+        return Files.readString(HuntReport.write(HuntRecord.read(hunt), Archive.open(folder)));
     }
 
     private Path hunt(Instant start, String failure) {

@@ -6,7 +6,7 @@ import dev.glomers.bench.client.http.HttpServer;
 import dev.glomers.bench.sim.Addresses;
 import dev.glomers.bench.sim.Connections;
 import dev.glomers.bench.sim.EventLoop;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -42,7 +42,7 @@ public final class MockServer {
                 String sender = nodes.nodeAt(senderAddress).orElse(senderAddress);
                 mistakes.count(
                         "rejected by " + name,
-                        new Advice("the mock " + name + " rejected what node " + sender + " sent: " + what, ""));
+                        new Sentences("the mock " + name + " rejected what node " + sender + " sent: " + what, ""));
             }
         });
     }
@@ -55,7 +55,7 @@ public final class MockServer {
         // Requests that differ only in their ids get one warning.
         String route = request.start().split("\\?", 2)[0].replaceAll("/[^/]*[0-9][^/]*", "/*");
         String cause = "nodes sent " + request.quotedStart() + " to " + name + ", which does not know it";
-        mistakes.count(name + " " + route, new Advice(cause, "add it below mocks"));
+        mistakes.count(name + " " + route, new Sentences(cause, "add it below mocks"));
         return new HttpServer.Answer(0, Optional.of(Mock.response(404, null)));
     }
 }

@@ -6,7 +6,7 @@ import dev.glomers.bench.client.http.HttpServer;
 import dev.glomers.bench.client.template.UnresolvedVariables;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.checkers.OpText;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -99,7 +99,7 @@ public final class Mocks {
                         + ". The first call had the value " + OpText.value(calls.get(0));
                 String fix = "if it should have, give both routes the same value, or name a field of the reply, as in"
                         + " undoes: " + other + ".id";
-                warnings.add(new Advice(cause, fix).text());
+                warnings.add(new Sentences(cause, fix).text());
             }
         }
         return warnings;

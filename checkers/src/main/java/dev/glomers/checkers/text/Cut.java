@@ -1,4 +1,4 @@
-package dev.glomers.checkers.advice;
+package dev.glomers.checkers.text;
 
 /** Shortens texts that can have any length. Surrogate pairs stay whole. */
 public final class Cut {

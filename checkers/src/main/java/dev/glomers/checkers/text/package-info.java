@@ -1,5 +1,5 @@
 /** Texts that name a cause and its fix. */
 @NullMarked
-package dev.glomers.checkers.advice;
+package dev.glomers.checkers.text;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,7 @@
 package dev.glomers.bench.client.http;
 
 import dev.glomers.bench.sim.QuotedOutput;
-import dev.glomers.checkers.advice.Advice;
+import dev.glomers.checkers.text.Sentences;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,7 +10,7 @@ import java.util.Optional;
  * stricter, and a wrong entry there fails a correct server. So they are only suggested for statuses that have this
  * meaning in the RFCs.
  */
-final class HttpAdvice {
+final class UnexpectedResponses {
     private static final List<Integer> NO_VALUE = List.of(204, 404, 410);
     /**
      * The statuses by which a server says that it has rejected a request. A timeout, such as 408 or nginx's 499, does
@@ -22,7 +22,7 @@ final class HttpAdvice {
     private static final String TOO_LARGE = "a body of more than " + HttpMessage.MAX_BODY_MIB + " MiB";
     private static final String NO_END = "no Content-Length, on a connection that stayed open until the timeout";
 
-    private HttpAdvice() {}
+    private UnexpectedResponses() {}
 
     /** A clause that says how a request ended. */
     static String describe(HttpAnswer answer) {
@@ -45,7 +45,7 @@ final class HttpAdvice {
     }
 
     /** Says what a port speaks in place of HTTP/1.1, if the answer shows that. */
-    static Optional<Advice> protocolMismatch(int port, HttpAnswer answer) {
+    static Optional<Sentences> protocolMismatch(int port, HttpAnswer answer) {
         String bytes = answer instanceof HttpAnswer.Lost lost
                 ? lost.received()
                 : answer instanceof HttpAnswer.Malformed malformed ? malformed.received() : "";
@@ -55,12 +55,12 @@ final class HttpAdvice {
         boolean isTlsAlert = bytes.startsWith("\u0015\u0003");
         if (asksForTls || isTlsAlert) {
             return Optional.of(
-                    new Advice("port " + port + " needs TLS", "let the server speak plain HTTP for the test"));
+                    new Sentences("port " + port + " needs TLS", "let the server speak plain HTTP for the test"));
         }
         if (bytes.startsWith("HTTP/1.") || "HTTP/1.".startsWith(bytes)) {
             return Optional.empty();
         }
-        return Optional.of(new Advice(
+        return Optional.of(new Sentences(
                 "port " + port + " does not speak HTTP/1.1",
                 "write the port for HTTP below workload, or an adapter for gRPC and other protocols",
                 "It responded: " + QuotedOutput.of(bytes)));
@@ -70,47 +70,48 @@ final class HttpAdvice {
      * Explains a response that the client could not read. A lost connection shows no mistake, since a fault can end
      * one.
      */
-    static Optional<Advice> onFailure(HttpRequestSpec request, String node, HttpAnswer answer) {
+    static Optional<Sentences> onFailure(HttpRequestSpec request, String node, HttpAnswer answer) {
         String sent = "Node " + node + " answered " + request.name() + " with ";
         if (answer instanceof HttpAnswer.TooLarge) {
-            return Optional.of(new Advice(
+            return Optional.of(new Sentences(
                     sent + TOO_LARGE + ", which is the limit", "request less data, for example one page of it"));
         }
         if (answer instanceof HttpAnswer.Unterminated) {
-            return Optional.of(new Advice(
+            return Optional.of(new Sentences(
                     sent + NO_END, "let the server send a Content-Length, or write keep-alive: false below workload"));
         }
         if (answer instanceof HttpAnswer.Malformed malformed) {
-            return Optional.of(new Advice(sent + "a malformed response", "", "The first problem: " + malformed.why()));
+            return Optional.of(
+                    new Sentences(sent + "a malformed response", "", "The first problem: " + malformed.why()));
         }
         return Optional.empty();
     }
 
-    static Optional<Advice> onResponse(HttpRequestSpec request, HttpMessage response, Outcome outcome) {
+    static Optional<Sentences> onResponse(HttpRequestSpec request, HttpMessage response, RequestOutcome outcome) {
         String name = request.name();
         String evidence = "The first response: " + response.quoted();
-        if (outcome instanceof Outcome.Page) {
+        if (outcome instanceof RequestOutcome.Page) {
             String alternative = request.isReadOnly()
                     ? "reply: text if the page is the value"
                     : "ok: " + response.status() + " if the page acknowledges the request";
-            return Optional.of(
-                    new Advice(name + " got an HTML page", "write the path of the API, or " + alternative, evidence));
+            return Optional.of(new Sentences(
+                    name + " got an HTML page", "write the path of the API, or " + alternative, evidence));
         }
-        if (outcome instanceof Outcome.WrongBody wrong) {
+        if (outcome instanceof RequestOutcome.WrongBody wrong) {
             Optional<String> syntaxError = ResponseBody.of(response).syntaxError();
-            return Optional.of(new Advice(
+            return Optional.of(new Sentences(
                     name + " got a response with " + wrong.problem(),
                     syntaxError.isPresent() ? "" : fixOfBody(request, response),
                     syntaxError.map(error -> "The first problem: " + error).orElse(evidence)));
         }
         // Faults cause 5xx statuses, so these show no mistake.
-        if (!(outcome instanceof Outcome.Unmatched) || response.status() >= 500) {
+        if (!(outcome instanceof RequestOutcome.Unmatched) || response.status() >= 500) {
             return Optional.empty();
         }
         String got = name + " got " + response.quotedStart();
         String location = response.header("location");
         if (response.status() / 100 == 3 && !location.isEmpty()) {
-            return Optional.of(new Advice(
+            return Optional.of(new Sentences(
                     got + ", a redirect",
                     fixOfRedirect(request, response),
                     "The first one leads to " + QuotedOutput.of(location)));
@@ -118,7 +119,7 @@ final class HttpAdvice {
         if (response.status() / 100 == 2) {
             got += ", which does not match ok";
         }
-        return Optional.of(new Advice(got, fixOfStatus(request, response.status()), evidence));
+        return Optional.of(new Sentences(got, fixOfStatus(request, response.status()), evidence));
     }
 
     private static String fixOfBody(HttpRequestSpec request, HttpMessage response) {

@@ -1,7 +1,5 @@
-package dev.glomers.checkers.remark;
+package dev.glomers.checkers.warning;
 
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Plural;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnException;
 import dev.glomers.checkers.edn.EdnList;
@@ -10,6 +8,8 @@ import dev.glomers.checkers.edn.Symbol;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -59,7 +59,7 @@ public final class MalformedReplies {
                     + describe(reasons, malformed.size());
             String where = "The first one is at index " + first.shownIndex() + " (" + first.f()
                     + "); these ops are indeterminate.";
-            return new Advice(cause, fix(message(first)), where).text();
+            return new Sentences(cause, fix(message(first)), where).text();
         });
     }
 

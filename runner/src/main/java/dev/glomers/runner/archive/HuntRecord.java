@@ -1,6 +1,6 @@
 package dev.glomers.runner.archive;
 
-import dev.glomers.runner.archive.Hunt.TestRecord;
+import dev.glomers.runner.archive.HuntRecord.TestRecord;
 import dev.glomers.runner.support.statistics.PassRate;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +17,8 @@ import java.util.function.Consumer;
 /**
  * A hunt in the archive: the counts of each planned cell, and a find for each way in which one fails, new ones first.
  */
-public record Hunt(Path directory, HuntManifest manifest, List<Tally> cells, List<HuntFailure> finds, long spentMs) {
+public record HuntRecord(
+        Path directory, HuntManifest manifest, List<Tally> cells, List<HuntFailure> finds, long spentMs) {
     static final String MANIFEST = "hunt.json";
     static final String PLAYS = "plays.csv";
     static final String FINDS = "finds";
@@ -51,7 +52,7 @@ public record Hunt(Path directory, HuntManifest manifest, List<Tally> cells, Lis
         return hunt.resolve(FINDS);
     }
 
-    public static Hunt read(Path directory) {
+    public static HuntRecord read(Path directory) {
         HuntManifest manifest = manifest(directory);
         Map<String, Tally> cells = new LinkedHashMap<>();
         manifest.run()
@@ -71,7 +72,7 @@ public record Hunt(Path directory, HuntManifest manifest, List<Tally> cells, Lis
                 cell.failures.merge(play.failure(), 1, Integer::sum);
             }
         });
-        return new Hunt(directory, manifest, List.copyOf(cells.values()), finds, spentMs.get());
+        return new HuntRecord(directory, manifest, List.copyOf(cells.values()), finds, spentMs.get());
     }
 
     /** Reads all plays one by one, since there may be millions. */

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.runner.archive.Hunt.TestRecord;
+import dev.glomers.runner.archive.HuntRecord.TestRecord;
 import dev.glomers.runner.archive.RunManifest.Resumption;
 import dev.glomers.runner.support.statistics.PassRate;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class HuntTest {
+final class HuntRecordTest {
     @TempDir
     private Path folder = Path.of("");
 
@@ -38,7 +38,7 @@ final class HuntTest {
         writer.add(SampleHunts.play("a", 2, "lost"));
         writer.add(SampleHunts.play("b=1,c=2", 1, ""));
 
-        Hunt hunt = Hunt.read(writer.directory());
+        HuntRecord hunt = HuntRecord.read(writer.directory());
 
         assertEquals(new PassRate(1, 2), hunt.cells().get(0).rate());
         assertEquals(new PassRate(1, 1), hunt.cells().get(1).rate());
@@ -55,7 +55,7 @@ final class HuntTest {
         writer.add(play);
         writer.release();
         List<TestRecord> plays = new ArrayList<>();
-        Hunt.read(writer.directory()).plays(plays::add);
+        HuntRecord.read(writer.directory()).plays(plays::add);
         assertEquals(List.of(play), plays);
     }
 
@@ -66,14 +66,14 @@ final class HuntTest {
         writer.release();
         Path plays = writer.directory().resolve("plays.csv");
         Files.writeString(plays, "a,99", StandardOpenOption.APPEND);
-        assertEquals(1, Hunt.read(writer.directory()).played());
+        assertEquals(1, HuntRecord.read(writer.directory()).played());
 
         HuntWriter again = HuntWriter.resume(
                 writer.directory(), new Resumption(SampleCells.START, List.of("explore")), 200, 90_000);
         again.add(SampleHunts.play("a", 2, ""));
         again.release();
 
-        Hunt hunt = Hunt.read(writer.directory());
+        HuntRecord hunt = HuntRecord.read(writer.directory());
         assertEquals(2, hunt.played());
         assertEquals(200, hunt.manifest().seeds());
         assertEquals(1, hunt.manifest().run().resumptions().size());
@@ -85,7 +85,7 @@ final class HuntTest {
         writer.add(SampleHunts.play("a", 1, ""));
         writer.add(SampleHunts.play("a", 1, ""));
         writer.release();
-        assertEquals(1, Hunt.read(writer.directory()).played());
+        assertEquals(1, HuntRecord.read(writer.directory()).played());
     }
 
     @Test
@@ -98,7 +98,7 @@ final class HuntTest {
         writer.release();
         Path cut = writer.finds().resolve("a,seed=2.json");
         Files.writeString(cut, Files.readString(cut).substring(0, 60));
-        Hunt hunt = Hunt.read(writer.directory());
+        HuntRecord hunt = HuntRecord.read(writer.directory());
         assertEquals(
                 List.of("stale"),
                 hunt.finds().stream().map(HuntFailure::failure).toList());
@@ -122,11 +122,11 @@ final class HuntTest {
     void allThatIsWrittenFitsTheSchemas() throws IOException {
         Path hunt = SampleHunts.swarm(archive(), SampleCells.START);
         assertEquals(List.of(), Schemas.complaints("hunt", hunt.resolve("hunt.json")));
-        for (HuntFailure find : Hunt.read(hunt).finds()) {
+        for (HuntFailure find : HuntRecord.read(hunt).finds()) {
             assertEquals(
                     List.of(), Schemas.complaints("find", hunt.resolve("finds").resolve(find.name() + ".json")));
         }
-        assertEquals(2, Hunt.read(hunt).finds().size());
+        assertEquals(2, HuntRecord.read(hunt).finds().size());
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.glomers.checkers.remark;
+package dev.glomers.checkers.warning;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -18,25 +18,25 @@ import java.util.Optional;
  * @param text empty if nothing is undecided
  * @param command the arguments of {@code glomers}; empty if the archive shows that seeds can't be added
  */
-record SeedAdvice(String text, List<String> command) {
+record MissingSeeds(String text, List<String> command) {
     private static final String HASH = "-sha256";
     private static final String RUN_AGAIN = " To decide, run both versions again with --repeats 32.";
 
-    static SeedAdvice of(RunComparison run, List<Metric> metrics) {
+    static MissingSeeds of(RunComparison run, List<Metric> metrics) {
         Optional<Integer> repeats = run.undecidedCells().stream()
                 .map(cell -> Math.min(MoreSeeds.started(cell.base()), MoreSeeds.started(cell.other())))
                 .min(Integer::compare);
         if (repeats.isEmpty() || repeats.get() >= MoreSeeds.HIGHEST_LIMIT) {
-            return new SeedAdvice("", List.of());
+            return new MissingSeeds("", List.of());
         }
         RunManifest base = run.base().manifest();
         RunManifest other = run.run().manifest();
         if (!MoreSeeds.canExtend(base) || !MoreSeeds.canExtend(other)) {
-            return new SeedAdvice("Only more repeats of both versions can decide the rest.", List.of());
+            return new MissingSeeds("Only more repeats of both versions can decide the rest.", List.of());
         }
         Optional<String> replaced = replacedFile(base, other);
         if (replaced.isPresent() && needsBoth(run)) {
-            return new SeedAdvice(afterReplacement(base, replaced.get()), List.of());
+            return new MissingSeeds(afterReplacement(base, replaced.get()), List.of());
         }
         List<String> command = new ArrayList<>(List.of(
                 "compare",
@@ -56,7 +56,7 @@ record SeedAdvice(String text, List<String> command) {
                     List.of("--metric", metrics.stream().map(Metric::label).collect(joining(","))));
         }
         String text = "To decide, add seeds to both runs, up to " + limit + " repeats of each undecided group:";
-        return new SeedAdvice(text, command);
+        return new MissingSeeds(text, command);
     }
 
     /** False if the base already has more repeats than the run in some group, as a baseline for CI may. */

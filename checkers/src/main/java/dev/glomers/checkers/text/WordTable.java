@@ -1,4 +1,4 @@
-package dev.glomers.checkers.advice;
+package dev.glomers.checkers.text;
 
 import java.io.IOException;
 import java.io.InputStream;

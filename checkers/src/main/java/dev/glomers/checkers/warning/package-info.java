@@ -1,5 +1,5 @@
 /** Warns users if a verdict proves little. */
 @NullMarked
-package dev.glomers.checkers.remark;
+package dev.glomers.checkers.warning;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.glomers.checkers.remark;
+package dev.glomers.checkers.warning;
 
 import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.CounterChecker;
@@ -7,8 +7,6 @@ import dev.glomers.checkers.EmptyReads;
 import dev.glomers.checkers.RepeatedElements;
 import dev.glomers.checkers.SetFullChecker;
 import dev.glomers.checkers.Validity;
-import dev.glomers.checkers.advice.Advice;
-import dev.glomers.checkers.advice.Plural;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.elle.ListAppendChecker;
@@ -18,6 +16,8 @@ import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.kafka.KafkaChecker;
 import dev.glomers.checkers.linearizable.LinearizableRegisterChecker;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -49,18 +49,18 @@ public final class UncheckedAnomalies {
 
     /** The warnings, with fixes for those who write nodes for Maelstrom's workloads. */
     public List<String> withFixes() {
-        return all().stream().map(Advice::text).toList();
+        return all().stream().map(Sentences::text).toList();
     }
 
     /** The warnings about the history of an unknown system. */
     public List<String> withoutFixes() {
         return all().stream()
-                .map(advice -> new Advice(advice.cause(), "", advice.evidence()).text())
+                .map(advice -> new Sentences(advice.cause(), "", advice.evidence()).text())
                 .toList();
     }
 
-    private List<Advice> all() {
-        List<Advice> found = new ArrayList<>();
+    private List<Sentences> all() {
+        List<Sentences> found = new ArrayList<>();
         if (checker instanceof SetFullChecker set) {
             missingFinalRead(set.addFunction()).ifPresent(found::add);
             incompleteReads(set.addFunction()).ifPresent(found::add);
@@ -74,14 +74,14 @@ public final class UncheckedAnomalies {
         } else if (checker instanceof ListAppendChecker lists && !lists.isStrict()
                 || checker instanceof RwRegisterChecker registers && !registers.isStrict()) {
             HistoryWarnings.onMismatchedAnswers(history)
-                    .ifPresent(cause -> found.add(new Advice(cause, "", NEEDS_STRICT)));
+                    .ifPresent(cause -> found.add(new Sentences(cause, "", NEEDS_STRICT)));
         } else {
             emptyReads().ifPresent(found::add);
         }
         return found;
     }
 
-    private Optional<Advice> emptyReads() {
+    private Optional<Sentences> emptyReads() {
         List<Op> reads = new ArrayList<>(EmptyReads.in(history));
         // A checker may reject reads that return nil, and ignore those that fail.
         for (OpType type : List.of(OpType.OK, OpType.FAIL)) {
@@ -95,7 +95,7 @@ public final class UncheckedAnomalies {
                 checker instanceof LinearizableRegisterChecker ? NEEDS_STRICT : "The check accepts such reads.";
         return reads.stream()
                 .findFirst()
-                .map(first -> new Advice(
+                .map(first -> new Sentences(
                         EmptyReads.describe(first) + ". " + Plural.of(reads.size(), "read")
                                 + " found nothing like this",
                         "",
@@ -122,7 +122,7 @@ public final class UncheckedAnomalies {
     }
 
     /** If no read is marked as final, those that began after the last update are the final ones. */
-    private Optional<Advice> missingFinalRead(String update) {
+    private Optional<Sentences> missingFinalRead(String update) {
         boolean areMarked = has(Op::isFinal);
         int lastUpdate = lastIndex(op -> op.isInvocation(update));
         return lastUpdate < 0
@@ -131,26 +131,26 @@ public final class UncheckedAnomalies {
                 : Optional.of(noFinal("read"));
     }
 
-    private Optional<Advice> missingFinalPoll() {
+    private Optional<Sentences> missingFinalPoll() {
         int seek = lastIndex(op -> op.f().equals("assign") && op.isMarked(Keyword.of("seek-to-beginning?")));
         return !history.has("poll") || seek >= 0 && has(op -> op.index() > seek && op.isOk("poll"))
                 ? Optional.empty()
                 : Optional.of(noFinal("poll"));
     }
 
-    private static Advice noFinal(String function) {
-        return new Advice(
+    private static Sentences noFinal(String function) {
+        return new Sentences(
                 "No final " + function + " succeeded, so the last acknowledged values and late losses were not checked",
                 "");
     }
 
-    private Optional<Advice> unmarkedReads(CounterChecker counter) {
+    private Optional<Sentences> unmarkedReads(CounterChecker counter) {
         if (!has(op -> op.isOk("read"))) {
             return missingFinalRead("add");
         }
         boolean shrinks = has(op -> op.f().equals("add") && op.value() instanceof Long delta && delta < 0);
         String others = counter.isStrict() ? "so the final sum was not checked" : "and the others are not judged";
-        return Optional.of(new Advice(
+        return Optional.of(new Sentences(
                 "No read of this counter is marked :final?, " + others,
                 "",
                 "To require up-to-date reads, use glomers check --checker "
@@ -161,7 +161,7 @@ public final class UncheckedAnomalies {
      * Reports a node that still misses values of a set in its final read. Jepsen calls a value lost only if the very
      * last read lacks it, so the verdict depends on which node happens to be asked last.
      */
-    private Optional<Advice> incompleteReads(String update) {
+    private Optional<Sentences> incompleteReads(String update) {
         List<Op> reads = history.clientOps()
                 .filter(op -> op.type() == OpType.OK && op.isFinal() && op.value() instanceof Collection<?>)
                 .sorted(Comparator.comparingInt(history::began))
@@ -185,7 +185,8 @@ public final class UncheckedAnomalies {
                     + "the value "
                     + Edn.excerpt(stable.iterator().next(), MAX_SHOWN / 2);
             String fix = "make sure that each node gets every value";
-            return new Advice(cause, fix, "Maelstrom calls them lost only if the node that is read last lacks them.");
+            return new Sentences(
+                    cause, fix, "Maelstrom calls them lost only if the node that is read last lacks them.");
         });
     }
 
@@ -193,14 +194,14 @@ public final class UncheckedAnomalies {
         return read.value() instanceof Collection<?> values ? new LinkedHashSet<>(values) : Set.of();
     }
 
-    private Optional<Advice> repeatedElements() {
+    private Optional<Sentences> repeatedElements() {
         RepeatedElements repeated = RepeatedElements.of(history);
         return repeated.first().map(read -> {
             Map.Entry<?, Long> example = repeated.times().entrySet().iterator().next();
             String cause = repeated.reads() + (repeated.reads() == 1 ? " read shows" : " reads show")
                     + " a value more than once, the first one at index " + read.shownIndex() + ": "
                     + Edn.excerpt(example.getKey(), MAX_SHOWN) + " up to " + example.getValue() + " times";
-            return new Advice(cause, "keep values in a set, not in a list", NEEDS_STRICT);
+            return new Sentences(cause, "keep values in a set, not in a list", NEEDS_STRICT);
         });
     }
 

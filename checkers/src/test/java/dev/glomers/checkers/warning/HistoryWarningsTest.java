@@ -1,4 +1,4 @@
-package dev.glomers.checkers.remark;
+package dev.glomers.checkers.warning;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.CounterChecker;
 import dev.glomers.checkers.SetFullChecker;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.elle.RwRegisterChecker;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.HistoryFile;
@@ -14,6 +13,7 @@ import dev.glomers.checkers.kafka.KafkaChecker;
 import dev.glomers.checkers.linearizable.Linearizability;
 import dev.glomers.checkers.linearizable.LinearizableRegisterChecker;
 import dev.glomers.checkers.linearizable.Models;
+import dev.glomers.checkers.text.Sentences;
 import java.io.StringReader;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -43,7 +43,7 @@ class HistoryWarningsTest {
     }
 
     private static String oneLineEach(List<String> remarks) {
-        return remarks.stream().map(Advice::onOneLine).collect(Collectors.joining("\n"));
+        return remarks.stream().map(Sentences::onOneLine).collect(Collectors.joining("\n"));
     }
 
     private static final Checker SET = SetFullChecker.of("add");

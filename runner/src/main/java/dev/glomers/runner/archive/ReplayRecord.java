@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param isReproduced whether both runs had the same history, and ended in the same way
  * @param explanation sentences that say so, or that say where the runs first differ
  */
-public record Replay(boolean isReproduced, String explanation) {
+public record ReplayRecord(boolean isReproduced, String explanation) {
     private static final String EXPECTATION = "reproducible";
 
     /** The expectation that {@code --twice} adds to every cell. A cell lists it only if it is missed. */
@@ -22,7 +22,7 @@ public record Replay(boolean isReproduced, String explanation) {
     }
 
     /** Whether a test is known to differ between runs. A test that was never replayed is not. */
-    public static boolean hasDiffered(@Nullable Replay replay) {
+    public static boolean hasDiffered(@Nullable ReplayRecord replay) {
         return replay != null && !replay.isReproduced;
     }
 

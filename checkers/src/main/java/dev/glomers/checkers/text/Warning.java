@@ -1,4 +1,4 @@
-package dev.glomers.checkers.advice;
+package dev.glomers.checkers.text;
 
 import java.util.EnumSet;
 import java.util.Set;
@@ -6,7 +6,7 @@ import java.util.Set;
 /**
  * A warning about a test, which does not change its verdict. The node is empty if the warning is not about one node.
  */
-public record Warning(Kind kind, String node, Advice advice) {
+public record Warning(Kind kind, String node, Sentences advice) {
     /** The kinds, beginning with those that can explain the others. */
     public enum Kind {
         /** The test ran on the wall clock, because its nodes were never at rest. */
@@ -50,7 +50,7 @@ public record Warning(Kind kind, String node, Advice advice) {
     private static final Set<Kind> WHOLE_TEXTS = EnumSet.range(Kind.ISOLATION, Kind.REMARK);
 
     public Warning(Kind kind, String node, String sentence) {
-        this(kind, node, new Advice(sentence, ""));
+        this(kind, node, new Sentences(sentence, ""));
     }
 
     public String text() {

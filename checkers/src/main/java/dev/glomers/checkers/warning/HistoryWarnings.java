@@ -1,13 +1,13 @@
-package dev.glomers.checkers.remark;
+package dev.glomers.checkers.warning;
 
-import dev.glomers.checkers.advice.Plural;
-import dev.glomers.checkers.advice.UnitFormat;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.elle.StrictReads;
 import dev.glomers.checkers.history.ClientAssignment;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.UnitFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.glomers.checkers.advice;
+package dev.glomers.checkers.text;
 
 /**
  * What went wrong, how to fix it, and what shows it. Its text has a line for each, so terminals can print them below
@@ -8,17 +8,17 @@ package dev.glomers.checkers.advice;
  * @param fix what to do, without "Fix:"; may be empty
  * @param evidence such as a message of a node; may be empty
  */
-public record Advice(String cause, String fix, String evidence) {
+public record Sentences(String cause, String fix, String evidence) {
     /** The most lines of a text. */
     public static final int LINES = 3;
 
-    public Advice(String cause, String fix) {
+    public Sentences(String cause, String fix) {
         this(cause, fix, "");
     }
 
     /** The same with a beginning for its cause. */
-    public Advice after(String beginning) {
-        return new Advice(beginning + cause, fix, evidence);
+    public Sentences after(String beginning) {
+        return new Sentences(beginning + cause, fix, evidence);
     }
 
     /** The cause on the first line, the fix on the second, and the evidence on the third. */

@@ -1,4 +1,4 @@
-package dev.glomers.checkers.advice;
+package dev.glomers.checkers.text;
 
 /** Formats a count with its noun. */
 public final class Plural {

@@ -1,4 +1,4 @@
-package dev.glomers.checkers.advice;
+package dev.glomers.checkers.text;
 
 import java.math.BigDecimal;
 import java.util.Collection;
@@ -19,11 +19,11 @@ public final class RoundedNumbers {
      * What to do about ids that are equal only since they were rounded; empty if not. It says what happened to them,
      * with examples.
      */
-    public static Optional<Advice> advice(Collection<? extends @Nullable Object> ids, String what, String examples) {
+    public static Optional<Sentences> advice(Collection<? extends @Nullable Object> ids, String what, String examples) {
         long rounded = ids.stream().filter(RoundedNumbers::isRounded).count();
         return rounded == 0 || rounded < MIN_SHARE * ids.size()
                 ? Optional.empty()
-                : Optional.of(new Advice(
+                : Optional.of(new Sentences(
                         what + ", since numbers above 2^53 lost their last digits"
                                 + (examples.isEmpty() ? "" : ": " + examples),
                         "send the id as a string: JavaScript, jq and Go's map[string]any keep only"

@@ -1,13 +1,13 @@
-package dev.glomers.checkers.remark;
+package dev.glomers.checkers.warning;
 
 import dev.glomers.checkers.ElementIds;
 import dev.glomers.checkers.IndependentChecker;
-import dev.glomers.checkers.advice.Advice;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.text.Sentences;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -52,12 +52,12 @@ public final class UnsentValues {
 
     /** The warning, with a fix for those who wrote the node. */
     public static Optional<String> remark(History history) {
-        return new UnsentValues(history).describe().map(Advice::text);
+        return new UnsentValues(history).describe().map(Sentences::text);
     }
 
     /** The warning about the history of an unknown system. */
     public static Optional<String> withoutFix(History history) {
-        return new UnsentValues(history).describe().map(advice -> Advice.sentence(advice.cause()));
+        return new UnsentValues(history).describe().map(advice -> Sentences.sentence(advice.cause()));
     }
 
     /** The first value that was read in another form than it was sent: {@code "3" (a string) where 3 was sent}. */
@@ -146,7 +146,7 @@ public final class UnsentValues {
      * For sets, reports all values. Otherwise only those that look like a value that was sent, since the checkers
      * report the others.
      */
-    private Optional<Advice> describe() {
+    private Optional<Sentences> describe() {
         List<@Nullable Object> similar = similar();
         List<@Nullable Object> told = isOfSets ? foreign : similar;
         if (told.isEmpty()) {
@@ -159,7 +159,7 @@ public final class UnsentValues {
         String fix = told.stream().noneMatch(String.class::isInstance)
                 ? "send values back as they came"
                 : "send values back as they came; as a key of a JSON object, a number becomes a string";
-        return Optional.of(new Advice(cause, similar.isEmpty() ? "" : fix));
+        return Optional.of(new Sentences(cause, similar.isEmpty() ? "" : fix));
     }
 
     private String example(@Nullable Object value) {
