@@ -77,6 +77,11 @@ final class OpenApiIT {
     }
 
     @Test
+    void aListEndsWithThePageThatTheServiceRefuses() {
+        assertTrue(generated.contains("list-note:") && generated.contains("absent: 400"), generated);
+    }
+
+    @Test
     void aThirdCallChangesNothing() throws IOException {
         Path file = directory.resolve("experiment.yaml");
 

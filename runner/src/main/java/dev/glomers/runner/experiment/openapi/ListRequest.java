@@ -15,6 +15,9 @@ final class ListRequest {
     private static final List<String> CURSORS = List.of(
             "/next_cursor", "/nextCursor", "/nextPageToken", "/next_page_token", "/meta/next_cursor", "/cursor");
 
+    /** A number or an offset that the items of a trial do not reach. */
+    private static final int FAR_PAGE = 500;
+
     private ListRequest() {}
 
     /** The endpoint with a query that turns off its filters, such as {@code ?state=all}, and starts at the first page. */
@@ -33,14 +36,19 @@ final class ListRequest {
             boolean startsAtZero = number.example().map(String::valueOf).equals(Optional.of("0"));
             query.add(page.get() + (startsAtZero ? "=0" : "=1"));
         }
-        if (query.isEmpty()) {
-            return list;
-        }
-        String path = list.path() + "?" + String.join("&", query);
+        return query.isEmpty() ? list : withQuery(list, String.join("&", query));
+    }
+
+    /** A request for a page beyond the end of the list, if pages have numbers or offsets. */
+    static Optional<Endpoint> beyondEnd(Endpoint list) {
+        return pageParameter(list).or(() -> offsetParameter(list)).map(name -> withQuery(list, name + "=" + FAR_PAGE));
+    }
+
+    private static Endpoint withQuery(Endpoint list, String query) {
         return new Endpoint(
                 list.method(),
                 list.base(),
-                path,
+                list.path() + "?" + query,
                 list.tags(),
                 list.query(),
                 Optional.empty(),
@@ -71,7 +79,7 @@ final class ListRequest {
         } else if (pageParameter(list).isPresent()) {
             pages.put("number", pageParameter(list).get());
         } else {
-            parameter(list, "offset", "skip", "start").ifPresent(name -> pages.put("offset", name));
+            offsetParameter(list).ifPresent(name -> pages.put("offset", name));
         }
         return pages;
     }
@@ -86,6 +94,10 @@ final class ListRequest {
 
     private static Optional<String> pageParameter(Endpoint list) {
         return parameter(list, "page", "page_number", "pageNumber");
+    }
+
+    private static Optional<String> offsetParameter(Endpoint list) {
+        return parameter(list, "offset", "skip", "start");
     }
 
     private static Optional<String> parameter(Endpoint list, String... names) {

@@ -19,6 +19,7 @@ final class ResourceTrial {
     private static final String UNIQUE = "${unique}";
     private static final List<Integer> GONE = List.of(404, 410);
     private static final List<Integer> CONFLICTS = List.of(400, 409, 422);
+    private static final List<Integer> NO_SUCH_PAGE = List.of(400, 404, 416, 422);
     private static final int MAX_FIELDS_TRIED = 4;
 
     private final Setup setup;
@@ -37,8 +38,10 @@ final class ResourceTrial {
 
     /** The endpoints that a trial may use. */
     static Stream<Endpoint> endpoints(Resource resource) {
-        return resource.endpoints().stream()
-                .map(each -> resource.list().equals(Optional.of(each)) ? ListRequest.unfiltered(each) : each);
+        return Stream.concat(
+                resource.endpoints().stream()
+                        .map(each -> resource.list().equals(Optional.of(each)) ? ListRequest.unfiltered(each) : each),
+                resource.list().flatMap(ListRequest::beyondEnd).stream());
     }
 
     Section run() throws Setup.Unusable {
@@ -202,6 +205,14 @@ final class ResourceTrial {
         Map<String, Object> pages = ListRequest.pages(list, response.json());
         if (!pages.isEmpty()) {
             keys.put("pages", pages);
+        }
+        if (pages.containsKey("number") || pages.containsKey("offset")) {
+            // Some services refuse the page after the last, where others send an empty one.
+            Endpoint beyondEnd = resource.list().flatMap(ListRequest::beyondEnd).orElseThrow();
+            int status = setup.send(beyondEnd, creation.parents()).status();
+            if (NO_SUCH_PAGE.contains(status)) {
+                keys.put("absent", status);
+            }
         }
         add("list-" + noun, Check.CRUD, "list", keys);
     }

@@ -67,7 +67,7 @@ record Resources(List<Resource> all) {
             Set.of("user", "account", "member", "profile", "identity", "me", "tenant", "register", "signup", "email");
 
     /** The limit keeps the workload that probes them within the limit of requests. */
-    private static final int MAX_RESOURCES = 95;
+    private static final int MAX_RESOURCES = 80;
 
     /** The most promising resources come first. */
     static Resources of(Description description) {

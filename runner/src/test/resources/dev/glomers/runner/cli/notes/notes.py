@@ -90,6 +90,8 @@ def route(method, url, fields):
             return create_note(int(match[1]), fields)
         start = (int(parse_qs(url.query).get("page", [1])[0]) - 1) * PAGE
         rows = query("SELECT * FROM notes WHERE folder = ? ORDER BY id LIMIT ? OFFSET ?", int(match[1]), PAGE, start)
+        if start > 0 and not rows:
+            return 400, {"message": "no such page"}
         return 200, {"items": [shown(row) for row in rows]}
     if match := re.fullmatch(r"/api/notes/(\d+)", url.path):
         return on_note(method, int(match[1]), fields)
