@@ -36,7 +36,7 @@ static bool is_server_address(const struct socket_address *a, struct in_addr own
 }
 
 bool reach_name_server(const struct socket_address *to) {
-    struct sockaddr_in own = {AF_INET, htons(DNS_PORT), {inet_addr(NAME_SERVER)}};
+    struct sockaddr_in own = {.sin_family = AF_INET, .sin_port = htons(DNS_PORT), .sin_addr = {inet_addr(NAME_SERVER)}};
     if (!write_known_hosts || !has_test_network || port_of(to) != DNS_PORT || !is_server_address(to, own.sin_addr))
         return false;
     if (server >= 0) return true;
