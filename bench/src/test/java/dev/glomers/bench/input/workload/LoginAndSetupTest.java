@@ -67,7 +67,7 @@ class LoginAndSetupTest {
         WebService service = new WebService(FORM, request -> ++count[0] == 2 ? response(500, "") : site(request));
         WebService.User user = service.user();
         assertEquals(
-                "fail [:temporarily-unavailable \"the login failed: login[1], POST /login: 500 X\"]",
+                "fail [:crash \"the login failed: login[1], POST /login: 500 X\"]",
                 user.invoke("add"));
         assertEquals("ok 7", user.invoke("add"));
         assertEquals(
