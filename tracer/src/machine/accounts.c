@@ -10,11 +10,13 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <linux/magic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
+#include <sys/statfs.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -148,14 +150,28 @@ static int open_named_file(struct thread *t) {
     return open(path, O_PATH | O_CLOEXEC | (is_link ? O_NOFOLLOW : 0));
 }
 
+enum { MAX_FILES_KEPT_OPEN = 256 };
+static int files_kept_open;
+
 // Servers such as Dovecot check that their chown has worked. Root's own ids are not kept: `cp -a` passes them for a
 // file that only appears to be root's.
 static void remember_owner(struct thread *t, uint32_t user, uint32_t group) {
     int fd = open_named_file(t);
     struct known_file *file = entry_of_file(fd);
+    bool is_new_owner =
+        file && !file->user && !file->group && ((user && user != UNCHANGED) || (group && group != UNCHANGED));
+    // An ordinary user's overlay has no generations, so a new file that reuses the inode would get this owner. An open
+    // file keeps its inode.
+    struct statfs system;
+    bool stays_open = is_new_owner && !fstatfs(fd, &system) && system.f_type == OVERLAYFS_SUPER_MAGIC;
+    if (stays_open && files_kept_open == MAX_FILES_KEPT_OPEN) {
+        close(fd);
+        return;
+    }
     if (file && user != UNCHANGED) file->user = user;
     if (file && group != UNCHANGED) file->group = group;
-    if (fd >= 0) close(fd);
+    if (stays_open) files_kept_open++;
+    else if (fd >= 0) close(fd);
 }
 
 void on_set_dumpable(struct thread *t) {

@@ -66,9 +66,7 @@ class LoginAndSetupTest {
         int[] count = {0};
         WebService service = new WebService(FORM, request -> ++count[0] == 2 ? response(500, "") : site(request));
         WebService.User user = service.user();
-        assertEquals(
-                "fail [:crash \"the login failed: login[1], POST /login: 500 X\"]",
-                user.invoke("add"));
+        assertEquals("fail [:crash \"the login failed: login[1], POST /login: 500 X\"]", user.invoke("add"));
         assertEquals("ok 7", user.invoke("add"));
         assertEquals(
                 List.of("GET /login", "POST /login", "GET /login", "POST /login", "POST /notes"), service.starts());
