@@ -8,6 +8,8 @@ import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +51,10 @@ final class RecordSchema {
             schema.put("type", "object").set("additionalProperties", of(Property.contentOf(generic)));
         } else if (type.isSealed()) {
             ArrayNode choices = schema.putArray("oneOf");
-            for (Class<?> record : type.getPermittedSubclasses()) {
+            // The compiler's order depends on which files it has compiled together.
+            Class<?>[] records = type.getPermittedSubclasses();
+            Arrays.sort(records, Comparator.comparing(Class::getSimpleName));
+            for (Class<?> record : records) {
                 choices.add(object(record, true));
             }
         } else {
@@ -103,7 +108,7 @@ final class RecordSchema {
             return "";
         }
         return source.substring(source.lastIndexOf("/**", declaration.start()) + "/**".length(), declaration.start())
-                .replaceAll("\\s*\\n\\s*\\*?\\s*", " ")
+                .replaceAll("( *\\n *\\*? *)+", " ")
                 .replaceAll("\\{@\\w+ #?([^}]*)}", "$1");
     }
 }

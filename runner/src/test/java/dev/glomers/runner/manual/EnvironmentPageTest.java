@@ -47,6 +47,8 @@ final class EnvironmentPageTest {
             "COMPOSE_PROJECT_NAME",
             // An example in the Javadoc gives this to an application.
             "SPRING_DATASOURCE_URL",
+            // In a login that glomers init suggests, the user replaces this word.
+            "TOKEN_FIELD",
             // Bash and awk define these.
             "BASH_REMATCH",
             "BASH_SOURCE",
