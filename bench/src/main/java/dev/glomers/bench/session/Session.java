@@ -1,43 +1,28 @@
 package dev.glomers.bench.session;
 
-import dev.glomers.bench.explain.Explanation;
-import dev.glomers.bench.explain.LoggedErrors;
-import dev.glomers.bench.explain.SilentNodes;
-import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.plan.FirstBootRules;
 import dev.glomers.bench.plan.NetworkMode;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.RealTimeEventLoop;
 import dev.glomers.bench.process.load.LoadMonitor;
-import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.bench.process.os.OneCore;
 import dev.glomers.bench.process.races.Preemptions;
 import dev.glomers.bench.process.tracer.JvmStarts.ArchiveWanted;
 import dev.glomers.bench.process.tracer.NetworkNeeded;
-import dev.glomers.bench.process.tracer.NodeCpu;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.Restart.Conditions;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.Network;
-import dev.glomers.bench.sim.NetworkStats;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
 import dev.glomers.bench.sim.VirtualEventLoop;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.Workload;
-import dev.glomers.checkers.Checker;
-import dev.glomers.checkers.Checks;
-import dev.glomers.checkers.Validity;
-import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.history.History;
-import dev.glomers.checkers.history.OpType;
-import dev.glomers.checkers.picture.Scene;
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.text.Warning;
-import dev.glomers.checkers.warning.HistoryWarnings;
-import dev.glomers.checkers.warning.UncheckedAnomalies;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -45,14 +30,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a {@link TestPlan} to its {@link TestResult}. An instance is one attempt, in which the nodes, the network and
@@ -60,7 +43,8 @@ import org.jspecify.annotations.Nullable;
  * clock, it ends with a {@link Restart}.
  *
  * <p>The {@link Schedule} decides the operations and faults, the {@link NodeFactory} creates the nodes of each role,
- * the {@link Cluster} starts and stops them, and a {@link WorkloadRun} runs the clients and the nemesis.
+ * the {@link Cluster} starts and stops them, and a {@link WorkloadRun} runs the clients and the nemesis. The {@link
+ * Findings} turn what has happened into the result.
  */
 public final class Session {
     /** How long the nodes have to recover from all faults before the final ops. */
@@ -71,7 +55,6 @@ public final class Session {
 
     private final TestPlan givenPlan;
     private final TestPlan plan;
-    private final boolean hasScenario;
     private final Conditions conditions;
     private final SessionSetup setup;
     private final SessionRecorder recorder;
@@ -82,24 +65,12 @@ public final class Session {
     private final Schedule schedule;
     private final Isolation isolation;
     private final NodeFactory nodes;
-    private final RecentLogs recentLogs;
-    private final Recovery recovery;
+    private final Findings findings;
 
-    private final List<NodeFailure> crashes = new ArrayList<>();
-    private final List<Explanation> observed = new ArrayList<>();
     private Map<String, TestNode> created = new LinkedHashMap<>();
-    private Optional<Scene> scene = Optional.empty();
-    private TestEvidence evidence = TestEvidence.NONE;
-    private NetworkStats messages = new NetworkStats();
-    private Optional<MachineLoad> machineLoad = Optional.empty();
-    private boolean hasSkippedFirstBoot;
 
     /** When the first node was started. */
     private long bootNanos;
-
-    private @Nullable Checked lastChecked;
-
-    private record Checked(History history, Verdict verdict) {}
 
     /**
      * Runs a test and checks its history. A node that crashes or hangs is a result, not an exception.
@@ -132,13 +103,12 @@ public final class Session {
             throws IOException {
         this.givenPlan = given;
         this.plan = conditions.hasLeftVirtualTime() ? given.onRealClock() : given;
-        this.hasScenario = scenario.isPresent();
         this.conditions = conditions;
         this.setup = new SessionSetup(plan, conditions.isolation());
         for (SessionObserver observer : observers) {
             observer.prepare(setup);
         }
-        this.recentLogs = new RecentLogs(this::historyNanos);
+        RecentLogs recentLogs = new RecentLogs(this::historyNanos);
         List<SessionObserver> all = new ArrayList<>(observers);
         if (plan.hasServers()) {
             all.add(recentLogs);
@@ -153,7 +123,7 @@ public final class Session {
         this.workload = plan.workload().create(plan.forWorkload(new Seed(plan.seed()).fork("workload")));
         this.isolation = plan.hasServers() ? setup.isolation.ofServers() : setup.isolation;
         this.nodes = new NodeFactory(plan, loop, schedule, isolation.access());
-        this.recovery = new Recovery(plan, workload, setup.hasShortRecovery, this::check);
+        this.findings = new Findings(setup, schedule, workload, isolation, nodes, recorder, warnings, recentLogs);
     }
 
     /** The version of the bench, or {@code development} where the classes are not in a jar. */
@@ -176,9 +146,10 @@ public final class Session {
         }
         isolation.departure().map(Sentences::text).ifPresent(this::printOnce);
         try (recorder) {
-            return judged(play());
+            play();
+            return findings.judge();
         } catch (NodeFailure failure) {
-            return endedEarly(failure);
+            return findings.endedEarly(failure);
         } finally {
             isolation.exposure(nodes.sockets()).map(Sentences::text).ifPresent(this::printOnce);
         }
@@ -189,156 +160,6 @@ public final class Session {
         if (setup.store.isEmpty() && PRINTED.add(warning)) {
             System.err.println("Warning: " + Sentences.indented(warning));
         }
-    }
-
-    private TestResult judged(History history) throws IOException {
-        recorder.checkingBegins(scene.orElseThrow());
-        List<Warning> all = new ArrayList<>(warnings.all());
-        if (setup.wantsAllWarnings) {
-            all.addAll(LoggedErrors.of(recorder.panics(), Collections.emptySet(), evidence.areServers()));
-            Set<String> blamed = blamedNodes(all);
-            blamed.addAll(recorder.panics().keySet());
-            all.addAll(SilentNodes.of(scene.orElseThrow(), blamed, true, evidence.areServers()));
-            all.addAll(warningsAboutTest(history));
-        }
-        ServerErrors serverErrors = new ServerErrors(
-                history,
-                recovery.lastingErrors(),
-                recentLogs,
-                workload.tolerance().onServerError());
-        all.addAll(serverErrors.warnings());
-        recovery.warning().ifPresent(all::add);
-        Verdict verdict = serverErrors.addTo(check(history));
-        InterruptedWork.of(verdict, history, recentLogs).ifPresent(observed::add);
-        recovery.explanation().ifPresent(observed::add);
-        verdict = new ResultsMap(plan, history, metrics(), all).addTo(verdict);
-        verdict = nodes.races().addTo(nodes.assertions().addTo(verdict));
-        if (verdict.validity() == Validity.VALID) {
-            evidence.explanation().ifPresent(observed::add);
-            if (!hasScenario) {
-                new FaultEffects(history)
-                        .missed(plan.faults().labels(), plan.nodes().size())
-                        .forEach(fault -> observed.add(Explanation.of(fault)));
-            }
-        }
-        return result(Optional.of(evidence.addTo(verdict, plan.workload().isOfMaelstrom())), all, true);
-    }
-
-    /** The recovery has usually checked the same history already. */
-    private Verdict check(History history) {
-        if (lastChecked == null || lastChecked.history != history) {
-            // A client that is a program chooses the node of each op itself.
-            boolean isOfProgram = plan.workload().clientService().isPresent();
-            lastChecked =
-                    new Checked(history, checker().check(isOfProgram ? history : history.withClients(plan.clients())));
-        }
-        return lastChecked.verdict;
-    }
-
-    private TestResult endedEarly(NodeFailure failure) {
-        Warning cause = failure.warning();
-        EarlyEnd end = new EarlyEnd(plan);
-        end.add(failure);
-        crashes.forEach(end::add);
-        if (!crashes.isEmpty() && scene.isPresent()) {
-            end.addAnomalies(nodes.races()
-                    .addTo(nodes.assertions().addTo(check(scene.get().history()))));
-        }
-        observed.addAll(0, end.explanations());
-        List<Warning> all = new ArrayList<>(warnings.beside(cause));
-        all.addAll(LoggedErrors.of(recorder.panics(), blamedNodes(all), plan.hasServers()));
-        isolationWarnings(true).forEach(advice -> all.add(new Warning(Warning.Kind.ISOLATION, "", advice)));
-        // A failure without a node, such as a limit of CPU time, need not happen again.
-        return result(Optional.empty(), all, !cause.node().isEmpty());
-    }
-
-    /** The nodes whose trouble already has an explanation or a warning. */
-    private Set<String> blamedNodes(List<Warning> known) {
-        Set<String> blamed = new TreeSet<>(evidence.muted());
-        observed.forEach(explanation -> blamed.add(explanation.node()));
-        known.stream()
-                .filter(warning -> warning.kind().compareTo(Warning.Kind.OTHER) < 0)
-                .forEach(warning -> blamed.add(warning.node()));
-        return blamed;
-    }
-
-    private TestResult result(Optional<Verdict> verdict, List<Warning> all, boolean isDeterministic) {
-        if (hasSkippedFirstBoot && (verdict.isEmpty() || verdict.get().validity() == Validity.INVALID)) {
-            all.add(FirstBoot.REMINDER);
-        }
-        return new TestResult(
-                scene,
-                verdict,
-                observed,
-                all,
-                evidence,
-                metrics(),
-                verdict.isPresent() ? coverage() : AssertionCoverage.NONE,
-                Optional.empty(),
-                isDeterministic && plan.clock() == Clock.VIRTUAL && wasIsolated());
-    }
-
-    private TestMetrics metrics() {
-        return new TestMetrics(messages, nodes.cpu().totalSeconds(), machineLoad, List.of());
-    }
-
-    private List<Warning> warningsAboutTest(History history) {
-        boolean hasFailed = history.clientOps().noneMatch(op -> op.type() == OpType.OK);
-        List<Warning> all = new ArrayList<>();
-        add(
-                all,
-                Warning.Kind.ISOLATION,
-                isolationWarnings(hasFailed).stream().map(Sentences::text).toList());
-        all.addAll(warnings.lateness());
-        add(all, Warning.Kind.REMARK, workload.checker().warnings());
-
-        add(all, Warning.Kind.REMARK, workload.client().get().warnings());
-        add(all, Warning.Kind.REMARK, schedule.warnings());
-        if (!schedule.isScripted()) {
-            add(all, Warning.Kind.IDLE_NODES, evidence.warnings());
-        }
-        Set<String> faults = new LinkedHashSet<>(plan.faults().labels());
-        add(all, Warning.Kind.REMARK, HistoryWarnings.of(history));
-        add(
-                all,
-                Warning.Kind.REMARK,
-                new FaultEffects(history)
-                        .missed(faults, plan.nodes().size()).stream()
-                                .map(FaultEffects.Missed::text)
-                                .toList());
-        add(all, Warning.Kind.UNCHECKED_ANOMALY, new UncheckedAnomalies(history, workload.checker()).withFixes());
-        MachineLoad load = machineLoad.orElse(null);
-        if (load != null && load.isDisturbed()) {
-            add(all, Warning.Kind.BUSY_MACHINE, List.of(load.describe()));
-        }
-        add(
-                all,
-                Warning.Kind.NODE_CPU,
-                NodeCpu.warning(nodes.cpu().busiestSecond()).stream().toList());
-        return all;
-    }
-
-    private static void add(List<Warning> warnings, Warning.Kind kind, List<String> sentences) {
-        sentences.forEach(sentence -> warnings.add(new Warning(kind, "", sentence)));
-    }
-
-    /** Whether no node can have reached a program outside the test. */
-    private boolean wasIsolated() {
-        boolean hasLookedOutside =
-                !nodes.sockets().outside().isEmpty() || nodes.sockets().isInRealTime();
-        return !hasLookedOutside || isolation.exposure(nodes.sockets()).isEmpty();
-    }
-
-    /** What the nodes reached outside the test, or tried to. After a {@link NodeFailure}, that may be its cause. */
-    private List<Sentences> isolationWarnings(boolean hasFailed) {
-        List<Sentences> all = new ArrayList<>();
-        String call = nodes.sockets().realTimeCall();
-        isolation
-                .exposure(nodes.sockets())
-                .ifPresent(advice ->
-                        all.add(new Sentences(advice.cause(), advice.fix(), Sentences.more(advice.evidence(), call))));
-        all.addAll(isolation.refusals(nodes.sockets(), hasFailed, plan.network() == NetworkMode.ISOLATED));
-        return all;
     }
 
     /** The scenario that reproduces this session. See {@link SessionSetup#recordDeliveries}. */
@@ -352,15 +173,6 @@ public final class Session {
      */
     public Scenario script(History history) {
         return schedule.script(history);
-    }
-
-    private Checker checker() {
-        if (schedule.isScripted()) {
-            return Checks.ofScenario(workload.checker().ofScenario(), plan.availability());
-        }
-        return plan.workload().isOfMaelstrom()
-                ? Checks.all(workload.checker(), plan.availability())
-                : Checks.allowingRefusals(workload.checker(), plan.availability());
     }
 
     /** The scenario without what had no effect. Call this after the test, and only with a scenario. */
@@ -389,10 +201,9 @@ public final class Session {
     }
 
     /** Starts the nodes, runs the workload against them, and stops them. */
-    private History play() throws NodeFailure, IOException, InterruptedException {
-        History history;
+    private void play() throws NodeFailure, IOException, InterruptedException {
         try {
-            history = attempt();
+            attempt();
         } catch (NetworkNeeded e) {
             throw new Restart(conditions.with(isolation.afterRequest(nodes.sockets())));
         } catch (ArchiveWanted e) {
@@ -403,12 +214,10 @@ public final class Session {
             throw new Restart(new Conditions(true, Isolation.of(plan.onRealClock()), Optional.of(endless)));
         } catch (NodeFailure e) {
             restartIfNeeded();
-
             throw e;
         }
         restartIfNeeded();
         returnIfStillEndless();
-        return history;
     }
 
     /**
@@ -418,7 +227,7 @@ public final class Session {
     private void returnIfStillEndless() {
         String node = conditions.endless().map(EndlessNodes::node).orElse("");
         if (conditions.hasLeftVirtualTime()
-                && UnansweredRequests.in(scene.orElseThrow()).stream()
+                && UnansweredRequests.in(findings.scene()).stream()
                         .anyMatch(silence -> silence.node().equals(node))) {
             throw new Restart(new Conditions(false, Isolation.of(givenPlan), conditions.endless()));
         }
@@ -436,7 +245,7 @@ public final class Session {
         throw new Restart(conditions.with(next.get()));
     }
 
-    private History attempt() throws NodeFailure, IOException, InterruptedException {
+    private void attempt() throws NodeFailure, IOException, InterruptedException {
         nodes.checkPlan();
         if (conditions.hasLeftVirtualTime()) {
             warnings.accept(conditions.endless().orElseThrow().whyReal(recorder));
@@ -459,48 +268,50 @@ public final class Session {
         created = nodes.create(wire, recorder, warnings);
         Cluster cluster =
                 new Cluster(plan, loop, network.clients(wire, recorder), created, schedule.initialMembers(), warnings);
-        WorkloadRun run = new WorkloadRun(workload, schedule, cluster, wire, recorder, recovery, nodes.mayRunAhead());
+        WorkloadRun run =
+                new WorkloadRun(workload, schedule, cluster, wire, recorder, findings.recovery(), nodes.mayRunAhead());
         if (!(loop instanceof RealTimeEventLoop realTime)) {
-            return runInVirtualTime(run);
+            runInVirtualTime(run);
+            return;
         }
         try (LoadMonitor loadMonitor = LoadMonitor.watch(LoadMonitor.Helpers.NONE)) {
-            History history = runAndStop(run);
-            machineLoad = Optional.of(loadMonitor.conditions().withClockLag(realTime.lagMillis()));
-            return history;
+            runAndStop(run);
+            findings.setMachineLoad(loadMonitor.conditions().withClockLag(realTime.lagMillis()));
         }
     }
 
-    private History runInVirtualTime(WorkloadRun run) throws NodeFailure, IOException, InterruptedException {
+    private void runInVirtualTime(WorkloadRun run) throws NodeFailure, IOException, InterruptedException {
         Optional<OneCore> core = nodes.areTraced() ? Optional.of(OneCore.take()) : Optional.empty();
         try (nodes) {
             nodes.writeHosts();
             if (nodes.areTraced() && JvmArchives.arePossible(plan, isolation.access())) {
                 new JvmArchives(plan, isolation.access()).offerTo(nodes);
             }
-            if (FirstBootRules.mayBeSkipped(plan, schedule.faults())) {
-                hasSkippedFirstBoot = new FirstBoot(plan, isolation.access()).skip(recorder, nodes, loop);
+            if (FirstBootRules.mayBeSkipped(plan, schedule.faults())
+                    && new FirstBoot(plan, isolation.access()).skip(recorder, nodes, loop)) {
+                findings.markFirstBootSkipped();
             }
             bootNanos = loop.nowNanos();
-            return runAndStop(run);
+            runAndStop(run);
         } finally {
             core.ifPresent(OneCore::close);
         }
     }
 
-    private History runAndStop(WorkloadRun run) throws NodeFailure, IOException, InterruptedException {
+    private void runAndStop(WorkloadRun run) throws NodeFailure, IOException, InterruptedException {
         boolean isLastAttempt = true;
         Hangs hangs = new Hangs(run.cluster(), run.recorder());
         History history;
         boolean isMeasured = false;
         try {
             history = run.execute();
-            scene = Optional.of(TestScene.of(plan, history));
+            findings.setHistory(history);
             recorder.history(history);
-            if (hangs.findSuspects(scene.get())) {
+            if (hangs.findSuspects(findings.scene())) {
                 // What the nodes do while they are watched for longer is not part of the test.
                 measure(run, history);
                 isMeasured = true;
-                observed.addAll(hangs.confirm());
+                findings.addHangs(hangs.confirm());
             }
         } catch (NodeFailure e) {
             throw hangs.explain(e);
@@ -521,7 +332,7 @@ public final class Session {
         } finally {
             List<NodeFailure> found = run.cluster().stop();
             if (!found.isEmpty() && isLastAttempt) {
-                crashes.addAll(found);
+                findings.addCrashes(found);
                 // The crash explains more than an exception about a missing response.
                 throw found.get(0);
             }
@@ -529,12 +340,12 @@ public final class Session {
         if (!isMeasured) {
             measure(run, history);
         }
-        return history;
     }
 
     private void measure(WorkloadRun run, History history) {
-        evidence = run.cluster().evidence(history, schedule.originNanos() - bootNanos);
-        messages = run.network().stats().copy();
+        findings.setMeasurements(
+                run.cluster().evidence(history, schedule.originNanos() - bootNanos),
+                run.network().stats().copy());
     }
 
     private boolean mayUseRealClock() {
