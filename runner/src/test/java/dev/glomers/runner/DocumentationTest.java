@@ -65,26 +65,31 @@ final class DocumentationTest {
                 .toList();
     }
 
-    private static List<Path> pages() throws IOException {
-        List<Path> pages = new ArrayList<>();
-        try (Stream<Path> root = Files.list(PROJECT);
-                Stream<Path> docs = Files.walk(PROJECT.resolve("docs"));
-                Stream<Path> examples = Files.list(PROJECT.resolve("node/examples"))) {
-            Stream.concat(root, Stream.concat(docs, examples))
-                    .filter(file ->
-                            file.toString().endsWith(".md") && !file.toString().contains("node_modules"))
+    private static List<Path> pagesIn(String directory, int depth) throws IOException {
+        try (Stream<Path> files = Files.walk(PROJECT.resolve(directory), depth)) {
+            return files.filter(file -> file.toString().endsWith(".md"))
+                    .filter(file -> !file.toString().contains("node_modules"))
                     .sorted()
-                    .forEach(pages::add);
+                    .toList();
         }
-        for (String page : List.of("README.md", "measurements.md", "finds/README.md")) {
-            pages.add(PROJECT.resolve("results").resolve(page));
+    }
+
+    /** The pages for users. */
+    private static List<Path> pages() throws IOException {
+        List<Path> pages = new ArrayList<>(pagesIn("docs", Integer.MAX_VALUE));
+        // Deeper in results are the reports of runs, which may be a user's own.
+        for (String directory : List.of("", "node/examples", "results", "results/finds")) {
+            pages.addAll(pagesIn(directory, 1));
         }
         return pages;
     }
 
     @Test
     void everyLinkLeadsSomewhere() throws IOException {
-        List<Link> dead = pages().stream()
+        List<Path> pages = pages();
+        pages.addAll(pagesIn("tracer", 1));
+        pages.addAll(pagesIn("experiments", 2));
+        List<Link> dead = pages.stream()
                 .flatMap(page -> links(page).stream())
                 .filter(link -> !link.leadsSomewhere())
                 .toList();
