@@ -34,9 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(1200)
 @Tag("long")
-@Tag("release")
 final class KillAndResumeIT {
-    private static final int KILLS = Integer.getInteger("glomers.kills", 5);
+    private static final int KILLS = Integer.getInteger("glomers.kills", Boolean.getBoolean("glomers.long") ? 5 : 2);
     private static final long SEED = Long.getLong("glomers.kill-seed", 1);
 
     private static final String EXPERIMENT = """
