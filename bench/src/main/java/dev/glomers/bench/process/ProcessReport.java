@@ -88,16 +88,22 @@ public final class ProcessReport {
         }
         return new Crash(
                 why,
-                (why.fix().isEmpty() ? " " : "\n") + "Before crashing, it wrote to STDOUT:\n\n" + orNothing(stdout())
-                        + "\n\nAnd to STDERR:\n\n" + orNothing(stderr.text()),
+                (why.fix().isEmpty() ? " " : "\n") + lastOutput(),
                 whyEnded.isPresent()
                         ? ""
                         : new CrashPlace(status, faultPlace, stderr.panic(), stderr.linesAfterPanic(), lines)
                                 .describe());
     }
 
-    private static String orNothing(String output) {
-        return output.isEmpty() ? "(nothing)" : output;
+    /** The cause of a crash already says if there was nothing on stdout. */
+    private String lastOutput() {
+        String noErrors = "It wrote nothing to STDERR.";
+        String errors = stderr.text();
+        if (stdout.all().isEmpty()) {
+            return errors.isEmpty() ? noErrors : "Before crashing, it wrote to STDERR:\n\n" + errors;
+        }
+        return "Before crashing, it wrote to STDOUT:\n\n" + stdout() + "\n\n"
+                + (errors.isEmpty() ? noErrors : "And to STDERR:\n\n" + errors);
     }
 
     public Silence ofSilence(Unended unended, long limitNanos, long usedNanos, long waitedNanos) {
