@@ -26,7 +26,6 @@ import dev.glomers.checkers.warning.UncheckedAnomalies;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -144,12 +143,21 @@ final class Findings {
         if (verdict.validity() == Validity.VALID) {
             evidence.explanation().ifPresent(observed::add);
             if (!schedule.hasScenario()) {
-                new FaultEffects(history)
-                        .missed(plan.faults().labels(), plan.nodes().size())
-                        .forEach(fault -> observed.add(Explanation.of(fault)));
+                missedFaults(history).forEach(fault -> observed.add(Explanation.of(fault)));
+            }
+            if (schedule.isScripted() && setup.wantsAllWarnings) {
+                UnservedRequests.warning(scene()).ifPresent(all::add);
             }
         }
         return result(Optional.of(evidence.addTo(verdict, plan.workload().isOfMaelstrom())), all, true);
+    }
+
+    /** The faults of the plan that affected no node. A script has its own faults, and ignores those of the plan. */
+    private List<FaultEffects.Missed> missedFaults(History history) {
+        return schedule.isScripted()
+                ? List.of()
+                : new FaultEffects(history)
+                        .missed(plan.faults().labels(), plan.nodes().size());
     }
 
     /** The recovery has usually checked the same history already. */
@@ -225,15 +233,11 @@ final class Findings {
         if (!schedule.isScripted()) {
             add(all, Warning.Kind.IDLE_NODES, evidence.warnings());
         }
-        Set<String> faults = new LinkedHashSet<>(plan.faults().labels());
         add(all, Warning.Kind.REMARK, HistoryWarnings.of(history));
         add(
                 all,
                 Warning.Kind.REMARK,
-                new FaultEffects(history)
-                        .missed(faults, plan.nodes().size()).stream()
-                                .map(FaultEffects.Missed::text)
-                                .toList());
+                missedFaults(history).stream().map(FaultEffects.Missed::text).toList());
         add(all, Warning.Kind.UNCHECKED_ANOMALY, new UncheckedAnomalies(history, workload.checker()).withFixes());
         MachineLoad load = machineLoad.orElse(null);
         if (load != null && load.isDisturbed()) {

@@ -62,7 +62,8 @@ final class IdleNodes {
         requests.values().removeIf(all -> all.stream().anyMatch(IdleNodes::wasServed));
     }
 
-    private static boolean wasServed(Operation request) {
+    /** Whether the request succeeded, or got an error that a working node sends. */
+    static boolean wasServed(Operation request) {
         Object errorName = Edn.at(request.last().extra().get(ERROR), 0);
         return request.type() == OpType.OK || errorName != null && REGULAR_ERRORS.contains(errorName);
     }

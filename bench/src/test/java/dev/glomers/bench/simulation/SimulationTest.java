@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.bench.junit.Seeds;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.FaultPlan;
+import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.Status;
 import dev.glomers.bench.sim.Latency;
 import dev.glomers.bench.sim.Machine;
@@ -225,6 +226,39 @@ class SimulationTest {
         assertEquals(smallest.history().ops(), again.history().ops());
         assertThrows(
                 IllegalStateException.class, Simulation.of("echo", Echo::new).run()::shrink);
+    }
+
+    @Test
+    void aShrunkRunDoesNotWarnOfTheFaultsThatItNoLongerNeeds() {
+        Outcome smallest = Simulation.of("echo", Parrot::new)
+                .nodes(3)
+                .nemesis(Fault.PARTITION)
+                .timeLimit(Duration.ofSeconds(1))
+                .run()
+                .shrink();
+
+        assertEquals(List.of("n0"), smallest.plan().nodes());
+        assertEquals(List.of(), smallest.warnings());
+    }
+
+    @Test
+    void aScenarioWhoseWritesAllTimeOutIsValidWithAWarning() {
+        Protocol onlyReads = node -> {
+            node.on("read", message -> node.reply(message, Json.body("read_ok").put("value", 0)));
+            node.on("add", message -> {});
+        };
+        Simulation test = Simulation.of("g-counter", () -> onlyReads).nodes(1).clients(2);
+        String read = "9000 client 1 read nil {:final? true}\n";
+
+        Outcome outcome =
+                test.scenario(Scenario.read("s", "0 client 0 add 1\n" + read)).run();
+
+        outcome.assertValid();
+        assertTrue(
+                outcome.warnings().stream()
+                        .anyMatch(text -> text.startsWith("No add succeeded (1 of 1 op timed out).")),
+                outcome::toString);
+        assertEquals(List.of(), test.scenario(Scenario.read("s", read)).run().warnings());
     }
 
     @Test
