@@ -2,6 +2,7 @@ package dev.glomers.runner.run;
 
 import dev.glomers.bench.check.evidence.VerdictBasis;
 import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.input.StoredPlan;
 import dev.glomers.bench.nemesis.FaultEffects.Missed;
 import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.bench.support.Enumeration;
@@ -30,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -96,8 +98,11 @@ record CellRun(
         }
     }
 
-    /** @param result the cell's own test, unless its test for races has failed */
-    private record Races(Try result, long preemptions) {}
+    /**
+     * @param result the cell's own test, unless its test for races has found a race
+     * @param warnings about another failure of that test
+     */
+    private record Races(Try result, long preemptions, List<String> warnings) {}
 
     /**
      * Runs the cell, repeats it if a fault never hit a node, or if {@link RunOptions.Retries} say so, and
@@ -142,19 +147,19 @@ record CellRun(
                 restore(best.cell());
             }
             Optional<VerdictBasis> basis = best.basis();
+            List<String> remarks = new ArrayList<>();
             if (options.raceTested().contains(cell.id())
                     && best.ended().grading().hasPassed()
                     && hasThreads(basis)) {
                 Races races = lookForRaces(best, directory);
                 best = races.result();
+                remarks.addAll(races.warnings());
                 basis = basis.map(own -> own.withPreemptions(races.preemptions()));
             }
             CellReplay replay = replay(best, directory);
-            CellRecord result = result(
-                            best.ended().with(replay),
-                            best.cell().tries(),
-                            last.cell().tries(),
-                            withoutFault)
+            int tries = last.cell().tries();
+            remarkOnTries(best.cell().tries(), tries, withoutFault).ifPresent(remarks::add);
+            CellRecord result = record(best.ended().with(replay), tries, remarks)
                     .withBasis(basis)
                     .withReplay(replay.toReplay());
             if (options.packsStores() && PackedStore.isFor(result)) {
@@ -200,7 +205,7 @@ record CellRun(
 
     /**
      * Runs the test of {@link ChallengeRaces} for a cell that has passed. It fails the cell only if it passes without preemptions, since
-     * no challenge asks for its rate. Its files then replace the cell's.
+     * no challenge asks for its rate. Its files then replace the cell's. Any other failure is a warning.
      */
     private Races lookForRaces(Try own, Path directory) throws IOException, InterruptedException {
         Ended first = own.ended();
@@ -209,12 +214,18 @@ record CellRun(
         Path work = directory.resolve(WORK);
         Ended dense = runAside(ChallengeRaces.testOf(cell, true), seed, work);
         CellResult result = dense.grading().result();
-        boolean isRace = dense.grading().failure().isFailure()
-                && runAside(ChallengeRaces.testOf(cell, false), seed, work.resolve("control"))
-                        .grading()
-                        .hasPassed();
+        Optional<Ended> control = dense.grading().failure().isFailure()
+                ? Optional.of(runAside(ChallengeRaces.testOf(cell, false), seed, work.resolve("control")))
+                : Optional.empty();
         Try best = own;
-        if (isRace) {
+        List<String> warnings = new ArrayList<>();
+        if (control.isPresent() && !control.get().grading().hasPassed()) {
+            Ended shown = control.filter(plain -> plain.grading().failure().isFailure())
+                    .orElse(dense);
+            Path kept = directory.resolve(ChallengeRaces.DIRECTORY);
+            StoredPlan.copy(shown.outcome().store().orElseThrow(), kept);
+            warnings.add(ChallengeRaces.warning(cell, shown.grading(), dense.grading(), kept));
+        } else if (control.isPresent()) {
             for (String name : KEPT) {
                 Removal.remove(directory.resolve(name));
             }
@@ -227,7 +238,7 @@ record CellRun(
         }
         Removal.remove(work);
         return new Races(
-                best, result.test().basis().map(VerdictBasis::preemptions).orElse(0L));
+                best, result.test().basis().map(VerdictBasis::preemptions).orElse(0L), warnings);
     }
 
     /** Runs a test that is no try of its cell, and leaves its files in {@code work}. */
@@ -401,15 +412,15 @@ record CellRun(
                 tries);
     }
 
-    /** The record of the try with this number. Some tries were only repeated because a fault hit no node. */
-    private CellRecord result(Ended best, int number, int tries, int withoutFault) {
+    /** Says that the try with this number is the result. Some tries were only repeated because a fault hit no node. */
+    private static Optional<String> remarkOnTries(int number, int tries, int withoutFault) {
         if (number == tries && withoutFault >= tries - 1) {
-            return record(best, number, List.of());
+            return Optional.empty();
         }
-        String remark = number == tries
-                ? "This is try %s. Earlier ones crashed or were disturbed; tries/ has them.".formatted(tries)
-                : "This is try %s of %s, which says more about the nodes than the later ones; tries/ has them all."
-                        .formatted(number, tries);
-        return record(best, tries, List.of(remark));
+        return Optional.of(
+                number == tries
+                        ? "This is try %s. Earlier ones crashed or were disturbed; tries/ has them.".formatted(tries)
+                        : "This is try %s of %s, which says more about the nodes than the later ones; tries/ has them all."
+                                .formatted(number, tries));
     }
 }

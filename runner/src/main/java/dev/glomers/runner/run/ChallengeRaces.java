@@ -1,10 +1,13 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.plan.TestOption;
+import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +20,9 @@ import java.util.stream.Collectors;
  * common bug. Preemptions are slow and change latencies, so the cell's own test has none.
  */
 public final class ChallengeRaces {
+    /** The directory of a cell in which the plan of a test stays that has failed, but not because of a race. */
+    static final String DIRECTORY = "dense-test";
+
     /** Most of the CPU time goes into the survey of the sites, which a second test or one of 8 s would repeat. */
     private static final int SECONDS = 6;
 
@@ -81,7 +87,30 @@ public final class ChallengeRaces {
         Grading grading = Grading.of(cell, both, Optional.empty());
         String remark =
                 "The challenge's own test passed, and the metrics are from it. This is a further test for races, with "
-                        + Plural.of(rate(cell), "request") + " per second for " + SECONDS + " s.";
+                        + load(cell) + ".";
         return new Grading(both, grading.results(), grading.grade(), List.of(remark));
+    }
+
+    /**
+     * The warning about a cell whose dense test does not pass without preemptions either.
+     *
+     * @param shown the failure that the plan in {@code kept} reproduces
+     * @param preempted the test with preemptions, which may have another failure
+     */
+    static String warning(Cell cell, Grading shown, Grading preempted, Path kept) {
+        Signature withPreemptions = preempted.failure().signature();
+        String other = shown.signatures().contains(withPreemptions)
+                ? ""
+                : " With preemptions of threads, its failure was " + withPreemptions + ".";
+        List<String> replay =
+                List.of("glomers", "replay", Launchers.argument(Path.of("").toAbsolutePath(), kept));
+        return "The challenge passed, but a further test with " + load(cell) + " failed: "
+                + shown.failure().signature() + "." + other
+                + " The challenge does not ask for this load, but the failure may be a bug of the node. To see it, run:\n"
+                + Launchers.shell(replay);
+    }
+
+    private static String load(Cell cell) {
+        return Plural.of(rate(cell), "request") + " per second for " + SECONDS + " s";
     }
 }

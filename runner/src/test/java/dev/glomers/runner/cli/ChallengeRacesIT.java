@@ -72,9 +72,15 @@ class ChallengeRacesIT {
     }
 
     @Test
-    void aNodeThatFailsOnlyAtAHigherRateThanItsChallengeHasPasses() throws Exception {
+    void aNodeThatFailsOnlyAtAHigherRateThanItsChallengeHasPassesWithAWarning() throws Exception {
         Printed printed = run("short-echo.go", "1");
 
         assertEquals(ExitCode.MET.code(), printed.exitCode(), printed::toString);
+        String warning = onlyCell().warnings().get(0).text();
+        assertTrue(warning.contains("failed: crashed"), warning);
+        String plan = warning.substring(warning.lastIndexOf(' ') + 1);
+        Printed replay = Printed.by(
+                List.of("replay", plan, "--results", directory.resolve("again").toString()));
+        assertEquals(ExitCode.MISSED.code(), replay.exitCode(), replay::toString);
     }
 }
