@@ -48,7 +48,7 @@ public final class Assertions {
             new AnomalyKind("failed-assertion", "A node reported that one of its own assertions did not hold.");
 
     /** The part of the results that lists the assertions. */
-    private static final String PART = "assertions";
+    static final String PART = "assertions";
 
     /** A node can write without end. */
     private static final int MAX_BYTES = 16 << 20;

@@ -27,7 +27,7 @@ public final class DataRaces {
             "data-race", "The race detector of a node reported two accesses to memory without synchronization.");
 
     /** The part of the results that lists the races. */
-    private static final String PART = "data-races";
+    static final String PART = "data-races";
 
     private static final int MAX_RACES = 20;
 

@@ -8,6 +8,7 @@ import dev.glomers.checkers.Checks;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.stored.AnomalyKinds;
 import dev.glomers.checkers.stored.StoredResults;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -52,6 +54,23 @@ public record FailureKind(String part, Map<AnomalyKind, Set<String>> anomalies, 
                         : anomalies.keySet().stream()
                                 .map(kind -> Signature.of(kind.name()))
                                 .toList());
+    }
+
+    /** The kinds that signatures can have, and the names of failures, except for missed limits and the kinds of users' checkers. */
+    public static SortedSet<String> builtInNames() {
+        SortedSet<String> names = new TreeSet<>(List.of(
+                Checks.STATS,
+                Checks.AVAILABILITY,
+                Assertions.PART,
+                DataRaces.PART,
+                Status.CRASHED.label(),
+                Status.HUNG.label()));
+        Stream.of(EvidenceGap.Kind.values()).forEach(gap -> names.add(gap.label()));
+        AnomalyKinds.all().forEach(kind -> names.add(kind.name()));
+        Stream.of(Assertions.class, DataRaces.class, ServerErrors.class)
+                .flatMap(source -> AnomalyKind.declaredBy(source).stream())
+                .forEach(kind -> names.add(kind.name()));
+        return names;
     }
 
     /** How a test failed. A test that is only unknown because its checkers could not decide, or a fault missed, has not. */

@@ -6,6 +6,7 @@ import dev.glomers.bench.support.yaml.Problems;
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.support.yaml.YamlReader;
 import dev.glomers.checkers.history.TextFile;
+import dev.glomers.runner.archive.CsvText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,6 +105,12 @@ public final class KnownFailuresReader {
         public Problem unplayable(String why) {
             return new Problem(
                     file, at, "", "a test that cannot be replayed (" + why + ")", "one that glomers hunt found", "");
+        }
+
+        /** The signature or the kind; empty if the entry names a test. */
+        public Optional<String> failure() {
+            // Older versions printed kinds with the apostrophe for spreadsheets.
+            return signature.or(() -> kind.map(CsvText::unguarded));
         }
 
         /** The entry in a few words: {@code strategy=star: seed 42}. */

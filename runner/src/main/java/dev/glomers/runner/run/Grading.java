@@ -140,12 +140,17 @@ public record Grading(CellResult result, List<ExpectationResult> results, Grade 
         List<String> missed = results.stream()
                 // A short test may not have all measurements.
                 .filter(each -> !each.met() && result.metrics().containsKey(each.metric()))
-                .map(each -> "misses " + each.metric() + " " + each.expected())
+                .map(Grading::nameOfMiss)
                 .toList();
         return missed.isEmpty()
                 ? FailureKind.NONE
                 : FailureKind.missed(missed.get(0))
                         .and(missed.stream().map(Signature::of).toList());
+    }
+
+    /** The kind of the failure of a test that misses this expectation, such as {@code misses msgs-per-op < 30}. */
+    public static String nameOfMiss(ExpectationResult expectation) {
+        return "misses " + expectation.metric() + " " + expectation.expected();
     }
 
     /** The signatures of the test's failures, the clearest first. At least one, which may only name the status. */

@@ -216,6 +216,35 @@ final class HuntCommandIT {
         assertFalse(printed.out().contains("plays"), printed.out());
     }
 
+    @Test
+    void aBudgetThatEndsBeforeTheFirstTestStillFindsItsFailure() throws IOException {
+        String wrong = echo("verdict: valid").replace("node: echo", "node: unique-ids");
+        Printed printed = hunt(wrong, "--budget", "1ms-cpu", "--jobs", "1", "--no-shrink");
+        assertEquals(1, printed.exitCode(), printed::toString);
+    }
+
+    @Test
+    void aHuntNamesTheCellThatItsBudgetDidNotReach() throws IOException {
+        String twoCells = echo("verdict: valid") + "matrix: {latency: [0, 5]}\n";
+        Printed printed = hunt(twoCells, "--budget", "1ms-cpu", "--jobs", "1");
+        assertTrue(printed.out().contains("This hunt says nothing about the cell latency=5,"), printed::toString);
+    }
+
+    @Test
+    void aMisspeltKindIsRefusedWithTheNearestName() throws IOException {
+        Printed printed = hunt(echo("verdict: valid"), "--until", "wrong-ecko");
+        assertEquals(2, printed.exitCode());
+        assertTrue(printed.err().contains("did you mean wrong-echo?"), printed.err());
+    }
+
+    @Test
+    void aMisspeltKnownFailureGetsAWarning() throws IOException {
+        Files.writeString(folder.resolve("known-failures.yaml"), "- {kind: wrong-ecko, why: harmless, since: today}\n");
+        Printed printed = hunt(echo("verdict: valid"), "--seeds", "1");
+        assertEquals(0, printed.exitCode());
+        assertTrue(printed.out().contains("did you mean wrong-echo?"), printed.out());
+    }
+
     private static String behaviours(Printed printed) {
         Matcher line = Pattern.compile("(?s)Behaviours: .*?\\nFound").matcher(printed.out());
         assertTrue(line.find(), printed.out());

@@ -192,8 +192,9 @@ final class TwiceIT {
 
     @Test
     void aHuntReportsAFailureThatVanishesInItsSecondRun() throws IOException {
-        glomers(1, "hunt --seeds 1 " + experiment("fails-once", "verdict: valid"));
+        Printed printed = glomers(1, "hunt --seeds 1 " + experiment("fails-once", "verdict: valid"));
 
+        assertTrue(printed.out().matches("(?s).*glomers test [^\\n]* --twice -- .*"), printed::toString);
         HuntFailure find = onlyHunt().finds().get(0);
         assertEquals("not-reproducible", find.failure());
         assertTrue(ReplayRecord.hasDiffered(find.replay()));

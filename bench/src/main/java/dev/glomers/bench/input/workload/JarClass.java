@@ -28,6 +28,10 @@ record JarClass(Path jar, String shown, String name) {
                 : Optional.empty();
     }
 
+    static boolean isNamedIn(String text) {
+        return IN_TEXT.matcher(text).find();
+    }
+
     /** The same text with absolute paths of all jars, so that it can be moved. */
     static String withWholePaths(String text, Path directory) {
         return IN_TEXT.matcher(text)

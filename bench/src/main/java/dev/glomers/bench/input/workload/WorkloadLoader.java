@@ -121,6 +121,11 @@ public final class WorkloadLoader {
         return definition.named(name, flag, JarClass.withWholePaths(text, directory));
     }
 
+    /** Whether the workload or one of its checkers is a class of the user's, which can have its own kinds of anomalies. */
+    public static boolean hasClassOfUser(NamedWorkload workload) {
+        return JarClass.isNamedIn(workload.definition().orElse(workload.flag()));
+    }
+
     /** Whether clients send ops after the time limit, as soon as the cluster has recovered. */
     public static boolean hasFinalOps(String flag) {
         WorkloadOptions options = WorkloadOptions.forChecker(ConsistencyModels.DEFAULT, false);

@@ -2,6 +2,7 @@ package dev.glomers.runner.cli.common;
 
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Grade;
+import dev.glomers.runner.archive.HuntManifest.HuntStop;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.Run;
 import java.util.LinkedHashMap;
@@ -58,7 +59,9 @@ public enum ExitCode {
         if (!hunt.news().isEmpty()) {
             return MISSED;
         }
-        return hunt.played() > 0 && hunt.played() == hunt.evidence().testsWithoutEvidence() ? NOT_JUDGED : MET;
+        // A shard gets no seed if there are more shards than seeds.
+        boolean hadNoWork = hunt.played() == 0 && hunt.manifest().stop() == HuntStop.ALL_TRIED;
+        return hunt.played() == hunt.evidence().testsWithoutEvidence() && !hadNoWork ? NOT_JUDGED : MET;
     }
 
     public static ExitCode of(Run run) {

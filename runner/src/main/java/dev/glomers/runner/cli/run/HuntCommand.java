@@ -28,6 +28,7 @@ import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.KnownFailuresReader;
+import dev.glomers.runner.experiment.KnownFailuresReader.KnownEntry;
 import dev.glomers.runner.experiment.NodeSetup;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.experiment.OwnNodes;
@@ -35,6 +36,7 @@ import dev.glomers.runner.report.hunt.HuntReport;
 import dev.glomers.runner.run.CellTask;
 import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.run.Timing;
+import dev.glomers.runner.search.hunt.FailureNames;
 import dev.glomers.runner.search.hunt.FailureShrinker;
 import dev.glomers.runner.search.hunt.HuntRun;
 import dev.glomers.runner.search.hunt.HuntRun.HuntPart;
@@ -126,10 +128,7 @@ public final class HuntCommand extends SearchCommand {
     }
 
     private ExitCode hunt(
-            Experiment experiment,
-            EngineChoice.Chosen chosen,
-            HuntRun.Limits limits,
-            List<KnownFailuresReader.KnownEntry> entries) {
+            Experiment experiment, EngineChoice.Chosen chosen, HuntRun.Limits limits, List<KnownEntry> entries) {
         Engine engine = chosen.engine();
         List<Cell> cells = experiment.cells();
         boolean isOnBench = Engine.isBench(engine.harness());
@@ -140,6 +139,7 @@ public final class HuntCommand extends SearchCommand {
         long from = limits.firstSeed();
         long seeds = limits.seeds();
         String how = method(isOnBench);
+        checkNames(cells, limits.until(), entries);
         KnownFailures known = new KnownFailures(entries, cells, engine, how);
         ExperimentArgument.refuse(known.problems());
         RunManifest.Shard shard = shards.of(cells).orElse(null);
@@ -189,6 +189,36 @@ public final class HuntCommand extends SearchCommand {
         } finally {
             writer.release();
         }
+    }
+
+    /** An entry with a wrong name accepts no failure, so it is no reason to refuse the hunt. */
+    private void checkNames(List<Cell> cells, List<String> until, List<KnownEntry> entries) {
+        if (until.isEmpty() && entries.isEmpty()) {
+            return;
+        }
+        FailureNames names = new FailureNames(cells);
+        for (String name : until) {
+            names.check(name).ifPresent(mistake -> {
+                UserError.require(!mistake.isCertain(), "--until", "\"" + name + "\"", mistake.expected());
+                warn("--until: Glomers has no failure \"" + name
+                        + "\", so the hunt stops at it only if your own checker reports it.");
+            });
+        }
+        for (KnownEntry entry : entries) {
+            if (cells.stream().anyMatch(cell -> cell.matches(entry.cell()))) {
+                entry.failure()
+                        .ifPresent(name -> names.check(name)
+                                .filter(FailureNames.Mistake::isCertain)
+                                .ifPresent(mistake ->
+                                        warn(entry.file() + ":" + entry.at().line() + ": found \"" + name
+                                                + "\", which accepts no failure of this hunt; expected "
+                                                + mistake.expected())));
+            }
+        }
+    }
+
+    private void warn(String text) {
+        terminal().remark("warning", Terminal.Style.DOUBTFUL, text);
     }
 
     /** Whether these limits leave a hunt nothing to do. */
@@ -305,6 +335,13 @@ public final class HuntCommand extends SearchCommand {
         @Override
         public void showed(BehaviourFile.Row behaviours) {
             writer.add(behaviours);
+        }
+
+        @Override
+        public void waitsForFirstTest() {
+            line.clear();
+            terminal.text(
+                    "The budget is spent, but no test has finished yet. The hunt ends after its first test, or at Ctrl-C.");
         }
 
         @Override

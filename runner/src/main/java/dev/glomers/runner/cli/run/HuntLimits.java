@@ -34,7 +34,8 @@ final class HuntLimits {
             paramLabel = "TIME",
             description =
                     "Stop the hunt after this time, such as `90s`, `5m` or `1h`. With `-cpu`, as in `10m-cpu`, it is"
-                            + " the CPU time of Glomers and all nodes. Default: `" + DEFAULT_BUDGET + "`.")
+                            + " the CPU time of Glomers and all nodes. The hunt still finishes its first test, and replays and shrinks its failures. Default: `"
+                            + DEFAULT_BUDGET + "`.")
     private @Nullable String budget;
 
     @Option(

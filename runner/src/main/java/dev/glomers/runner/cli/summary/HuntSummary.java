@@ -106,6 +106,7 @@ public record HuntSummary(Terminal terminal) {
             terminal.println(terminal.styled("Found: nothing new.", Style.GOOD));
         }
         news.forEach(find -> printFound(hunt, find));
+        printUnjudgedCells(hunt);
         for (KnownFailure known : hunt.manifest().known()) {
             String what = Terminal.printable(known.failure());
             terminal.println(
@@ -125,6 +126,25 @@ public record HuntSummary(Terminal terminal) {
         }
     }
 
+    /** Names the cells in which no test has passed or failed, if other cells have such tests. */
+    private void printUnjudgedCells(HuntRecord hunt) {
+        // A cell can also lack tests because other cells have run the very same ones.
+        boolean isComplete = hunt.manifest().stop() == HuntStop.ALL_TRIED;
+        List<String> cells = hunt.cells().stream()
+                .filter(tally -> tally.rate().isEmpty() && (tally.played() > 0 || !isComplete))
+                .map(tally -> tally.cell().id())
+                .toList();
+        if (!cells.isEmpty() && hunt.played() > hunt.evidence().testsWithoutEvidence()) {
+            String which = cells.size() == 1
+                    ? "the cell " + cells.get(0)
+                    : cells.size() + " of " + hunt.cells().size() + " cells";
+            terminal.text(
+                    "This hunt says nothing about " + Terminal.printable(which)
+                            + ", in which no test has passed or failed.",
+                    Style.DOUBTFUL);
+        }
+    }
+
     private void printFound(HuntRecord hunt, HuntFailure find) {
         terminal.println("    " + find.cell() + ": " + Terminal.printable(find.signature()) + ", in "
                 + Plural.of(hunt.count(find), "test")
@@ -141,16 +161,13 @@ public record HuntSummary(Terminal terminal) {
 
     /** The command that shows a failure again. A replay goes on to say how to debug it. */
     private static String command(HuntRecord hunt, HuntFailure find) {
-        String command = RerunCommands.of(hunt.manifest(), find, hunt.directory());
-        if (ReplayRecord.hasDiffered(find.replay())) {
-            // That names the first system call at which two runs differ.
-            command = command.replaceFirst("glomers test ", "glomers test --twice ");
-        } else if (find.status() != CellStatus.VALID
-                && hunt.manifest().run().engine().equals("embedded")) {
-            command = TestHints.replay(
-                    hunt.findsFolder().resolve(find.name() + (find.small() == null ? ".json" : ".txt")));
+        if (find.status() == CellStatus.VALID || !hunt.manifest().run().engine().equals("embedded")) {
+            return RerunCommands.of(hunt.manifest(), find, hunt.directory());
         }
-        return command;
+        if (ReplayRecord.hasDiffered(find.replay())) {
+            return RerunCommands.twice(hunt.manifest(), find, hunt.directory());
+        }
+        return TestHints.replay(hunt.findsFolder().resolve(find.name() + (find.small() == null ? ".json" : ".txt")));
     }
 
     private static String next(HuntRecord hunt, boolean isRepeating) {

@@ -42,6 +42,12 @@ record RecordedArguments(List<String> flags, List<String> ofNode) {
         return index < 0 || index + 1 == flags.size() ? Optional.empty() : Optional.of(flags.get(index + 1));
     }
 
+    /** The same arguments with a further flag that has no value. */
+    RecordedArguments with(String flag) {
+        return new RecordedArguments(
+                Stream.concat(flags.stream(), Stream.of(flag)).toList(), ofNode);
+    }
+
     /** The same arguments without a flag and its value. */
     RecordedArguments without(String flag) {
         List<String> rest = new ArrayList<>(flags);

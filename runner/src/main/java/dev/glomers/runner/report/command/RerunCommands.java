@@ -134,6 +134,20 @@ public record RerunCommands(String engine, String note, String glomers, String h
         return start.glomers("hunt", hunt.run().engine(), find.cell(), seed);
     }
 
+    /**
+     * The command that names the first system call at which two runs of a failed test differ. The hunt must have run on
+     * the simulator.
+     */
+    public static String twice(HuntManifest hunt, HuntFailure find, Path directory) {
+        String flag = "--twice";
+        Path file = HuntRecord.findsFolder(directory).resolve(find.name() + ".json");
+        return RecordedArguments.of(find.argv())
+                .with(flag)
+                .forGlomers()
+                .map(words -> new RunInvocation(hunt.run(), directory).command(Launchers.GLOMERS, words))
+                .orElseGet(() -> TestHints.command("test", file, List.of(flag)));
+    }
+
     /** The command that finds the fewest ops with which a cell of this run fails. Empty if its node is gone. */
     public static Optional<String> shrink(CellRecord cell, RunManifest manifest, Path directory) {
         if (manifest.engine().equals("embedded")) {

@@ -15,16 +15,19 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 /**
  * Tests all cells with one seed after the other, and archives only the outcomes. On the wall clock, each seed is just
@@ -60,10 +63,15 @@ public final class HuntRun {
 
     private int failed;
 
+    private boolean isBudgetSpent;
+    /** The tests that have shown a new failure, and are running again for their files or for a replay. */
+    private final Set<Long> placesWithNews = new HashSet<>();
+
     /**
      * When to stop.
      *
-     * @param budget includes earlier sessions
+     * @param budget includes earlier sessions. It cuts off the running tests, but waits for the first test of the hunt,
+     *     and for those that have shown a new failure
      * @param failures the number of failed tests, without those whose failures are all known
      * @param isCpuBudget whether the budget is for the CPU time of this process and its nodes, and not for wall time
      * @param until kinds and signatures, of which one failure is enough
@@ -98,6 +106,9 @@ public final class HuntRun {
 
         /** A test has shown behaviours that no test with a lower seed has shown in this session. */
         default void showed(BehaviourFile.Row behaviours) {}
+
+        /** The budget is spent, but the hunt goes on until its first test has ended. */
+        default void waitsForFirstTest() {}
 
         /** A test ended. The counts include it. */
         void played(HuntRecord.TestRecord play, long played, int failed);
@@ -177,7 +188,8 @@ public final class HuntRun {
             timer.shutdownNow();
         }
         synchronized (this) {
-            return new Result(stop, played, failed);
+            boolean isComplete = stop == HuntStop.OUT_OF_TIME && played == plays();
+            return new Result(isComplete ? HuntStop.ALL_TRIED : stop, played, failed);
         }
     }
 
@@ -186,7 +198,7 @@ public final class HuntRun {
         long usedMs = limits.isCpuBudget ? spentCpuMs + ProcessCpu.total().toMillis() : elapsedMs();
         long leftMs = limits.budget.toMillis() - usedMs;
         if (leftMs <= 0) {
-            end(HuntStop.OUT_OF_TIME);
+            onBudgetSpent();
             return;
         }
         // The CPU time cannot run out sooner than with all cores busy.
@@ -200,26 +212,34 @@ public final class HuntRun {
         return spentMs + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
     }
 
+    private synchronized void onBudgetSpent() {
+        isBudgetSpent = true;
+        if (played == 0 && !pool.isStopped()) {
+            watcher.waitsForFirstTest();
+        }
+        endIfOutOfTime();
+    }
+
+    private synchronized boolean isOutOfTime() {
+        return isBudgetSpent && played > 0;
+    }
+
+    private synchronized void endIfOutOfTime() {
+        if (isOutOfTime() && placesWithNews.isEmpty()) {
+            end(HuntStop.OUT_OF_TIME);
+        }
+    }
+
     private void work() {
         try {
             for (long place = next.getAndIncrement(); place < plays(); place = next.getAndIncrement()) {
-                if (pool.isStopped()) {
+                if (pool.isStopped() || isOutOfTime()) {
                     return;
                 }
                 Cell cell = cells.get((int) (place % cells.size()));
                 long seed = limits.firstSeed + part.place(place / cells.size());
                 if (!hasRun(cell, seed) && !repeatsAnother(cell, seed)) {
-                    pool.inDirectory(directory -> {
-                        HuntTestRunner runner = new HuntTestRunner(pool, this::isNew);
-                        HuntTestResult test = runner.run(cell, seed, method, directory);
-                        if (test.failed()
-                                .filter(found -> isNew(found.failure()))
-                                .isPresent()) {
-                            test = runner.replay(test, cell, method, directory);
-                        }
-                        ended(cell, seed, test);
-                        return test;
-                    });
+                    runTest(place, cell, seed);
                 }
             }
         } catch (InterruptedException e) {
@@ -230,9 +250,30 @@ public final class HuntRun {
         }
     }
 
-    /** Only such a failure is reported, with its seed. The others are counted. */
-    private boolean isNew(TestFailure failure) {
-        return triage.decide(failure).isNew();
+    private void runTest(long place, Cell cell, long seed) throws InterruptedException {
+        Predicate<TestFailure> isNew = failure -> noteIfNew(place, failure);
+        HuntTestRunner runner = new HuntTestRunner(pool, isNew);
+        pool.inDirectory(directory -> {
+            HuntTestResult test = runner.run(cell, seed, method, directory);
+            if (test.failed().filter(found -> isNew.test(found.failure())).isPresent()) {
+                test = runner.replay(test, cell, method, directory);
+            }
+            ended(cell, seed, test);
+            return test;
+        });
+        synchronized (this) {
+            placesWithNews.remove(place);
+            endIfOutOfTime();
+        }
+    }
+
+    /** Returns whether a failure is new. Only such a failure is reported, with its seed. The others are counted. */
+    private synchronized boolean noteIfNew(long place, TestFailure failure) {
+        boolean isNew = triage.decide(failure).isNew();
+        if (isNew) {
+            placesWithNews.add(place);
+        }
+        return isNew;
     }
 
     private boolean hasRun(Cell cell, long seed) {

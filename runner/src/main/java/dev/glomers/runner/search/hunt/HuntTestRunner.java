@@ -38,7 +38,7 @@ import java.util.function.Predicate;
  */
 public record HuntTestRunner(TestPool pool, Predicate<TestFailure> needsFiles) {
     /** The name of a failure that vanished in a second run. */
-    private static final String NOT_REPRODUCIBLE = "not-reproducible";
+    static final String NOT_REPRODUCIBLE = "not-reproducible";
 
     public HuntTestRunner(TestPool pool) {
         this(pool, failure -> true);

@@ -5,7 +5,6 @@ import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.session.Session;
 import dev.glomers.bench.support.yaml.Problem;
-import dev.glomers.runner.archive.CsvText;
 import dev.glomers.runner.archive.HuntManifest.KnownFailure;
 import dev.glomers.runner.archive.HuntManifest.KnownFailure.Standing;
 import dev.glomers.runner.archive.HuntRecord;
@@ -42,8 +41,7 @@ public final class KnownFailures {
             if (entry.signature().isPresent()) {
                 return TestFailure.matches(signature, entry.signature().get());
             }
-            // Older versions printed kinds with the apostrophe for spreadsheets.
-            Optional<String> kind = entry.kind().map(CsvText::unguarded);
+            Optional<String> kind = entry.failure();
             boolean isNamed = kind.isPresent()
                     ? test.hasKind(signature, kind.get())
                     : played.isPresent() && played.get().signatures().contains(signature);

@@ -74,6 +74,11 @@ final class Triage {
     }
 
     private boolean isWanted(TestFailure test, Signature signature) {
-        return wanted.stream().anyMatch(text -> test.hasKind(signature, text) || TestFailure.matches(signature, text));
+        Signature anywhere = new Signature(signature.kind(), signature.subject(), "");
+        return wanted.stream()
+                .map(String::strip)
+                .anyMatch(text -> test.hasKind(signature, text)
+                        || TestFailure.matches(signature, text)
+                        || TestFailure.matches(anywhere, text));
     }
 }

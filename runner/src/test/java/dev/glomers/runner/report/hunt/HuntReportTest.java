@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.HuntEvidence;
 import dev.glomers.runner.archive.HuntManifest;
+import dev.glomers.runner.archive.HuntManifest.HuntStop;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.HuntWriter;
 import dev.glomers.runner.archive.SampleCells;
@@ -76,6 +77,15 @@ final class HuntReportTest {
         assertFalse(page(hunt).contains("sign good"));
         assertEquals(ExitCode.NOT_JUDGED, ExitCode.of(HuntRecord.read(hunt)));
         assertTrue(Files.readString(hunt.resolve("hunt.json")).matches("(?s).*\"testsWithoutEvidence\" ?: 1.*"));
+    }
+
+    @Test
+    void aHuntThatStoppedBeforeItsFirstTestIsNoPass() {
+        HuntWriter writer = HuntWriter.start(Archive.open(folder), SampleHunts.manifest(SampleCells.START, null, "a"));
+        writer.writeEnd(LATER, HuntRecord.read(writer.directory()).outcome(HuntStop.OUT_OF_TIME), List.of());
+        writer.release();
+
+        assertEquals(ExitCode.NOT_JUDGED, ExitCode.of(HuntRecord.read(writer.directory())));
     }
 
     @Test

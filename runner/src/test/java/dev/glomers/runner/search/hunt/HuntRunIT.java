@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.explain.Signature;
+import dev.glomers.bench.input.TestDraft;
+import dev.glomers.bench.session.Session;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.support.store.TemporaryLocation;
 import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.runner.archive.CellStatus;
@@ -35,6 +38,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -224,6 +228,51 @@ final class HuntRunIT {
         HuntRun.Result result = huntRun(List.of(cell("a")), limits, found).execute();
         assertEquals(HuntStop.OUT_OF_TIME, result.stop());
         assertEquals(new PassRate(2, 2), found.rate(), "seeds 998 and 999; what was cut off does not count");
+    }
+
+    @Test
+    void aSpentBudgetWaitsForTheFirstTest() {
+        Found found = new Found();
+        HuntRun.Result result = huntRun(List.of(cell("a")), limits(7, 10, Duration.ZERO, 100, 1), found)
+                .execute();
+        assertEquals(new HuntRun.Result(HuntStop.OUT_OF_TIME, 1, 1), result);
+    }
+
+    @Test
+    void aSpentBudgetWaitsForATestThatHasShownANewFailure() {
+        TestResult invalid = Session.run(
+                new TestDraft()
+                        .workload("echo")
+                        .node(new NodeSpec.Program("unique-ids", List.of()).choice())
+                        .describe(Path.of(""))
+                        .plan(),
+                Optional.empty());
+        CountDownLatch hasFailed = new CountDownLatch(1);
+        CountDownLatch hasFirstEnded = new CountDownLatch(1);
+        Engine engine = new FakeEngine(true, (task, attempt, store) -> {
+            if (task.plan().seed() == 1) {
+                hasFailed.await();
+                return FakeEngine.ended(store, 0, "{:valid? true}");
+            }
+            assertFalse(attempt.hasPassed().orElseThrow().test(invalid));
+            hasFailed.countDown();
+            // The second run, which writes the files of the failure, outlasts the first test.
+            hasFirstEnded.await();
+            Thread.sleep(200);
+            return FakeEngine.ended(store, 1, "{:valid? false}");
+        });
+        Found found = new Found() {
+            @Override
+            public void played(TestRecord play, long played, int failed) {
+                hasFirstEnded.countDown();
+            }
+        };
+        HuntRun.Limits limits = limits(1, 10, Duration.ZERO, 100, 2);
+
+        HuntRun.Result result =
+                new HuntRun(engine, List.of(cell("a")), limits, HuntPart.WHOLE, HuntManifest.SEEDS, found).execute();
+
+        assertEquals(new HuntRun.Result(HuntStop.OUT_OF_TIME, 2, 1), result);
     }
 
     @Test

@@ -53,6 +53,16 @@ final class TriageTest {
     }
 
     @Test
+    void aHuntCanStopAtAnyCrashOfOneProgram() {
+        assertTrue(accepting(true, "nothing", "crashed in db")
+                .decide(test(HARMFUL))
+                .isWanted());
+        assertFalse(accepting(true, "nothing", "crashed in app")
+                .decide(test(HARMFUL))
+                .isWanted());
+    }
+
+    @Test
     void aKindAcceptsTheWholeVerdictOfItsCheckButASignatureDoesNot() {
         TestFailure both = test(LOST, Signature.of("duplicate-value"));
 
