@@ -91,7 +91,7 @@ record OptionValues(Map<TestOption, String> texts) {
                 isOn(TestOption.SPLIT_TCP),
                 isOn(TestOption.PREEMPT),
                 isOn(TestOption.FIRST_BOOT),
-                isOn(TestOption.PLAIN_JVM));
+                isOn(TestOption.PLAIN_RUNTIMES));
     }
 
     private String text(TestOption option) {
@@ -136,7 +136,7 @@ record OptionValues(Map<TestOption, String> texts) {
             case OVERTAKING -> String.valueOf(plan.latency().overtakes());
             case SPLIT_TCP -> String.valueOf(plan.settings().environment().splitsTcp());
             case FIRST_BOOT -> String.valueOf(plan.settings().environment().bootsFirst());
-            case PLAIN_JVM -> String.valueOf(plan.settings().environment().hasPlainJvms());
+            case PLAIN_RUNTIMES -> String.valueOf(plan.settings().environment().hasPlainRuntimes());
             case PREEMPT -> String.valueOf(plan.settings().environment().preempts());
             case NEMESIS -> String.join(",", faults.labels());
             case NEMESIS_INTERVAL -> shortest(faults.intervalSeconds());

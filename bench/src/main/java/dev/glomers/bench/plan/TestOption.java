@@ -66,7 +66,7 @@ public enum TestOption {
     NETWORK(choice(NetworkMode.values()), "auto"),
     USER(ACCOUNT, ""),
     FIRST_BOOT(SWITCH, "false"),
-    PLAIN_JVM(SWITCH, "false"),
+    PLAIN_RUNTIMES(SWITCH, "false"),
     STARTUP_TIMEOUT(whole(Unit.SECONDS, false, 1_000_000), ""),
     COMPUTE_LIMIT(whole(Unit.SECONDS, false, 1_000_000), ""),
     KEY_COUNT(whole(Unit.NONE, false, ANY), ""),
@@ -221,7 +221,7 @@ public enum TestOption {
                     NETWORK,
                     USER,
                     FIRST_BOOT,
-                    PLAIN_JVM,
+                    PLAIN_RUNTIMES,
                     STARTUP_TIMEOUT,
                     COMPUTE_LIMIT,
                     STRICT -> false;

@@ -32,7 +32,7 @@ public record TestSettings(Load load, Environment environment, Checking checking
      * @param splitsTcp whether nodes receive TCP data in other pieces than it was sent in
      * @param preempts whether the threads of processes are preempted at random
      * @param bootsFirst whether the test includes the first boot of its system, even if the cache has the files of one
-     * @param hasPlainJvms whether JVMs get none of the options that make them cheaper
+     * @param hasPlainRuntimes whether JVMs and Python get none of the settings that make their starts cheaper
      */
     public record Environment(
             Latency latency,
@@ -42,7 +42,7 @@ public record TestSettings(Load load, Environment environment, Checking checking
             boolean splitsTcp,
             boolean preempts,
             boolean bootsFirst,
-            boolean hasPlainJvms) {
+            boolean hasPlainRuntimes) {
         public Environment(
                 Latency latency,
                 Machine machine,
@@ -105,6 +105,6 @@ public record TestSettings(Load load, Environment environment, Checking checking
                 environment.splitsTcp,
                 environment.preempts,
                 environment.bootsFirst,
-                environment.hasPlainJvms));
+                environment.hasPlainRuntimes));
     }
 }

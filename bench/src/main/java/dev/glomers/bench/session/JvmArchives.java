@@ -55,7 +55,7 @@ final class JvmArchives {
     }
 
     static boolean arePossible(TestPlan plan, NetworkAccess access) {
-        return !plan.settings().environment().hasPlainJvms() && JvmStarts.canHaveArchives(access);
+        return !plan.settings().environment().hasPlainRuntimes() && JvmStarts.canHaveArchives(access);
     }
 
     /** Makes the next attempt, and all later tests of this system, begin with archives. */

@@ -57,6 +57,9 @@ import java.util.random.RandomGenerator;
 final class NodeFactory implements AutoCloseable {
     private static final FileTime STORAGE_TIME = FileTime.fromMillis(1_700_000_000_000L);
 
+    /** Unless this variable is missing or empty, Python saves no module that it has compiled. */
+    private static final String NO_BYTECODE = "PYTHONDONTWRITEBYTECODE";
+
     private final TestPlan plan;
     private final Seed seed;
     private final EventLoop loop;
@@ -82,7 +85,7 @@ final class NodeFactory implements AutoCloseable {
         this.faults = schedule.faults();
         this.access = access;
         this.hosts = new Hosts(plan);
-        this.jvms = new JvmStarts(plan.settings().environment().hasPlainJvms());
+        this.jvms = new JvmStarts(plan.settings().environment().hasPlainRuntimes());
     }
 
     /** Fails if the plan names a role that it lacks, or needs the tracer for a node that does not run under it. */
@@ -192,6 +195,9 @@ final class NodeFactory implements AutoCloseable {
             launch = launch.withVariable("GLOMERS_TIME_LIMIT", Long.toString(plan.timeLimitSeconds()));
         }
         boolean isInImage = launch.container().isPresent();
+        if (isInImage && launch.environment().containsKey(NO_BYTECODE) && mayWriteBytecode()) {
+            launch = launch.withVariable(NO_BYTECODE, "");
+        }
         Path assertionsFile = recorder.nodeAssertions(id);
         NodeCommand command = Supervisor.command(launch, role.readiness(), plan.clock())
                 .withVariables(hosts.variablesOf(id))
@@ -215,6 +221,19 @@ final class NodeFactory implements AutoCloseable {
                                 recorder.syscallRecords(),
                                 usedFiles.filter(list -> !isInImage)));
         return assertions.reading(assertionsFile, id, warnings, process);
+    }
+
+    /**
+     * Whether Python in an image may save its compiled modules, although the service forbids that. The official images have
+     * none for the standard library, so each start would compile it again. The files go to the node's copies of its image and
+     * mounts, which a {@link FirstBoot} keeps. But a fault of the disk could damage them, and Python would fail to import them.
+     */
+    private boolean mayWriteBytecode() {
+        return !plan.settings().environment().hasPlainRuntimes() && !affectsStorage();
+    }
+
+    private boolean affectsStorage() {
+        return faults.stream().anyMatch(kind -> kind.has(FaultTrait.AFFECTS_STORAGE));
     }
 
     private TestNode.Program traced(
@@ -273,10 +292,7 @@ final class NodeFactory implements AutoCloseable {
     }
 
     private Optional<TracedDisk> disk(String id, Path storage, NodeTime time) {
-        TracedDisk.Use use = new TracedDisk.Use(
-                simulatesDisks(),
-                faults.stream().anyMatch(kind -> kind.has(FaultTrait.AFFECTS_STORAGE)),
-                faults.contains(Fault.KILL));
+        TracedDisk.Use use = new TracedDisk.Use(simulatesDisks(), affectsStorage(), faults.contains(Fault.KILL));
         if (!use.isSimulated() && !use.watchesChanges()) {
             return Optional.empty();
         }

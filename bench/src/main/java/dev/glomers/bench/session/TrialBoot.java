@@ -99,7 +99,7 @@ final class TrialBoot implements AutoCloseable {
                 false,
                 false,
                 false,
-                given.hasPlainJvms());
+                given.hasPlainRuntimes());
         return test.toBuilder()
                 .seed(seed)
                 .faults(FaultPlan.NONE)

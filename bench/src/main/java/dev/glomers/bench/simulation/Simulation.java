@@ -284,9 +284,9 @@ public final class Simulation {
         return set("firstBoot", TestOption.FIRST_BOOT, true);
     }
 
-    /** Gives the JVMs of nodes no options that make them cheaper. See docs/reference/machine.md. */
-    public Simulation plainJvm() {
-        return set("plainJvm", TestOption.PLAIN_JVM, true);
+    /** Gives JVMs and Python no settings that make their starts cheaper. See docs/reference/machine.md. */
+    public Simulation plainRuntimes() {
+        return set("plainRuntimes", TestOption.PLAIN_RUNTIMES, true);
     }
 
     /** Preempts the threads of nodes that are processes, to find races. See docs/guides/hunt.md. */

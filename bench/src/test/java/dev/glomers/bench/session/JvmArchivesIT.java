@@ -97,11 +97,11 @@ class JvmArchivesIT {
     }
 
     @Test
-    void theUsersOptionsWinAndPlainJvmAddsNone() throws IOException {
+    void theUsersOptionsWinAndPlainRuntimesAddsNone() throws IOException {
         writeScript("JAVA_TOOL_OPTIONS='-XX:TieredStopAtLevel=3 -Xshare:off'", "");
 
         String own = log(test(1));
-        String plain = log(test(1, "--plain-jvm"));
+        String plain = log(test(1, "--plain-runtimes"));
 
         assertTrue(own.contains("-XX:-UsePerfData"), own);
         assertFalse(own.contains("TieredStopAtLevel=1") || own.contains("SharedArchiveFile"), own);

@@ -31,8 +31,8 @@ public record SystemFiles(Map<String, Path> storage, Path temporary) {
     /** Copying more would take as long as most systems need for their first boot. */
     private static final long MAX_BYTES = 1L << 30;
 
-    /** The paths of logs and locks, which change even if a server keeps all that matters in memory. */
-    private static final Pattern NO_STATE = Pattern.compile("(?i)(^|[/._-])logs?($|[/._-])|[.](out|err|pid|lock)$");
+    /** The paths of logs, locks and compiled Python modules, which change even if a server keeps all that matters in memory. */
+    private static final Pattern NO_STATE = Pattern.compile("(?i)(^|[/._-])logs?($|[/._-])|[.](out|err|pid|lock|pyc)$");
 
     /** The usual names of the files and directories whose existence tells a program that another one is running. */
     private static final Pattern LOCK = Pattern.compile("(?i)(^|[/._-])(lock|lck|pid)(file)?$");
