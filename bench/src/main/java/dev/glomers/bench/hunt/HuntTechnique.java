@@ -88,11 +88,13 @@ enum HuntTechnique implements Hunt {
                 .with(TestOption.PREEMPT, true);
     }
 
+    static boolean hasTransactions(TestPlan plan) {
+        return plan.workload().isOfMaelstrom() && plan.workload().name().startsWith("txn-");
+    }
+
     /** Keeps what the user has chosen. */
     private static TestPlan withLongerTransactions(TestPlan usual, RandomGenerator random) {
-        if (!usual.workload().isOfMaelstrom()
-                || !usual.workload().name().startsWith("txn-")
-                || !usual.settings().load().keys().equals(Keys.DEFAULT)) {
+        if (!hasTransactions(usual) || !usual.settings().load().keys().equals(Keys.DEFAULT)) {
             return usual;
         }
         return usual.with(TestOption.MAX_TXN_LENGTH, random.nextInt(6, 11));

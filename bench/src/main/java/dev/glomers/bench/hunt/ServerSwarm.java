@@ -11,12 +11,14 @@ import java.util.random.RandomGenerator;
 
 /**
  * The swarm for real servers under faults. Their starts and their ops cost most of the CPU time, and their timeouts are
- * seconds long. So the faults come in episodes, which wait for the system, and two kinds of tests take turns:
+ * seconds long. So the faults come in episodes, which wait for the system, and these kinds of tests take turns:
  *
  * <ul>
  *   <li>A <em>sparse</em> test has few ops and many faults, for bugs of failover and recovery. The first one is as long
  *       as the user's test. Later ones are longer, so that they pay for one start.
  *   <li>A <em>dense</em> test is short and has many ops, for bugs that need concurrent requests.
+ *   <li>A <em>calm</em> test has many long transactions and no faults, for bugs of isolation. Locks and deadlocks already
+ *       hold up the clients, so that a test with faults completes too few transactions to pay for its start.
  * </ul>
  */
 final class ServerSwarm implements Hunt {
@@ -33,6 +35,11 @@ final class ServerSwarm implements Hunt {
 
     /** With fewer ops per second, episodes mostly wait for them. */
     private static final double MIN_RATE = 5;
+
+    /** Long enough for clients to sit out many deadlocks, whose detection takes about a second. */
+    private static final int CALM_SECONDS = 40;
+
+    private static final int CALM_RATE = 40;
 
     /** Whether the test has real servers, faults, and clients that report their ops to the nemesis. */
     static boolean suits(TestPlan plan) {
@@ -54,6 +61,9 @@ final class ServerSwarm implements Hunt {
     public TestPlan play(TestPlan usual, long number) {
         TestPlan plan = usual.withSeed(number);
         int position = Math.floorMod(number, ROUND);
+        if (HuntTechnique.hasTransactions(plan) && (position % CYCLE == 2 || position % CYCLE == 4)) {
+            return calm(plan);
+        }
         return switch (position % CYCLE) {
             case 2 -> inEpisodes(dense(plan));
             case 5 -> plan.with(TestOption.PREEMPT, true);
@@ -82,6 +92,13 @@ final class ServerSwarm implements Hunt {
                 .filter(fault -> !fault.needsRestart())
                 .toList();
         return cheap.isEmpty() ? plan : plan.withFaults(plan.faults().withKinds(cheap));
+    }
+
+    private static TestPlan calm(TestPlan usual) {
+        TestPlan plan = usual.withFaults(usual.faults().withKinds(List.of()))
+                .with(TestOption.TIME_LIMIT, CALM_SECONDS)
+                .with(TestOption.RATE, CALM_RATE);
+        return HuntTechnique.BURSTS.play(HuntTechnique.TRANSACTIONS.play(plan, plan.seed()), plan.seed());
     }
 
     private static TestPlan dense(TestPlan usual) {

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * most partitions isolate one node or cut one of its links.
  *
  * @param active the node at which the awaited event has just happened
- * @param affected the nodes that other faults affect at the moment, or that the last failover has hit
- * @param isFailover whether the target must be the leader alone
+ * @param affected the nodes that other faults affect at the moment
+ * @param only the node that must be the whole target, if the episode has chosen one
  */
 record Aim(
         FaultContext test,
@@ -23,12 +23,12 @@ record Aim(
         RandomGenerator random,
         Optional<String> active,
         List<String> affected,
-        boolean isFailover) {
+        Optional<String> only) {
     /** @param value draws the value of the op for a kind of target */
     AimedOp atNodes(Fault fault, Function<Keyword, @Nullable Object> value) {
         List<String> candidates = test.victims().of(fault);
         String node = node(candidates);
-        if (candidates.size() == 1 || isFailover) {
+        if (candidates.size() == 1 || only.isPresent()) {
             return op(fault, Targets.ONE, value, List.of(node));
         }
         // Lost, duplicated and late messages stop no node, so they can affect many without ending all progress.
@@ -52,10 +52,8 @@ record Aim(
 
     /** The node at which something has just happened, the leader, or a follower. */
     String node(List<String> candidates) {
-        if (isFailover) {
-            List<String> others = without(candidates, affected);
-            List<String> shuffled = Targets.shuffled(others.isEmpty() ? candidates : others, random);
-            return leader.among(shuffled).orElse(shuffled.get(0));
+        if (only.isPresent()) {
+            return only.get();
         }
         if (active.filter(candidates::contains).isPresent() && random.nextInt(3) > 0) {
             return active.get();
@@ -75,7 +73,7 @@ record Aim(
         return candidates.stream().filter(chosen::contains).toList();
     }
 
-    private static List<String> without(List<String> nodes, List<String> others) {
+    static List<String> without(List<String> nodes, List<String> others) {
         return nodes.stream().filter(node -> !others.contains(node)).toList();
     }
 }

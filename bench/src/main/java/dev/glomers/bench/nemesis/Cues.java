@@ -47,6 +47,7 @@ final class Cues {
 
         LongPredicate event = kind -> false;
         boolean ignoresClients;
+        boolean endsAtFailure;
         Predicate<Episodes.ClientOp> success = op -> false;
 
         /** The function of the op whose invocation ends the wait. */
@@ -113,8 +114,18 @@ final class Cues {
 
     /** Waits until this many different rare kinds of events have happened. More of them lead further into a recovery. */
     void awaitRareKinds(int number, long timeoutNanos, Runnable done) {
-        Set<Long> seen = new LinkedHashSet<>();
+        endAtRareKinds(number, begin(timeoutNanos, done));
+    }
+
+    /** Waits until a node reports a problem, by a rare kind of event or by an op that does not succeed. */
+    void awaitTrouble(long timeoutNanos, Runnable done) {
         Wait wait = begin(timeoutNanos, done);
+        wait.endsAtFailure = true;
+        endAtRareKinds(1, wait);
+    }
+
+    private void endAtRareKinds(int number, Wait wait) {
+        Set<Long> seen = new LinkedHashSet<>();
         wait.ignoresClients = true;
         wait.event = kind -> count(kind) <= maxRareCount && seen.add(kind) && seen.size() == number;
     }
@@ -172,6 +183,12 @@ final class Cues {
 
     void invoked(Episodes.ClientOp op) {
         if (current != null && op.f().equals(current.function)) {
+            end(op.node());
+        }
+    }
+
+    void failed(Episodes.ClientOp op) {
+        if (current != null && current.endsAtFailure) {
             end(op.node());
         }
     }

@@ -1,5 +1,6 @@
 package dev.glomers.bench.nemesis;
 
+import dev.glomers.bench.nemesis.FaultParameters.Parameter;
 import dev.glomers.bench.sim.DiskMoment;
 import dev.glomers.bench.sim.NodeDisk;
 import dev.glomers.node.Timer;
@@ -8,13 +9,21 @@ import java.util.List;
 
 /** Lets a fault wait until nodes reach a {@link DiskMoment}. */
 final class DiskMoments {
+    private static final long MAX_WAIT_MS = 600_000;
+
     /** A fault strikes after this time at the latest. */
-    private static final Duration MAX_WAIT = Duration.ofSeconds(1);
+    static final Parameter WAIT_MS = Parameter.number("wait-ms", 1, MAX_WAIT_MS);
+
+    private static final long DEFAULT_WAIT_MS = 1000;
 
     /** A fault strikes late in a sync, so that other threads have had time to acknowledge and to write more. */
     private static final double POINT_IN_SYNC = 0.9;
 
     private DiskMoments() {}
+
+    static FaultParameters waitingUpTo(long nanos, FaultParameters moment) {
+        return moment.with(WAIT_MS, Math.max(1, Math.min(Duration.ofNanos(nanos).toMillis(), MAX_WAIT_MS)));
+    }
 
     /** Those of these nodes that are running processes in virtual time. */
     static List<String> watchable(FaultContext test, List<String> nodes) {
@@ -27,7 +36,13 @@ final class DiskMoments {
      * Runs the task when these {@linkplain #watchable nodes} together have reached the moment so often, or after a while
      * without that. Runs it at once if there are no nodes.
      */
-    static void await(FaultContext test, List<String> nodes, DiskMoment moment, long times, Runnable task) {
+    static void await(
+            FaultContext test,
+            List<String> nodes,
+            DiskMoment moment,
+            long times,
+            FaultParameters parameters,
+            Runnable task) {
         if (nodes.isEmpty()) {
             task.run();
             return;
@@ -38,7 +53,8 @@ final class DiskMoments {
             disks.forEach(NodeDisk::stopWatching);
             task.run();
         };
-        Timer giveUp = test.loop().schedule(MAX_WAIT.toNanos(), strike);
+        Duration wait = Duration.ofMillis(parameters.number(WAIT_MS).orElse(DEFAULT_WAIT_MS));
+        Timer giveUp = test.loop().schedule(wait.toNanos(), strike);
         long[] left = {times};
         for (NodeDisk disk : disks) {
             disk.watch(moment, nanos -> {

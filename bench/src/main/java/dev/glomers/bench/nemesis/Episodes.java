@@ -11,6 +11,7 @@ import dev.glomers.bench.workload.generator.Plan;
 import dev.glomers.bench.workload.generator.Step;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.List;
@@ -19,12 +20,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Injects faults in episodes. An episode begins when ops succeed, and follows a {@link Plot}. Before each step, the
- * nemesis waits for one of the {@link Cues}, and only then chooses the step and its {@link Aim}.
+ * Injects faults in episodes. An episode begins when ops succeed, and is a random {@link Plot} or one of the {@link
+ * Patterns}. Before each step, the nemesis waits for one of the {@link Cues}, and only then chooses the step.
  */
 public final class Episodes implements NetworkLog {
     private static final String AWAIT = "await";
@@ -35,8 +37,20 @@ public final class Episodes implements NetworkLog {
     /** The most ops between two episodes. Work such as a checkpoint needs some calm, and can make damage permanent. */
     private static final int MAX_SUCCESSES = 32;
 
-    /** One episode in this many begins with a failover. */
-    private static final int FAILOVERS = 3;
+    /** The kinds of episodes, which are drawn without replacement. */
+    private enum Theme {
+        RANDOM(3),
+        FAILOVER(1),
+        CATCH_UP(3),
+        STALL(2),
+        GLITCHES(3);
+
+        final int cards;
+
+        Theme(int cards) {
+            this.cards = cards;
+        }
+    }
 
     private static final long SENT = 1;
     private static final long RECEIVED = 2;
@@ -59,17 +73,15 @@ public final class Episodes implements NetworkLog {
     private final LeaderGuess leader;
     private final RandomGenerator random;
 
-    /** The faults that have begun and not ended. A kill or a pause of several nodes has an entry for each. */
-    private final List<AimedOp> active = new ArrayList<>();
+    private final List<Theme> themesLeft = new ArrayList<>();
 
     /** Present from the first wait on. */
-    private @Nullable FaultDeck deck;
+    private @Nullable Stage stage;
 
-    /** Of the current episode, or else of the last one. Absent before the first. */
-    private @Nullable Plot plot;
+    /** The current episode, or else the last one. */
+    private @Nullable Episode episode;
 
-    /** The nodes whose fault has ended last in the current episode. */
-    private List<String> recovering = List.of();
+    private boolean hasBegun;
 
     private @Nullable AimedOp next;
 
@@ -128,14 +140,15 @@ public final class Episodes implements NetworkLog {
     public Nemesis of(Nemesis nemesis, FaultContext test, IntSupplier restartCost) {
         return (op, done) -> {
             if (op.f().equals(AWAIT)) {
-                if (deck == null) {
-                    deck = new FaultDeck(kinds, restartCost.getAsInt(), random);
+                if (stage == null) {
+                    FaultDeck deck = new FaultDeck(kinds, restartCost.getAsInt(), random);
+                    stage = new Stage(test, cues, deck, leader, intervalNanos, random);
                     cues.endAt(loop.nowNanos() + lengthNanos);
                 }
-                await(() -> choose(test, step -> {
+                awaitStep(stage, step -> {
                     next = step;
                     done.accept(AWAIT);
-                }));
+                });
                 return;
             }
             // After the time limit, the chosen step gives way to the ops that end all faults.
@@ -152,16 +165,13 @@ public final class Episodes implements NetworkLog {
         };
     }
 
-    private void await(Runnable done) {
+    private void awaitStep(Stage on, Consumer<AimedOp> chosen) {
         if (!switches.isEmpty()) {
-            cues.awaitTime(0, done);
-        } else if (plot == null || active.isEmpty() && !plot.hasFaultsLeft()) {
-            awaitProgress(done);
+            cues.awaitTime(0, () -> chosen.accept(switchBackground(on, switches.removeFirst())));
+        } else if (episode != null && !episode.isOver()) {
+            episode.awaitStep(chosen);
         } else {
-            long stopped = victims.all().stream().filter(this::isStopped).count();
-            boolean canOthersTakeOver =
-                    stopped > 0 && 2 * stopped <= victims.all().size();
-            plot.awaitStep(canOthersTakeOver, this::isStopped, done);
+            awaitProgress(on, () -> awaitStep(on, chosen));
         }
     }
 
@@ -169,135 +179,98 @@ public final class Episodes implements NetworkLog {
      * Waits until the system has formed or recovered, which its own timeouts decide, and then begins an episode. If
      * faults of the background prevent progress, the next steps end them.
      */
-    private void awaitProgress(Runnable done) {
+    private void awaitProgress(Stage on, Runnable done) {
+        on.spare(node -> false);
         long patience = activeBackground.isEmpty() ? lengthNanos / 2 : 4 * intervalNanos;
-        int successes = plot == null ? FIRST_SUCCESSES : Plot.upTo(MAX_SUCCESSES, random);
+        int successes = hasBegun ? Plot.upTo(MAX_SUCCESSES, random) : FIRST_SUCCESSES;
         cues.awaitSuccesses(successes, op -> true, patience, () -> {
             if (cues.hasTimedOut() && !activeBackground.isEmpty()) {
                 switches.addAll(activeBackground);
                 done.run();
             } else {
-                beginEpisode(done);
+                beginEpisode(on, done);
             }
         });
     }
 
-    private void beginEpisode(Runnable done) {
-        boolean isFirst = plot == null;
-        recovering = List.of();
-        List<Fault> forFailover = kinds.stream()
-                .filter(fault -> stopsNodes(fault) && victims.of(fault).size() > 1)
-                .toList();
-        // A failover would take up all of a short test.
-        boolean hasFailover = isFirst ? lengthNanos >= 3 * intervalNanos : random.nextInt(FAILOVERS) == 0;
-        if (isFirst && forFailover.contains(Fault.PARTITION)) {
-            // After a partition, the old leader still serves its clients.
-            forFailover = List.of(Fault.PARTITION);
-        }
-        plot = new Plot(kinds, hasFailover ? forFailover : List.of(), intervalNanos, cues, random);
+    private void beginEpisode(Stage on, Runnable done) {
+        boolean isFirst = !hasBegun;
+        hasBegun = true;
         do {
             background.stream().filter(fault -> random.nextBoolean()).forEach(switches::add);
         } while (kinds.isEmpty() && switches.isEmpty());
         if (kinds.isEmpty()) {
             cues.awaitTime(isFirst ? 0 : random.nextLong(intervalNanos + 1), done);
-        } else {
-            plot.awaitOpening(done);
-        }
-    }
-
-    private void choose(FaultContext test, Consumer<AimedOp> chosen) {
-        if (!switches.isEmpty()) {
-            chosen.accept(switchBackground(switches.removeFirst(), test));
             return;
         }
-        Plot current = Objects.requireNonNull(plot);
-        List<Fault> possible = current.nextKinds().stream()
-                .filter(fault -> endsByNode(fault) || active.stream().noneMatch(op -> op.fault() == fault))
-                .toList();
-        if (active.isEmpty() || !possible.isEmpty() && current.overlapsNext()) {
-            Fault fault = Objects.requireNonNull(deck).draw(possible);
-            if (current.isStall(fault)) {
-                cues.awaitOpInFlight(intervalNanos / 2, () -> chosen.accept(beginStall(current, test)));
-            } else {
-                chosen.accept(begin(fault, current, test));
+        episode = isFirst && hasTimeForFailovers() && !stops().isEmpty() ? firstFailover(on) : drawEpisode(on);
+        done.run();
+    }
+
+    /** A failover would take up all of a short test. */
+    private boolean hasTimeForFailovers() {
+        return lengthNanos >= 3 * intervalNanos;
+    }
+
+    /** The faults that can stop one node of several. */
+    private List<Fault> stops() {
+        return kindsThat(fault -> Stage.stopsNodes(fault) && victims.of(fault).size() > 1);
+    }
+
+    private List<Fault> kindsThat(Predicate<Fault> matches) {
+        return kinds.stream().filter(matches).toList();
+    }
+
+    /** Prefers a partition, after which the old leader still serves its clients. */
+    private Episode firstFailover(Stage on) {
+        return new Plot(on, kinds, stops().contains(Fault.PARTITION) ? List.of(Fault.PARTITION) : stops());
+    }
+
+    private Episode drawEpisode(Stage on) {
+        Optional<Episode> drawn = Optional.empty();
+        while (drawn.isEmpty()) {
+            if (themesLeft.isEmpty()) {
+                for (Theme theme : Theme.values()) {
+                    themesLeft.addAll(Collections.nCopies(theme.cards, theme));
+                }
             }
-            return;
+            drawn = create(themesLeft.remove(random.nextInt(themesLeft.size())), on);
         }
-        current.ended();
-        AimedOp begun = active.remove(random.nextInt(active.size()));
-        recovering = begun.nodes();
-        chosen.accept(end(begun));
+        return drawn.get();
     }
 
-    /** Pauses the node that is working on an op. If no node that can be paused is, this is a pause like any other. */
-    private AimedOp beginStall(Plot current, FaultContext test) {
-        List<String> busy =
-                cues.node().filter(victims.of(Fault.PAUSE)::contains).filter(node -> !isStopped(node)).stream()
-                        .toList();
-        if (busy.isEmpty()) {
-            return begin(Fault.PAUSE, current, test);
-        }
-        current.stalled();
-        return activate(AimedOp.of(Fault.PAUSE, Targets.ONE, new FaultTarget.Nodes(busy), busy));
+    /** Empty if the test lacks the faults, the nodes or the time for such an episode. */
+    private Optional<Episode> create(Theme theme, Stage on) {
+        List<Fault> crashes = kindsThat(fault -> fault == Fault.KILL || fault == Fault.POWER_FAILURE);
+        return switch (theme) {
+            case RANDOM -> Optional.of(new Plot(on, kinds, List.of()));
+            case FAILOVER -> stops().isEmpty() ? Optional.empty() : Optional.of(new Plot(on, kinds, stops()));
+            case CATCH_UP -> {
+                // A restart is dear, and would wipe out what the catching up has left in memory.
+                List<Fault> cheap =
+                        stops().stream().filter(fault -> !fault.needsRestart()).toList();
+                List<Fault> stops = cheap.isEmpty() && stops().contains(Fault.KILL) ? List.of(Fault.KILL) : cheap;
+                yield stops.isEmpty() || !hasTimeForFailovers()
+                        ? Optional.empty()
+                        : Optional.of(Patterns.catchUp(on, stops, crashes));
+            }
+            case STALL ->
+                cues.node()
+                        .filter(node ->
+                                kinds.contains(Fault.PAUSE) && victims.all().size() > 1)
+                        .filter(victims.of(Fault.PAUSE)::contains)
+                        .map(node -> Patterns.stall(on, node));
+            case GLITCHES ->
+                kinds.contains(Fault.DISK_ERROR) ? Optional.of(Patterns.glitches(on, crashes)) : Optional.empty();
+        };
     }
 
-    /** Whether the other nodes no longer hear from the targets of this fault. */
-    private static boolean stopsNodes(Fault fault) {
-        return endsByNode(fault) || fault.has(FaultTrait.PARTITIONS) || fault.has(FaultTrait.TAKES_NODES_DOWN);
-    }
-
-    private boolean isStopped(String node) {
-        return active.stream()
-                .anyMatch(op -> stopsNodes(op.fault()) && op.nodes().contains(node));
-    }
-
-    private AimedOp switchBackground(Fault fault, FaultContext test) {
+    private AimedOp switchBackground(Stage on, Fault fault) {
         if (activeBackground.remove(fault)) {
             return new AimedOp(fault, Plan.nemesis(fault.ends(), null), Optional.empty(), List.of());
         }
         activeBackground.add(fault);
-        return fault.definition().aim(fault, new Aim(test, leader, random, cues.node(), List.of(), false));
-    }
-
-    private static boolean endsByNode(Fault fault) {
-        return fault.has(FaultTrait.ENDS_BY_NODE);
-    }
-
-    private AimedOp begin(Fault fault, Plot current, FaultContext test) {
-        List<String> affected = current.isFailoverNext()
-                ? recovering
-                : active.stream().flatMap(op -> op.nodes().stream()).toList();
-        Aim aim = new Aim(test, leader, random, cues.node(), affected, current.isFailoverNext());
-        AimedOp op = fault.definition().aim(fault, aim);
-        current.begun(fault, active.isEmpty());
-        return activate(op);
-    }
-
-    private AimedOp activate(AimedOp op) {
-        Fault fault = op.fault();
-        cues.faultBegins();
-        if (!endsByNode(fault)) {
-            active.add(op);
-            return op;
-        }
-        for (String node : op.nodes()) {
-            AimedOp ofNode = new AimedOp(fault, op.plan(), Optional.empty(), List.of(node));
-            active.removeIf(other -> other.fault() == fault && other.nodes().contains(node));
-            active.add(ofNode);
-        }
-        return op;
-    }
-
-    /** Half of the time, killed and paused nodes come back one by one. The last op is always for all nodes. */
-    private AimedOp end(AimedOp begun) {
-        Fault fault = begun.fault();
-        if (active.stream().anyMatch(op -> op.fault() == fault) && random.nextBoolean()) {
-            FaultTarget node = new FaultTarget.Nodes(begun.nodes());
-            return new AimedOp(fault, Plan.nemesis(fault.ends(), Targets.ONE), Optional.of(node), begun.nodes());
-        }
-        active.removeIf(op -> op.fault() == fault);
-        Plan plan = Plan.nemesis(fault.ends(), endsByNode(fault) ? Targets.ALL : null);
-        return new AimedOp(fault, plan, Optional.empty(), List.of());
+        return on.aim(fault, Optional.empty());
     }
 
     @Override
@@ -315,18 +288,11 @@ public final class Episodes implements NetworkLog {
         return !victims.all().contains(packet.src()) || !victims.all().contains(packet.dest());
     }
 
-    /** Whether the nemesis has stopped this node, and has not yet started it again. */
-    public boolean isDown(String node) {
-        if (waiting != null && waiting.nodes().contains(node)) {
-            // Without requests, the node would never reach the moment for which the fault waits.
-            return false;
-        }
-        for (AimedOp op : active) {
-            if (op.fault().has(FaultTrait.TAKES_NODES_DOWN) && op.nodes().contains(node)) {
-                return true;
-            }
-        }
-        return false;
+    /** Whether clients must leave this node alone for now, because it is down or because the episode needs a lull. */
+    public boolean spares(String node) {
+        // Without requests, a node would never reach the moment for which a fault waits.
+        boolean isAwaited = waiting != null && waiting.nodes().contains(node);
+        return stage != null && !isAwaited && !stage.getsRequests(node);
     }
 
     /** @param kind the one of the {@link EventKinds} that the line has */
@@ -345,13 +311,18 @@ public final class Episodes implements NetworkLog {
      * come again.
      */
     private void happened(long kind, String node, boolean isOfClient) {
-        if (deck != null && victims.all().contains(node)) {
+        if (stage != null && victims.all().contains(node)) {
             cues.happened(kind, node, isOfClient);
         }
     }
 
     public void invoked(ClientOp op) {
         cues.invoked(op);
+    }
+
+    /** Takes an op that has failed or is indeterminate. */
+    public void failed(ClientOp op) {
+        cues.failed(op);
     }
 
     public void succeeded(ClientOp op) {

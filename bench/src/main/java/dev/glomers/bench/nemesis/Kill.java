@@ -26,6 +26,9 @@ final class Kill implements NodeFault {
 
     private static final int CHANGES_PER_OP = 5;
 
+    /** A node that rejoins a cluster replaces a few small files, each with three calls, and appends to its log. */
+    private static final int CHANGES_PER_RECOVERY = 9;
+
     @Override
     public FaultProfile profile() {
         return FaultProfile.of(
@@ -41,7 +44,7 @@ final class Kill implements NodeFault {
 
     @Override
     public List<Parameter> parameters() {
-        return List.of(BEFORE_CHANGE, SKIP_WRITES, RESTART);
+        return List.of(BEFORE_CHANGE, SKIP_WRITES, RESTART, DiskMoments.WAIT_MS);
     }
 
     @Override
@@ -80,6 +83,11 @@ final class Kill implements NodeFault {
             case 7 -> aimed.with(RESTART, true);
             default -> FaultParameters.NONE;
         };
+    }
+
+    /** Draws a moment between two of the first changes of a node that is about to recover. */
+    static FaultParameters drawForRecovery(Seed seed) {
+        return FaultParameters.NONE.with(BEFORE_CHANGE, 2L + seed.below(CHANGES_PER_RECOVERY - 1));
     }
 
     /** Draws the number of the change before which a kill strikes. All positions in a long update are equally likely. */
@@ -128,7 +136,12 @@ final class Kill implements NodeFault {
         restarted.forEach(id -> test.node(id).kill());
         // Each node counts its own changes, and reports only the last one.
         DiskMoments.await(
-                test, watched, new DiskMoment.Change(change.getAsLong(), parameters.isSet(SKIP_WRITES)), 1, task);
+                test,
+                watched,
+                new DiskMoment.Change(change.getAsLong(), parameters.isSet(SKIP_WRITES)),
+                1,
+                parameters,
+                task);
         restarted.forEach(id -> test.cluster().start(id, result -> {}));
     }
 

@@ -98,7 +98,7 @@ record Partition(boolean isOneWay) implements FaultDefinition {
         boolean dropsOutbound = !isOneWay || !dropsInbound;
         List<String> all = victims.all();
         boolean hasHalves = all.size() > 3 && !victims.isLimited(fault);
-        Keyword wanted = aim.isFailover() ? Targets.ONE : SHAPES.get(random.nextInt(SHAPES.size()));
+        Keyword wanted = aim.only().isPresent() ? Targets.ONE : SHAPES.get(random.nextInt(SHAPES.size()));
         if (wanted.equals(BRIDGE) && hasHalves && !isOneWay) {
             return AimedOp.of(fault, wanted, Grudge.bridge(all, random), List.of());
         }

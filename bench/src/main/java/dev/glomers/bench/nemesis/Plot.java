@@ -1,24 +1,20 @@
 package dev.glomers.bench.nemesis;
 
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * The course of one episode: how many faults it has, whether they overlap, and what each step waits for. Most choices are
- * independent and random. They would seldom add up to these patterns, which many published bugs need:
+ * An episode of random steps. It draws how many faults it has, whether they overlap, and what each step waits for. Most
+ * choices are independent, except in two cases:
  *
  * <ul>
  *   <li>In a <em>failover</em>, a fault of the leader lasts until the other nodes have taken over.
  *   <li>In a <em>relay</em>, the next failover begins as soon as the last fault has ended. Each new majority then
  *       depends on a node that is still catching up, and that node soon leads.
- *   <li>In a <em>stall</em>, a node pauses in the middle of an op until the others have taken over. It then completes
- *       the op with what it knew before, such as a lease that has expired meanwhile.
- *   <li>A <em>glitch</em> is an error of a disk that is over as soon as the node reports it, and ends the episode. A
- *       lasting error mostly makes the node exit, and its recovery would repair what the first error has broken.
  * </ul>
  */
-final class Plot {
+final class Plot implements Episode {
     private static final int MAX_FAULTS = 4;
 
     /** After three failovers, the first leader has missed writes, caught up and led again. */
@@ -30,6 +26,7 @@ final class Plot {
     /** About as long as a message takes. */
     private static final long SOON_NANOS = 2_000_000;
 
+    private final Stage stage;
     private final List<Fault> kinds;
     private final List<Fault> failoverKinds;
     private final long intervalNanos;
@@ -43,28 +40,27 @@ final class Plot {
     private int faultsLeft;
     private LastStep last = LastStep.NONE;
 
+    /** The nodes whose fault has ended last. */
+    private List<String> recovering = List.of();
+
     private enum LastStep {
         NONE,
         BEGAN_FAILOVER,
-        BEGAN_STALL,
-        BEGAN_GLITCH,
         BEGAN_OTHER_FAULT,
         ENDED_FAULT
     }
 
-    /**
-     * @param failoverKinds the faults that can begin the episode with a failover; empty for an episode without one
-     * @param intervalNanos the order of magnitude of the system's timeouts
-     */
-    Plot(List<Fault> kinds, List<Fault> failoverKinds, long intervalNanos, Cues cues, RandomGenerator random) {
+    /** @param failoverKinds the faults that can begin the episode with a failover; empty for an episode without one */
+    Plot(Stage stage, List<Fault> kinds, List<Fault> failoverKinds) {
+        this.stage = stage;
         this.kinds = kinds;
         this.failoverKinds = failoverKinds;
-        this.intervalNanos = intervalNanos;
-        this.cues = cues;
-        this.random = random;
+        this.intervalNanos = stage.intervalNanos;
+        this.cues = stage.cues;
+        this.random = stage.random;
         this.isRelay = !failoverKinds.isEmpty() && random.nextBoolean();
         this.paceNanos = intervalNanos >> random.nextInt(PACES);
-        this.faultsLeft = kinds.isEmpty() ? 0 : random.nextInt(isRelay ? MIN_FAULTS_OF_RELAY : 1, MAX_FAULTS + 1);
+        this.faultsLeft = random.nextInt(isRelay ? MIN_FAULTS_OF_RELAY : 1, MAX_FAULTS + 1);
     }
 
     /** Draws a number from 1 to this one. Each order of magnitude is equally likely. */
@@ -72,55 +68,41 @@ final class Plot {
         return (int) StrictMath.pow(max + 1.0, random.nextDouble());
     }
 
-    boolean hasFaultsLeft() {
-        return faultsLeft > 0;
+    @Override
+    public boolean isOver() {
+        return faultsLeft == 0 && !stage.hasFaults();
     }
 
-    /** Whether the next fault must hit the leader alone. */
-    boolean isFailoverNext() {
-        return isRelay || last == LastStep.NONE && !failoverKinds.isEmpty();
-    }
-
-    /** The kinds that the next fault can have. */
-    List<Fault> nextKinds() {
-        return isFailoverNext() ? failoverKinds : kinds;
-    }
-
-    /** Draws whether the next step begins another fault, instead of ending one. */
-    boolean overlapsNext() {
-        return hasFaultsLeft() && !isRelay && random.nextBoolean();
-    }
-
-    /** Draws whether this fault, which comes next, is a stall. */
-    boolean isStall(Fault fault) {
-        return fault == Fault.PAUSE && !isFailoverNext() && random.nextInt(3) > 0;
-    }
-
-    void stalled() {
-        faultsLeft--;
-        last = LastStep.BEGAN_STALL;
-    }
-
-    /** @param isAlone whether no other fault of the episode is active */
-    void begun(Fault fault, boolean isAlone) {
-        faultsLeft--;
-        if (isFailoverNext()) {
-            last = LastStep.BEGAN_FAILOVER;
-        } else if (isAlone && (fault == Fault.DISK_ERROR || fault == Fault.DISK_FULL) && random.nextBoolean()) {
-            last = LastStep.BEGAN_GLITCH;
-            faultsLeft = 0;
-        } else {
-            last = LastStep.BEGAN_OTHER_FAULT;
+    @Override
+    public void awaitStep(Consumer<AimedOp> chosen) {
+        Runnable done = soon(() -> chosen.accept(choose()));
+        switch (last) {
+            case NONE -> awaitOpening(done);
+            case BEGAN_FAILOVER -> stage.awaitTakeover(done);
+            case BEGAN_OTHER_FAULT -> awaitReaction(done);
+            case ENDED_FAULT -> awaitRecovery(done);
         }
     }
 
-    void ended() {
-        last = LastStep.ENDED_FAULT;
+    private AimedOp choose() {
+        boolean isFailover = isRelay || last == LastStep.NONE && !failoverKinds.isEmpty();
+        List<Fault> possible = (isFailover ? failoverKinds : kinds)
+                .stream().filter(stage::canBegin).toList();
+        boolean mayOverlap = faultsLeft > 0 && !isRelay && !possible.isEmpty();
+        if (stage.hasFaults() && !(mayOverlap && random.nextBoolean())) {
+            last = LastStep.ENDED_FAULT;
+            AimedOp end = stage.endAny();
+            recovering = end.nodes();
+            return end;
+        }
+        faultsLeft--;
+        last = isFailover ? LastStep.BEGAN_FAILOVER : LastStep.BEGAN_OTHER_FAULT;
+        Fault fault = stage.deck.draw(possible);
+        return isFailover ? stage.beginAt(stage.leader(fault, recovering), fault) : stage.begin(fault);
     }
 
     /** Waits for a moment in the work of a healthy system. The last thing that has happened is an acknowledgement. */
-    void awaitOpening(Runnable step) {
-        Runnable done = soon(step);
+    private void awaitOpening(Runnable done) {
         switch (random.nextInt(8)) {
             case 0, 1 -> done.run();
             case 2, 3, 4 -> cues.awaitOpInFlight(intervalNanos / 2, done);
@@ -129,39 +111,23 @@ final class Plot {
         }
     }
 
-    /**
-     * Waits for the moment of a later step.
-     *
-     * @param canOthersTakeOver whether some nodes are stopped or isolated, but not a majority
-     */
-    void awaitStep(boolean canOthersTakeOver, Predicate<String> isStopped, Runnable step) {
-        Runnable done = soon(step);
-        switch (last) {
-            case NONE -> cues.awaitTime(0, done);
-            case BEGAN_FAILOVER -> awaitTakeover(isStopped, done);
-            case BEGAN_STALL -> {
-                if (canOthersTakeOver) {
-                    awaitTakeover(isStopped, done);
-                } else {
-                    awaitReaction(false, isStopped, done);
-                }
-            }
-            case BEGAN_GLITCH -> cues.awaitRareKinds(1, intervalNanos / 2, done);
-            case BEGAN_OTHER_FAULT -> awaitReaction(canOthersTakeOver, isStopped, done);
-            case ENDED_FAULT -> awaitRecovery(done);
-        }
-    }
-
     private Runnable soon(Runnable step) {
         return () -> cues.later(random.nextBoolean() ? 0 : random.nextLong(SOON_NANOS), step);
     }
 
     /** Waits until the system reacts to a fault or has got over it, or not that long. */
-    private void awaitReaction(boolean canOthersTakeOver, Predicate<String> isStopped, Runnable done) {
+    private void awaitReaction(Runnable done) {
+        List<String> nodes = stage.test.victims().all();
+        long stopped = nodes.stream().filter(stage::isStopped).count();
+        if (stopped == nodes.size()) {
+            // No node can react, so most of these outages are short.
+            cues.awaitTime(random.nextLong(paceNanos + 1), done);
+            return;
+        }
         switch (random.nextInt(8)) {
             case 0, 1, 2 -> {
-                if (canOthersTakeOver) {
-                    awaitTakeover(isStopped, done);
+                if (stopped > 0 && 2 * stopped <= nodes.size()) {
+                    stage.awaitTakeover(done);
                 } else {
                     cues.awaitRareKinds(1, paceNanos, done);
                 }
@@ -169,16 +135,6 @@ final class Plot {
             case 3, 4 -> cues.awaitRareKinds(upTo(8, random), intervalNanos / 2, done);
             default -> awaitAnything(done);
         }
-    }
-
-    /**
-     * Waits until the system has noticed the faults, and the other nodes have then acknowledged writes. So the faults
-     * outlast the system's own timeouts and leases, whatever these are, and the stopped nodes miss something.
-     */
-    private void awaitTakeover(Predicate<String> isStopped, Runnable done) {
-        Predicate<Episodes.ClientOp> isElsewhere = op -> op.mayWrite() && !isStopped.test(op.node());
-        cues.awaitRareKinds(
-                1, intervalNanos / 2, () -> cues.awaitSuccesses(upTo(4, random), isElsewhere, 3 * intervalNanos, done));
     }
 
     /** Mostly waits for some point within a recovery, such as catching up. A relay mostly goes on before it. */

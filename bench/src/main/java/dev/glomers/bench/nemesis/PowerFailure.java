@@ -23,6 +23,8 @@ public final class PowerFailure implements NodeFault {
     /** A commit can take several syncs, and the first one after a random instant is usually the first of a commit. */
     private static final List<Long> SYNC_NUMBERS = List.of(1L, 1L, 1L, 2L, 2L, 3L, 4L, 5L);
 
+    private static final int SYNCS_PER_RECOVERY = 4;
+
     @Override
     public FaultProfile profile() {
         return FaultProfile.of(
@@ -38,7 +40,7 @@ public final class PowerFailure implements NodeFault {
 
     @Override
     public List<Parameter> parameters() {
-        return List.of(DURING_SYNC, FaultParameters.SEED);
+        return List.of(DURING_SYNC, FaultParameters.SEED, DiskMoments.WAIT_MS);
     }
 
     /** A random instant seldom falls into a sync, so two thirds are aimed. A third lose all unsynced data. */
@@ -49,6 +51,13 @@ public final class PowerFailure implements NodeFault {
                 ? FaultParameters.NONE
                 : FaultParameters.NONE.with(DURING_SYNC, sync.next().oneOf(SYNC_NUMBERS));
         return seed.fork("first").below(3) == 0 ? moment : moment.withDrawnSeed(seed);
+    }
+
+    /** Draws one of the first syncs of a node that is about to recover. Some of its unsynced changes survive. */
+    static FaultParameters drawForRecovery(Seed seed) {
+        return FaultParameters.NONE
+                .with(DURING_SYNC, 1L + seed.below(SYNCS_PER_RECOVERY))
+                .withDrawnSeed(seed);
     }
 
     @Override
@@ -72,7 +81,13 @@ public final class PowerFailure implements NodeFault {
         if (sync.isEmpty()) {
             task.run();
         } else {
-            DiskMoments.await(test, DiskMoments.watchable(test, nodes), new DiskMoment.Sync(), sync.getAsLong(), task);
+            DiskMoments.await(
+                    test,
+                    DiskMoments.watchable(test, nodes),
+                    new DiskMoment.Sync(),
+                    sync.getAsLong(),
+                    parameters,
+                    task);
         }
     }
 

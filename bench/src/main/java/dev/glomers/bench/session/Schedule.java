@@ -280,10 +280,10 @@ final class Schedule {
 
     /**
      * How many other faults cost as much CPU time as a restart. The estimate uses only virtual time, so that the test
-     * stays a function of its plan.
+     * stays a function of its plan. A single node has no failovers, so its restarts are what is worth paying for.
      */
     private int restartCost() {
-        if (!plan.hasProcesses()) {
+        if (!plan.hasProcesses() || plan.nodes().size() == 1) {
             return 1;
         }
         return plan.hasServers() || originNanos > SLOW_START.toNanos() ? 3 : 2;
@@ -320,6 +320,8 @@ final class Schedule {
             worker.invoke(op, completion -> {
                 if (completion.type() == OpType.OK) {
                     listener.succeeded(sent);
+                } else {
+                    listener.failed(sent);
                 }
                 done.accept(completion);
             });
@@ -377,7 +379,7 @@ final class Schedule {
     private Generator onRunningNodes(Generator ops) {
         Episodes nemesis = episodes;
         ClientAssignment clients = plan.clients();
-        return nemesis == null ? ops : Generators.sparing(client -> nemesis.isDown(clients.nodeOfClient(client)), ops);
+        return nemesis == null ? ops : Generators.sparing(client -> nemesis.spares(clients.nodeOfClient(client)), ops);
     }
 
     /** Warnings about parts of the scenario or the plan that had no effect. */

@@ -108,6 +108,15 @@ class SwarmIT {
     }
 
     @Test
+    void aQuarterOfTheTestsOfTransactionsHaveNoFaults() {
+        List<Long> calm = LongStream.rangeClosed(1, 16)
+                .filter(number -> ofServers(number, "").faults().isEmpty())
+                .boxed()
+                .toList();
+        assertEquals(List.of(2L, 4L, 10L, 12L), calm);
+    }
+
+    @Test
     void transactionsVaryUnlessTheUserHasChosenTheirShape() {
         Set<String> drawn = new HashSet<>();
         for (long number = 1; number <= 100; number++) {

@@ -28,9 +28,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EpisodesIT {
     private static final String LEADER = "n2";
@@ -182,12 +184,12 @@ class EpisodesIT {
         }
     }
 
-    /** Takes 100 ms for each request. */
+    /** Takes 10 ms for each request, so that one random pause in a hundred falls into one. */
     private static void startWithWork(Node node) {
         node.on(
                 "echo",
                 request -> node.after(
-                        Duration.ofMillis(100),
+                        Duration.ofMillis(10),
                         () -> node.reply(request, Json.body("echo_ok").set("echo", Fields.any(request, "echo")))));
     }
 
@@ -209,11 +211,11 @@ class EpisodesIT {
         long stalls =
                 pauses.stream().filter(pause -> isDuringWork(outcome, pause)).count();
 
-        assertTrue(3 * stalls > pauses.size(), stalls + " of " + pauses.size());
+        assertTrue(10 * stalls > pauses.size(), stalls + " of " + pauses.size());
     }
 
     private static boolean isDuringWork(Outcome outcome, Op pause) {
-        long workNanos = Duration.ofMillis(100).toNanos();
+        long workNanos = Duration.ofMillis(10).toNanos();
         return outcome.history()
                 .clientOps()
                 .filter(op -> op.type() == OpType.INVOKE && op.index() < pause.index())
@@ -238,6 +240,76 @@ class EpisodesIT {
             most = Math.max(most, inARow);
         }
         assertTrue(most >= 2, "at most " + most);
+    }
+
+    /** The ops of the nemesis and the clients' successes as letters, with one letter for successes in a row. */
+    private static String story(History history, Map<String, String> letters) {
+        StringBuilder story = new StringBuilder();
+        boolean isCompletion = false;
+        for (Op op : history) {
+            if (op.isClient()) {
+                story.append(op.type() == OpType.OK ? "." : "");
+                continue;
+            }
+            if (isCompletion) {
+                story.append(letters.get(op.f()));
+                FaultTarget target = FaultTarget.of(op).orElse(null);
+                if (target instanceof Grudge grudge) {
+                    grudge.drops().keySet().stream()
+                            .filter(node -> grudge.peersOf(node).size() > 1)
+                            .forEach(node -> story.append(node.substring(1)));
+                } else if (target instanceof FaultTarget.Nodes nodes
+                        && Fault.begunBy(op.f()).isPresent()) {
+                    nodes.ids().forEach(node -> story.append(node.substring(1)));
+                }
+            }
+            isCompletion = !isCompletion;
+        }
+        return story.toString().replaceAll("\\.+", ".");
+    }
+
+    private static void assertTells(String story, String pattern) {
+        assertTrue(Pattern.compile(pattern).matcher(story).find(), story);
+    }
+
+    @Test
+    void theClusterMustRelyOnAFollowerThatHasCaughtUpInALullOrCrashedMeanwhile() {
+        String story = story(
+                run(plan(3, 120, "partition", "kill")),
+                Map.of("start-partition", "P", "stop-partition", "p", "kill", "K", "start", "k"));
+
+        // n2 is the leader. A dot stands for ops that have succeeded.
+        assertTells(story, "P0\\.pP1\\.pP2\\.p");
+        assertTells(story, "P0\\.pP2\\.?K0pP1k\\.p");
+    }
+
+    @Test
+    void aNodeWorksOnAfterEachDiskErrorAndThenLosesItsPower() {
+        String story = story(
+                run(plan(1, 120, "disk-error", "power-failure")),
+                Map.of(
+                        "start-disk-error",
+                        "E",
+                        "stop-disk-error",
+                        "e",
+                        "start-power-failure",
+                        "F",
+                        "stop-power-failure",
+                        "f"));
+
+        assertTells(story.replace("0", ""), "(E\\.e\\.){3}Ff");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kill", "pause", "partition", "power-failure", "kill,power-failure,pause,disk-error"})
+    void clientsAreNeverKeptWaitingForLongInAClusterOfTwo(String faults) {
+        List<Op> requests = run(plan(2, 60, faults.split(",", -1)))
+                .clientOps()
+                .filter(op -> op.type() == OpType.INVOKE)
+                .toList();
+
+        assertTrue(requests.get(requests.size() - 1).timeNanos()
+                > Duration.ofSeconds(50).toNanos());
     }
 
     @ParameterizedTest
@@ -295,7 +367,7 @@ class EpisodesIT {
 
     @Test
     void theLeaderIsHitFarMoreOftenThanByChance() {
-        List<List<String>> single = targets(run(plan(7, 120, "clock-jump")), Fault.CLOCK_JUMP).stream()
+        List<List<String>> single = targets(run(plan(7, 300, "clock-jump")), Fault.CLOCK_JUMP).stream()
                 .map(target -> ((FaultTarget.Nodes) target.orElseThrow()).ids())
                 .filter(nodes -> nodes.size() == 1)
                 .toList();
