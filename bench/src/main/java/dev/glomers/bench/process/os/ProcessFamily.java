@@ -109,8 +109,14 @@ public record ProcessFamily(Process root, String name, boolean isLeader) {
         // End the root first, so that it starts no more processes. Use its handle, since the Process object would
         // close the pipes, which may still contain the last output.
         root.toHandle().destroyForcibly();
+        Set<Long> counted = new TreeSet<>();
         endAll(() -> {
             List<Long> left = new ArrayList<>(members());
+            for (long pid : left) {
+                if (counted.add(pid)) {
+                    ProcessEntry.read(pid).ifPresent(ProcessCpu::addOrphan);
+                }
+            }
             if (root.isAlive()) {
                 left.add(root.pid());
             }
