@@ -107,6 +107,11 @@ public final class KnownFailuresReader {
                     file, at, "", "a test that cannot be replayed (" + why + ")", "one that glomers hunt found", "");
         }
 
+        /** Such as {@code known-failures.yaml:3}. */
+        public String place() {
+            return file + ":" + at.line();
+        }
+
         /** The signature or the kind; empty if the entry names a test. */
         public Optional<String> failure() {
             // Older versions printed kinds with the apostrophe for spreadsheets.

@@ -159,7 +159,7 @@ final class HuntCommandIT {
         Files.writeString(known, "- {seed: 7, why: issue 7, since: 1.0}\n");
         assertTrue(hunt(wrong, "--seeds", "3").out().contains("Known: seed 7, since 1.0."), "any play of its kind");
         Printed mended = hunt(echo("verdict: valid"), "--seeds", "3");
-        assertTrue(mended.out().contains("Fixed: seed 7. Remove it from known-failures.yaml."), mended.out());
+        assertTrue(mended.out().contains("Passes now: seed 7. Remove it from known-failures.yaml."), mended.out());
 
         Files.writeString(folder.resolve("old.txt"), "seed 1\n");
         Files.writeString(known, "- {scenario: old.txt, why: issue 7, since: 1.0}\n");
@@ -243,6 +243,37 @@ final class HuntCommandIT {
         Printed printed = hunt(echo("verdict: valid"), "--seeds", "1");
         assertEquals(0, printed.exitCode());
         assertTrue(printed.out().contains("did you mean wrong-echo?"), printed.out());
+    }
+
+    @Test
+    void aKnownFailureOfAMisspeltCellIsNamedBesideTheNewFailure() throws IOException {
+        Files.writeString(
+                folder.resolve("known-failures.yaml"),
+                "- {cell: ecko, signature: wrong-*, why: harmless, since: today}\n");
+        Printed printed = hunt(echo("ops: '< 1'"), "--seeds", "1", "--no-shrink");
+        assertFalse(printed.out().contains("ecko"), printed.out());
+
+        Files.writeString(
+                folder.resolve("known-failures.yaml"),
+                "- {cell: ecko, signature: misses *, why: harmless, since: today}\n");
+        printed = hunt(echo("ops: '< 1'"), "--seeds", "1", "--no-shrink");
+        assertEquals(1, printed.exitCode());
+        assertTrue(printed.out().contains("\"ecko\""), printed.out());
+    }
+
+    @Test
+    void aKnownSeedDoesNotPassOnlyBecauseAnotherMethodRunsIt() throws IOException {
+        // With an even seed, a swarm test has other conditions, and so no limits.
+        Files.writeString(folder.resolve("known-failures.yaml"), "- {seed: 2, why: harmless, since: today}\n");
+        Printed printed = hunt(echo("ops: '< 1'"), "--seeds", "1", "--hunt", "swarm", "--no-shrink");
+        assertTrue(printed.out().contains("Known, but not seen this time: seed 2."), printed.out());
+    }
+
+    @Test
+    void aSeedThatTheArchiveCannotHoldIsRefused() throws IOException {
+        Printed printed = hunt(echo("verdict: valid"), "--from", "1798562256000000000");
+        assertEquals(2, printed.exitCode());
+        assertTrue(printed.err().contains("at most 18 digits"), printed.err());
     }
 
     private static String behaviours(Printed printed) {

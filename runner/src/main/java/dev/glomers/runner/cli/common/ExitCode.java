@@ -60,7 +60,9 @@ public enum ExitCode {
             return MISSED;
         }
         // A shard gets no seed if there are more shards than seeds.
-        boolean hadNoWork = hunt.played() == 0 && hunt.manifest().stop() == HuntStop.ALL_TRIED;
+        boolean hadNoWork = hunt.played() == 0
+                && hunt.manifest().run().shard() != null
+                && hunt.manifest().stop() == HuntStop.ALL_TRIED;
         return hunt.played() == hunt.evidence().testsWithoutEvidence() && !hadNoWork ? NOT_JUDGED : MET;
     }
 

@@ -209,10 +209,9 @@ public final class HuntCommand extends SearchCommand {
                 entry.failure()
                         .ifPresent(name -> names.check(name)
                                 .filter(FailureNames.Mistake::isCertain)
-                                .ifPresent(mistake ->
-                                        warn(entry.file() + ":" + entry.at().line() + ": found \"" + name
-                                                + "\", which accepts no failure of this hunt; expected "
-                                                + mistake.expected())));
+                                .ifPresent(mistake -> warn(entry.place() + ": found \"" + name
+                                        + "\", which accepts no failure of this hunt; expected "
+                                        + mistake.expected())));
             }
         }
     }
@@ -264,6 +263,7 @@ public final class HuntCommand extends SearchCommand {
         HuntRecord ended = HuntRecord.read(writer.directory());
         huntRun.neverReached()
                 .forEach(event -> terminal().text("Never reached in any test: " + event, Terminal.Style.DOUBTFUL));
+        watcher.known().nearMisses(ended).forEach(this::warn);
         summary.printResult(ended);
         archive.printReports(HuntReport.write(ended, archive.open()), out());
         return ExitCode.of(ended);

@@ -18,6 +18,13 @@ final class HuntLimits {
     private static final long DEFAULT_SEEDS = 1000;
     private static final String DEFAULT_BUDGET = "5m";
     private static final int PATIENCE = 50;
+
+    /** The archive counts no more seeds in a hunt. A larger number can only mean that the seeds are no limit. */
+    private static final long MAX_SEEDS = Integer.MAX_VALUE;
+
+    /** Files and flags have room for seeds with 18 digits. */
+    private static final long MAX_SEED = 999_999_999_999_999_999L;
+
     private static final Pattern CPU_TIME = Pattern.compile("(?i)(.*?)[- ]?cpu");
 
     @Option(
@@ -54,12 +61,14 @@ final class HuntLimits {
     private List<String> until = new ArrayList<>();
 
     long seeds() {
-        return Objects.requireNonNullElse(seeds, DEFAULT_SEEDS);
+        return Math.min(MAX_SEEDS, Objects.requireNonNullElse(seeds, DEFAULT_SEEDS));
     }
 
     HuntRun.Limits checked(OptionalInt jobs) {
         UserError.require(seeds() >= 1, "--seeds", seeds(), "1 or more");
         UserError.require(from >= 0, "--from", from, "0 or more");
+        UserError.require(
+                from <= MAX_SEED - seeds() + 1, "--from", from, "a smaller number, since a seed has at most 18 digits");
         int maxFailures = Objects.requireNonNullElse(failures, Integer.MAX_VALUE);
         UserError.require(maxFailures >= 1, "--failures", maxFailures, "1 or more");
         until.forEach(

@@ -114,7 +114,7 @@ public record HuntSummary(Terminal terminal) {
                         case FAILS -> "Known: " + what + ", since " + Terminal.printable(known.since()) + ".";
                         case NOT_MET -> "Known, but not seen this time: " + what + ".";
                         case PASSES ->
-                            terminal.styled("Fixed: " + what + ".", Style.GOOD)
+                            terminal.styled("Passes now: " + what + ".", Style.GOOD)
                                     + " Remove it from known-failures.yaml.";
                     });
         }

@@ -140,7 +140,7 @@ public record HuntReport(
         return switch (known.standing()) {
             case FAILS -> "fails";
             case NOT_MET -> "not found";
-            case PASSES -> "fixed: remove it from known-failures.yaml";
+            case PASSES -> "passes now: remove it from known-failures.yaml";
         };
     }
 

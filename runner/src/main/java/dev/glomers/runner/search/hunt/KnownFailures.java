@@ -5,6 +5,7 @@ import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.session.Session;
 import dev.glomers.bench.support.yaml.Problem;
+import dev.glomers.runner.archive.HuntManifest;
 import dev.glomers.runner.archive.HuntManifest.KnownFailure;
 import dev.glomers.runner.archive.HuntManifest.KnownFailure.Standing;
 import dev.glomers.runner.archive.HuntRecord;
@@ -16,6 +17,7 @@ import dev.glomers.runner.run.CellTask;
 import dev.glomers.runner.run.Grading;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +31,10 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class KnownFailures {
     private final List<Meant> all = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
+    /** The entries whose test has failed, or has no verdict. */
+    private final Set<KnownEntry> notPassed = new HashSet<>();
+    /** The entries that name a failure, but whose cell is none of the hunt's. */
+    private final List<KnownEntry> ofOtherCells = new ArrayList<>();
     /** The entries that have accepted a failure in this session. */
     private final Set<KnownEntry> met = ConcurrentHashMap.newKeySet();
 
@@ -39,7 +45,8 @@ public final class KnownFailures {
                 return false;
             }
             if (entry.signature().isPresent()) {
-                return TestFailure.matches(signature, entry.signature().get());
+                return TestFailure.matches(
+                        signature.toString(), entry.signature().get());
             }
             Optional<String> kind = entry.failure();
             boolean isNamed = kind.isPresent()
@@ -55,6 +62,9 @@ public final class KnownFailures {
 
     public KnownFailures(List<KnownEntry> entries, List<Cell> cells, Engine engine, String method) {
         for (KnownEntry entry : entries) {
+            if (entry.failure().isPresent() && cells.stream().noneMatch(cell -> cell.matches(entry.cell()))) {
+                ofOtherCells.add(entry);
+            }
             for (Cell cell : cells) {
                 if (cell.matches(entry.cell())) {
                     add(entry, cell, engine, method);
@@ -73,23 +83,40 @@ public final class KnownFailures {
         } else if (CellTask.isVirtual(cell, engine)) {
             // On the wall clock, a test can't be repeated.
             try {
-                Optional<TestFailure> failure = entry.scenario()
+                Grading grading = entry.scenario()
                         .map(file ->
                                 played(cell, SavedTests.load(file, Path.of("").toAbsolutePath())))
-                        .orElseGet(() -> {
-                            HuntTest planned = HuntTest.of(cell, entry.seed().orElseThrow(), method);
-                            return played(planned.expected(), planned.test().onThisMachine());
-                        });
-                all.add(new Meant(entry, cell.id(), failure));
+                        .orElseGet(() -> played(HuntTest.of(cell, entry.seed().orElseThrow(), method)));
+                if (!grading.hasPassed()
+                        || entry.seed()
+                                .filter(seed -> failsWithOtherMethod(cell, seed, method))
+                                .isPresent()) {
+                    notPassed.add(entry);
+                }
+                Optional<Grading> failed =
+                        Optional.of(grading).filter(each -> each.failure().isFailure());
+                all.add(new Meant(entry, cell.id(), failed.map(each -> TestFailure.of(cell.id(), each))));
             } catch (IllegalArgumentException e) {
                 problems.add(entry.unplayable(String.valueOf(e.getMessage())));
             }
         }
     }
 
-    private static Optional<TestFailure> played(Cell cell, PreparedTest test) {
-        Grading grading = Grading.of(cell.expectations(), CellResult.of(Session.run(test.plan(), test.scenario())));
-        return grading.failure().isFailure() ? Optional.of(TestFailure.of(cell.id(), grading)) : Optional.empty();
+    /**
+     * An entry does not say which method has found its seed. A failure with the other one may be another bug, so it is not
+     * accepted, but the user must not be told to remove the entry.
+     */
+    private static boolean failsWithOtherMethod(Cell cell, long seed, String method) {
+        HuntTest other = HuntTest.of(cell, seed, method.equals(HuntManifest.SEEDS) ? "swarm" : HuntManifest.SEEDS);
+        return !other.isSameTest(HuntTest.of(cell, seed, method)) && other.isFailure(played(other));
+    }
+
+    private static Grading played(HuntTest planned) {
+        return played(planned.expected(), planned.test().onThisMachine());
+    }
+
+    private static Grading played(Cell cell, PreparedTest test) {
+        return Grading.of(cell.expectations(), CellResult.of(Session.run(test.plan(), test.scenario())));
     }
 
     public List<Problem> problems() {
@@ -104,6 +131,22 @@ public final class KnownFailures {
                 .toList();
         met.addAll(accepting);
         return accepting.stream().findFirst().map(KnownFailures::reason);
+    }
+
+    /** Says of each entry that would accept a new failure that its cell matches none of the hunt's, which may be a mistake. */
+    public List<String> nearMisses(HuntRecord hunt) {
+        List<String> sentences = new ArrayList<>();
+        for (KnownEntry entry : ofOtherCells) {
+            String name = entry.failure().orElseThrow();
+            hunt.news().stream()
+                    .filter(find -> name.equals(find.failure())
+                            || find.signatures().stream().anyMatch(each -> TestFailure.matches(each, name)))
+                    .findFirst()
+                    .ifPresent(find -> sentences.add(entry.place() + ": this entry is for the cell \"" + entry.cell()
+                            + "\", so it does not accept the failure of the cell " + find.cell()
+                            + ". In a cell's name, * stands for anything."));
+        }
+        return sentences;
     }
 
     private static String reason(KnownEntry entry) {
@@ -123,7 +166,10 @@ public final class KnownFailures {
             boolean fails = all.stream()
                     .anyMatch(known ->
                             known.entry().equals(entry) && known.played().isPresent());
-            return fails ? Standing.FAILS : Standing.PASSES;
+            if (fails) {
+                return Standing.FAILS;
+            }
+            return notPassed.contains(entry) ? Standing.NOT_MET : Standing.PASSES;
         }
         boolean wasMetBeforeResuming = hunt.manifest().run().resumptions().size() > 0
                 && hunt.finds().stream().anyMatch(find -> reason(entry).equals(find.known()));

@@ -40,10 +40,10 @@ public record TestFailure(String cell, String name, List<Signature> signatures) 
                 && signature.subject().equals(clearest.subject());
     }
 
-    /** Whether a signature has this text, in which * stands for anything. */
-    static boolean matches(Signature signature, String pattern) {
+    /** Whether the text of a signature fits a pattern, in which * stands for anything. */
+    static boolean matches(String signature, String pattern) {
         String regex =
                 Stream.of(pattern.strip().split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
-        return signature.toString().matches(regex);
+        return signature.matches(regex);
     }
 }

@@ -78,7 +78,7 @@ final class Triage {
         return wanted.stream()
                 .map(String::strip)
                 .anyMatch(text -> test.hasKind(signature, text)
-                        || TestFailure.matches(signature, text)
-                        || TestFailure.matches(anywhere, text));
+                        || TestFailure.matches(signature.toString(), text)
+                        || TestFailure.matches(anywhere.toString(), text));
     }
 }
