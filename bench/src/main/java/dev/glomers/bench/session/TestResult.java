@@ -202,8 +202,9 @@ public record TestResult(
     public List<Finding> blamed() {
         List<Finding> all = new ArrayList<>();
         for (Explanation each : observedIn(Kind.CRASH, Kind.MISSING_EVIDENCE)) {
-            Finding words = Finding.of(each.fullText());
-            all.add(new Finding(words.words(), words.detail(), each.ops()));
+            // The heading of a node's output may follow on the first line.
+            String words = Finding.of(each.text()).words();
+            all.add(new Finding(words, words.equals(each.fullText()) ? "" : each.fullText(), each.ops()));
         }
         verdict.ifPresent(known -> all.addAll(BlamedOps.of(known, historyOrEmpty())));
         return all;

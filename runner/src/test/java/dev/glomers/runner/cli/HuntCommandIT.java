@@ -276,6 +276,17 @@ final class HuntCommandIT {
         assertTrue(printed.err().contains("at most 18 digits"), printed.err());
     }
 
+    @Test
+    void aReplayOfAnExperimentThatOnlyHasAHuntNamesThatHunt() throws IOException {
+        assertEquals(1, hunt(echo("ops: '< 1'"), "--seeds", "1", "--no-shrink").exitCode());
+        Path results = folder.resolve("results");
+
+        Printed replay = Printed.by("replay", folder.resolve("hunt.yaml").toString(), "--results", results.toString());
+
+        assertEquals(2, replay.exitCode());
+        assertTrue(replay.err().contains(results.resolve("hunt/hunt-").toString()), replay.err());
+    }
+
     private static String behaviours(Printed printed) {
         Matcher line = Pattern.compile("(?s)Behaviours: .*?\\nFound").matcher(printed.out());
         assertTrue(line.find(), printed.out());

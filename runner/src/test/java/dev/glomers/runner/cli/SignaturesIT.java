@@ -113,6 +113,23 @@ final class SignaturesIT {
     }
 
     @Test
+    void keepTakesTheNewCrashOfAHuntThatAlsoHasAKnownOne() throws IOException {
+        node(TWO_CRASHES);
+        known("signature: \"" + NO_ROOM + "\"");
+        HuntRecord hunt = hunt("--seeds", "6");
+        assertEquals(2, hunt.finds().size(), printed::toString);
+        Path kept = folder.resolve("kept");
+
+        Printed keep =
+                Printed.by("keep", hunt.directory().toString(), "--directory", kept.toString(), "--variations", "0");
+
+        assertEquals(0, keep.exitCode(), keep::toString);
+        String file = Files.readString(kept.resolve("crash.txt"));
+        assertTrue(file.contains(BAD_KEY), file);
+        assertFalse(file.contains("STDOUT"), file);
+    }
+
+    @Test
     void aWrongResponseBeforeAKnownCrashIsNew() throws IOException {
         node("[ -n \"$answered\" ] && exit 3; answered=yes echo=wrong");
         known("kind: crashed");

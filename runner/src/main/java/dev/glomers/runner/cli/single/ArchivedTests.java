@@ -5,7 +5,9 @@ import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.HuntManifest;
 import dev.glomers.runner.archive.HuntRecord;
+import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.cli.common.ArchiveOption;
 import dev.glomers.runner.cli.selection.CellSelection;
@@ -62,6 +64,17 @@ record ArchivedTests(ArchiveOption archive, CellSelection selection) {
         return Optional.of(path.endsWith(CELL) ? path.resolveSibling("") : path);
     }
 
+    /** The newest hunt of an experiment that has found a new failure. */
+    Optional<Path> huntWithFailure(String experiment) {
+        String name = ExperimentArgument.isYaml(experiment) ? ExperimentFiles.nameOf(Path.of(experiment)) : experiment;
+        return archive.open().huntsOf(name).stream()
+                .filter(hunt -> IfReadable.get(() -> HuntRecord.manifest(hunt))
+                        .map(HuntManifest::outcome)
+                        .filter(outcome -> outcome.found() > 0)
+                        .isPresent())
+                .findFirst();
+    }
+
     /** The JSON file of a hunt's failure, given that file, the failure's directory, or its shrunk scenario. */
     static Optional<Path> failureFile(Path path) {
         if (!HuntRecord.isHunt(path.toAbsolutePath().resolve("../..").normalize())) {
@@ -116,10 +129,12 @@ record ArchivedTests(ArchiveOption archive, CellSelection selection) {
         return new UserError(text + ": found " + ids.size() + " cells; choose one:" + listed("--cell ", ids));
     }
 
+    /** Known failures count only if the hunt has no new one. */
     private static Path onlyFailure(String text, HuntRecord hunt) {
-        List<Path> files = hunt.finds().stream()
-                .map(find -> hunt.findsFolder().resolve(find.name() + JSON))
-                .toList();
+        List<Path> files = (hunt.news().isEmpty() ? hunt.finds() : hunt.news())
+                .stream()
+                        .map(find -> hunt.findsFolder().resolve(find.name() + JSON))
+                        .toList();
         if (files.size() == 1) {
             return files.get(0);
         }

@@ -94,10 +94,12 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
                 ? isWorkload(target) || ExperimentArgument.matches(target)
                 : ExperimentArgument.isYaml(path.get().toString());
         if (isNew && (!target.contains(".") || Files.exists(Path.of(target)))) {
-            throw new UserError(
-                    target + ": found no run of it in " + archived.archive().folder()
-                            + ", so there is nothing to replay\n    to run a new test: "
-                            + Terminal.command(List.of(Launchers.GLOMERS, "test", target)));
+            String fix = archived.huntWithFailure(target)
+                    .map(hunt -> "for the failure of a hunt, name that hunt in its place: " + hunt)
+                    .orElseGet(
+                            () -> "to run a new test: " + Terminal.command(List.of(Launchers.GLOMERS, "test", target)));
+            throw new UserError(target + ": found no run of it in "
+                    + archived.archive().folder() + ", so there is nothing to replay\n    " + fix);
         }
         return path.orElseThrow(() -> new UserError(target + ": found no such file or run\n    expected the"
                 + " directory of a cell, a failure of a hunt, a store, or a scenario or plan file"));

@@ -86,12 +86,11 @@ public final class FailureShrinker {
         }
         ScenarioRun smallest = shrunk.smallest();
         List<String> preemptions = shrunk.preemptions();
+        String whyNotSmaller =
+                isStopped ? "shrinking was interrupted" : Plural.of(shrunk.trials(), "trial") + " removed nothing";
         HuntFailure.Small small = new HuntFailure.Small(
                 smallest.size()
-                        + (shrunk.isSmaller()
-                                ? ""
-                                : ", its original size, since " + Plural.of(shrunk.trials(), "trial")
-                                        + " removed nothing")
+                        + (shrunk.isSmaller() ? "" : ", its original size, since " + whyNotSmaller)
                         + (shrunk.isComplete() || isStopped ? "" : " (a longer --shrink-budget may shrink it further)"),
                 Uncheck.get(() -> shrunk.draw(file)).toString().endsWith(".svg"),
                 // A unit test can't check the limits of an experiment.
