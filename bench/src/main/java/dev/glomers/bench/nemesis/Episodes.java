@@ -43,7 +43,7 @@ public final class Episodes implements NetworkLog {
         FAILOVER(1),
         CATCH_UP(3),
         STALL(2),
-        GLITCHES(3);
+        GLITCH(3);
 
         final int cards;
 
@@ -260,8 +260,8 @@ public final class Episodes implements NetworkLog {
                                 kinds.contains(Fault.PAUSE) && victims.all().size() > 1)
                         .filter(victims.of(Fault.PAUSE)::contains)
                         .map(node -> Patterns.stall(on, node));
-            case GLITCHES ->
-                kinds.contains(Fault.DISK_ERROR) ? Optional.of(Patterns.glitches(on, crashes)) : Optional.empty();
+            case GLITCH ->
+                kinds.contains(Fault.DISK_ERROR) ? Optional.of(Patterns.glitch(on, crashes)) : Optional.empty();
         };
     }
 

@@ -15,11 +15,7 @@ import java.util.random.RandomGenerator;
  * {@link Plot} would almost never add up to it. The kinds of faults, their nodes and their details are still random.
  */
 final class Patterns implements Episode {
-    private static final int MAX_GLITCHES = 3;
-
-    /** So many ops after a glitch mostly include a retry of the work that has failed, even if that work is rare. */
-    private static final int MIN_OPS_AFTER_GLITCH = 8;
-
+    /** If no op fails, the error has hit work in the background, which may be retried within so many ops. */
     private static final int MAX_OPS_AFTER_GLITCH = 32;
 
     private static final int OPS_BEFORE_CATCH_UP = 6;
@@ -49,13 +45,13 @@ final class Patterns implements Episode {
     }
 
     /**
-     * A <em>glitch</em> is an error of a disk that is over as soon as the node reports it. The node works on, and only
+     * A <em>glitch</em> is an error of a disk that is over as soon as the node reports it. The failed work is retried, and only
      * a later crash shows what the error has broken. A lasting error would make the node exit and repair that.
      *
      * @param crashes the faults that take nodes down; may be empty
      */
-    static Episode glitches(Stage stage, List<Fault> crashes) {
-        return new Patterns(stage).addGlitches(crashes);
+    static Episode glitch(Stage stage, List<Fault> crashes) {
+        return new Patterns(stage).addGlitch(crashes);
     }
 
     /**
@@ -80,24 +76,20 @@ final class Patterns implements Episode {
         return this;
     }
 
-    private Patterns addGlitches(List<Fault> crashes) {
+    private Patterns addGlitch(List<Fault> crashes) {
         String node = stage.anyNode(Fault.DISK_ERROR, List.of());
-        long patience = 2 * stage.intervalNanos;
-        Consumer<Runnable> afterWork = done -> cues.awaitSuccesses(
-                random.nextInt(MIN_OPS_AFTER_GLITCH, MAX_OPS_AFTER_GLITCH + 1), op -> true, patience, done);
-        // The damage adds up, so one restart pays for several glitches.
-        int glitches = 1 + random.nextInt(MAX_GLITCHES);
-        for (int i = 0; i < glitches; i++) {
-            add(i == 0 ? this::now : afterWork, () -> stage.beginAt(node, Fault.DISK_ERROR));
-            add(done -> cues.awaitTrouble(stage.intervalNanos, done), stage::endOldest);
-        }
+        add(this::now, () -> stage.beginAt(node, Fault.DISK_ERROR));
+        add(done -> cues.awaitTrouble(stage.intervalNanos, done), stage::endOldest);
         // After a kill, the page cache would still have what the disk lacks.
         List<Fault> possible = ableToHit(node, crashes);
         Optional<Fault> crash = possible.contains(Fault.POWER_FAILURE)
                 ? Optional.of(Fault.POWER_FAILURE)
                 : possible.stream().findFirst();
         crash.ifPresent(fault -> {
-            add(afterWork, () -> stage.beginAt(node, fault));
+            // Further writes would soon overwrite the damage.
+            add(
+                    done -> cues.awaitRetries(MAX_OPS_AFTER_GLITCH, 2 * stage.intervalNanos, done),
+                    () -> stage.beginAt(node, fault));
             add(this::now, stage::endOldest);
         });
         return this;

@@ -283,21 +283,37 @@ class EpisodesIT {
         assertTells(story, "P0\\.pP2\\.?K0pP1k\\.p");
     }
 
-    @Test
-    void aNodeWorksOnAfterEachDiskErrorAndThenLosesItsPower() {
-        String story = story(
-                run(plan(1, 120, "disk-error", "power-failure")),
-                Map.of(
-                        "start-disk-error",
-                        "E",
-                        "stop-disk-error",
-                        "e",
-                        "start-power-failure",
-                        "F",
-                        "stop-power-failure",
-                        "f"));
+    /** Refuses all requests in every other half of a second. */
+    private static void startUnreliably(Node node) {
+        node.on(
+                "echo",
+                request -> node.reply(
+                        request,
+                        node.nowNanos() / Duration.ofMillis(500).toNanos() % 2 == 1
+                                ? Json.body("error").put("code", 11)
+                                : Json.body("echo_ok").set("echo", Fields.any(request, "echo"))));
+    }
 
-        assertTells(story.replace("0", ""), "(E\\.e\\.){3}Ff");
+    @Test
+    void thePowerOftenFailsRightAfterTheRetryOfAnOpThatADiskErrorHasMadeFail() {
+        History history = Simulation.of("echo", () -> EpisodesIT::startUnreliably)
+                .nodes(1)
+                .rate(10)
+                .timeLimit(Duration.ofSeconds(60))
+                .nemesis("disk-error", "power-failure")
+                .nemesisInterval(Duration.ofSeconds(1))
+                .nemesisTiming(FaultTiming.EPISODES)
+                .seed(1)
+                .run()
+                .history();
+        StringBuilder outcomes = new StringBuilder();
+        for (Op op : history) {
+            outcomes.append(op.isClient() ? op.type() : op.f()).append(' ');
+        }
+
+        // Each op of the nemesis stands twice in a history.
+        String glitch = "FAIL stop-disk-error stop-disk-error (INVOKE FAIL )*INVOKE OK start-power-failure";
+        assertTrue(Pattern.compile(glitch).matcher(outcomes).results().count() >= 5, outcomes::toString);
     }
 
     @ParameterizedTest
