@@ -145,7 +145,7 @@ final class Findings {
             if (!schedule.hasScenario()) {
                 missedFaults(history).forEach(fault -> observed.add(Explanation.of(fault)));
             }
-            if (schedule.isScripted() && setup.wantsAllWarnings) {
+            if (schedule.isScripted() && setup.wantsAllWarnings && setup.warnsOfUnservedRequests) {
                 UnservedRequests.warning(scene()).ifPresent(all::add);
             }
         }

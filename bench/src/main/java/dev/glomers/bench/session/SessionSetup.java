@@ -16,6 +16,7 @@ public final class SessionSetup {
     Optional<DeliveryRecorder> deliveries = Optional.empty();
     boolean recordsSyscalls;
     boolean wantsAllWarnings;
+    boolean warnsOfUnservedRequests = true;
     boolean mayLeaveVirtualTime;
     boolean hasShortRecovery;
 
@@ -63,6 +64,11 @@ public final class SessionSetup {
     /** Also looks for the warnings that cost time: weaknesses of the workload, and oddities of the history. */
     public void findAllWarnings() {
         wantsAllWarnings = true;
+    }
+
+    /** Leaves it to the caller to say which requests of a valid scenario never succeeded. */
+    public void ignoreUnservedRequests() {
+        warnsOfUnservedRequests = false;
     }
 
     /** Gives the system only seconds to settle. That saves CPU time, but a failure may then be a false alarm. */

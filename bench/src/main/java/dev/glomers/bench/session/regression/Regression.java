@@ -57,7 +57,7 @@ public final class Regression {
             return runner.run(test);
         }
         Recording recording = new Recording();
-        FinishedTest exact = runner.run(test, recording);
+        FinishedTest exact = runner.run(test, recording, Trial.OWN_WARNINGS);
         Regression regression = new Regression(test, file.get());
         Decision decision = regression.decide(
                 Trial.of(Variation.none(test.plan(), regression.scenario), exact.result(), recording));
@@ -65,7 +65,7 @@ public final class Regression {
             return exact.withNotes(regression.warnings);
         }
         TemporaryDirectory.delete(exact.store().orElseThrow().directory());
-        return runner.run(decision.test());
+        return runner.run(decision.test(), Trial.OWN_WARNINGS);
     }
 
     private Decision decide(Trial exact) {

@@ -5,6 +5,8 @@ import dev.glomers.bench.scenario.MessageRule;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.FailureKind;
 import dev.glomers.bench.session.Session;
+import dev.glomers.bench.session.SessionObserver;
+import dev.glomers.bench.session.SessionSetup;
 import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.session.recording.Recording;
 import dev.glomers.checkers.history.History;
@@ -27,9 +29,17 @@ import java.util.TreeSet;
  * @param effective the lines that had an effect; empty for a test with random ops
  */
 record Trial(Variation test, TestResult outcome, Optional<Scenario> effective) {
+    /** A fix may refuse a request on purpose. {@link #departures} warns of that in a way that the file can turn off. */
+    static final SessionObserver OWN_WARNINGS = new SessionObserver() {
+        @Override
+        public void prepare(SessionSetup setup) {
+            setup.ignoreUnservedRequests();
+        }
+    };
+
     static Trial of(Variation test) {
         Recording recording = new Recording().withAllWarnings();
-        return of(test, Session.run(test.plan(), test.scenario(), recording), recording);
+        return of(test, Session.run(test.plan(), test.scenario(), recording, OWN_WARNINGS), recording);
     }
 
     static Trial of(Variation test, TestResult outcome, Recording recording) {

@@ -144,6 +144,25 @@ final class RegressionIT {
     }
 
     @Test
+    void aRequestThatTheFileDoesNotExpectToSucceedCausesNoWarning() throws IOException {
+        String text = """
+            #: bug impossible-read
+            test -w g-counter --program g-counter --node-count 1
+            100 client 0 add 1
+            10200 client 0 read nil {:final? true}  # succeeded
+            """;
+        Protocol refusesAdds = node -> {
+            node.on("add", request -> node.reply(request, Json.body("error").put("code", 11)));
+            node.on("read", request -> node.reply(request, Json.body("read_ok").put("value", 0)));
+        };
+
+        Regression.Decision decision = decide(text, () -> refusesAdds);
+
+        assertDecided(true, "", decision);
+        assertEquals(List.of(), decision.outcome().warnings());
+    }
+
+    @Test
     void aPlainScenarioIsNoRegressionTest() throws IOException {
         Path file = Files.writeString(directory.resolve("plain.txt"), PARTITION.replace("#: bug", "# bug"));
 
