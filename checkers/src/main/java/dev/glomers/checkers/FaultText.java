@@ -61,7 +61,7 @@ public final class FaultText {
             Operation start = nemesis.get(i);
             String f = start.invocation().f();
             FaultKind kind = kindOf(f);
-            if (kind.ends().equals(f) || hasMissed(start.last())) {
+            if (kind.ends().equals(f) || hasMissed(start.last()) || strikesAfter(start, to)) {
                 continue;
             }
             // A function that is not known to begin a fault, such as Jepsen's :bump, is over when its op ends.
@@ -71,6 +71,12 @@ public final class FaultText {
             }
         }
         return faults;
+    }
+
+    /** Whether the fault was still waiting for a system call at this position. A rolling restart acts all along. */
+    private static boolean strikesAfter(Operation start, int position) {
+        Op struck = start.last();
+        return struck.index() > position && ReplicaRestart.of(struck).isEmpty();
     }
 
     /** Whether the fault affected no node, or the partition cut no connection. */

@@ -75,7 +75,17 @@ final class RegisterContradiction {
                 .map(write -> "the " + write.f() + " of " + text(found) + " by process " + write.shownProcess()
                         + " had failed. An op that may still happen must end as info, not as fail (in Maelstrom's"
                         + " protocol, with an indefinite error such as 13)")
-                .orElse("nobody had written " + text(found) + " by then");
+                .orElseGet(() -> "nobody had written " + text(found) + " by then" + otherType());
+    }
+
+    /** A client of a text protocol easily returns a string for the number that was written. */
+    private String otherType() {
+        boolean isNumberAsString = found instanceof String string
+                && !all(call -> calls.get(call).op() instanceof RegisterOp.Write write
+                                && write.value() instanceof Number number
+                                && number.toString().equals(string))
+                        .isEmpty();
+        return isNumberAsString ? ". The number " + found + " was written, but the read returned a string" : "";
     }
 
     /**

@@ -250,6 +250,22 @@ class ErrorExplanationTest {
     }
 
     @Test
+    void aFaultThatWaitsForASyncAndStrikesAfterTheReadIsNotNamed() {
+        String history = """
+                {:time 100000000, :type :info, :process :nemesis, :f :start-power-failure, :value [:one {:during-sync 2}]}
+                {:time 200000000, :type :invoke, :process 0, :f :write, :value 1}
+                {:time 300000000, :type :ok, :process 0, :f :write, :value 1}
+                {:time 400000000, :type :invoke, :process 1, :f :read, :value nil}
+                {:time 500000000, :type :ok, :process 1, :f :read, :value 2}
+                {:time 900000000, :type :info, :process :nemesis, :f :start-power-failure, :value {"n0" :killed}}
+                """;
+
+        assertEquals(
+                "Not linearizable: process 1 read 2 on n1 at 0.5000 s, though nobody had written 2 by then.",
+                explanation(Models.register(), history));
+    }
+
+    @Test
     void theFinalStartOfATestWithoutAKillIsNoFault() {
         String history = """
                 {:time 200000000, :type :invoke, :process 0, :f :write, :value 1}

@@ -55,6 +55,17 @@ class LinearizabilityErrorTest {
     }
 
     @Test
+    void aNumberThatComesBackAsAStringIsPointedOut() {
+        assertWords(
+                "Process 1 read \"4\" at 0.0450 s, though nobody had written \"4\" by then. The number 4 was written,"
+                        + " but the read returned a string.",
+                """
+                0: |-write [0 4]-|
+                1:                 |-read [0 nil] => [0 "4"]-|
+                """);
+    }
+
+    @Test
     void whereNoWriteCameSurelyAfterItOthersShowThatItWasGone() {
         assertWords(
                 "Process 1 changed 1 to 3 at 0.0370 s, though the cas from 1 to 2 by process 0 had been acknowledged at 0.0360 s,"
