@@ -45,6 +45,6 @@ final class BackgroundTraffic {
 
     static String describe(Set<Message> background) {
         return "Between the ops, the nodes sent " + UnitFormat.count(background.size())
-                + " messages without readable content, which are not shown.";
+                + " more messages, which are not shown.";
     }
 }

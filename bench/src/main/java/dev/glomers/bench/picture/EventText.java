@@ -140,8 +140,12 @@ final class EventText {
 
     /**
      * The type and the fields. For a client's message only the type, since the op shows the rest; but all of an error.
+     * For a text protocol over TCP or UDP, the first line.
      */
     static String message(Packet packet) {
+        if (packet.isUnreadable()) {
+            return body(packet).path(Packet.FIRST_LINE).asString(packet.type());
+        }
         return decoded(packet)
                 .map(message ->
                         packet.involvesClient() && !message.type().equals("error") ? message.type() : fieldsOf(message))

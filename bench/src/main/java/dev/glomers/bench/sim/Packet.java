@@ -8,12 +8,19 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A message on its way, as a {@link Message}, JSON or both. Each is created when needed: mostly no JSON between nodes
  * in this JVM.
  */
 public final class Packet {
+    /**
+     * The field that shows people a line of an unknown text protocol. It is no part of the type, by which scenarios and
+     * the nemesis tell messages apart, because any of its words may differ in each message.
+     */
+    public static final String FIRST_LINE = "line";
+
     private static final byte[] TYPE = "\"type\":\"".getBytes(StandardCharsets.UTF_8);
 
     private final String src;
@@ -44,12 +51,20 @@ public final class Packet {
         return copy == null ? new Packet(message.src(), message.dest(), Json.encode(message)) : new Packet(copy);
     }
 
-    /** The packet that stands for a segment in journals and pictures. It has only the segment's label, as its type. */
+    /**
+     * The packet that stands for a segment in journals and pictures. Its type is the segment's label. In an unknown
+     * protocol, it may also have the field {@link #FIRST_LINE}.
+     */
     public static Packet ofSegment(String src, String dest, Segment segment, UnaryOperator<String> payloads) {
         String label = segment.label(payloads);
-        Packet packet = of(new Message(src, dest, Json.body(label)));
+        boolean isUnknown = label.equals(segment.sizeLabel());
+        ObjectNode body = Json.body(label);
+        if (isUnknown) {
+            segment.firstLine().ifPresent(line -> body.put(FIRST_LINE, line));
+        }
+        Packet packet = of(new Message(src, dest, body));
         packet.segmentKind = segment.kind();
-        packet.isUnreadable = packet.isOpaque() && label.equals(segment.sizeLabel());
+        packet.isUnreadable = isUnknown;
         return packet;
     }
 

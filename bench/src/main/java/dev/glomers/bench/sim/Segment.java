@@ -5,7 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -16,6 +18,8 @@ public record Segment(String from, String to, Kind kind, String base64) {
     private static final int MAX_LABEL_LENGTH = 60;
     /** More than the length of a label, since a request of Redis has a length before each word. */
     private static final int MAX_BYTES = 300;
+
+    private static final Pattern LINES = Pattern.compile("([ -~]++)\\r?\\n[ -~\\r\\n\\t]*+");
 
     /** 224.0.0.0/4, ff00::/8, and the broadcast addresses of any network and of the test's. */
     private static final Pattern GROUP =
@@ -114,8 +118,18 @@ public record Segment(String from, String to, Kind kind, String base64) {
         }
         String line = payloads.apply(new String(beginning(MAX_BYTES), StandardCharsets.ISO_8859_1));
         boolean isText = !line.isBlank() && line.chars().allMatch(letter -> letter >= ' ' && letter <= '~');
-        // A label is a word in JSON and in scenarios, without escapes.
-        return isText ? Cut.at(line.replace('"', '\'').replace('\\', '/'), MAX_LABEL_LENGTH, "...") : sizeLabel();
+        return isText ? plain(line) : sizeLabel();
+    }
+
+    /** The first line, if the bytes look like those of a protocol that sends lines of text. */
+    Optional<String> firstLine() {
+        Matcher lines = LINES.matcher(new String(beginning(MAX_BYTES), StandardCharsets.ISO_8859_1));
+        return lines.matches() ? Optional.of(plain(lines.group(1))) : Optional.empty();
+    }
+
+    /** A label is a word in JSON and in scenarios, without escapes. */
+    private static String plain(String line) {
+        return Cut.at(line.replace('"', '\'').replace('\\', '/'), MAX_LABEL_LENGTH, "...");
     }
 
     /** The label of bytes in an unknown protocol. */

@@ -27,6 +27,8 @@ const ops = data.ops.map(([lane, process, f, type, step, length, asked, got, mor
 });
 const messages = data.messages.map(([src, dest, step, length, body]) =>
   ({src: parties[src].id, dest: parties[dest].id, a: parties[src].lane, b: parties[dest].lane, ...messageAt(step, length), body, keys: keysOf(body), shown: true}));
+/** Whether it stands for TCP or UDP traffic. In a text protocol, its body has the first `line`. */
+const isSegment = message => /^(tcp|udp) /.test(message.body.type);
 /** A body as text, or only the beginning of a long one. */
 const textOf = message => message.text ??= message.body["…"] ?? JSON.stringify(message.body);
 const logs = data.logs.map(([lane, from, text, isNews]) => ({lane, from, text, isNews, shown: true}));
@@ -486,7 +488,7 @@ function drawTip(message, colour) {
 }
 
 /** A message's type and fields. Only the type for messages of clients, since the op shows the rest; but all of an error. */
-const labelOf = message => message.label ??= [message.body.type, ...Object.entries(message.body)
+const labelOf = message => message.label ??= (isSegment(message) && message.body.line) || [message.body.type, ...Object.entries(message.body)
   .filter(([name]) => !["type", "msg_id", "in_reply_to", "…"].includes(name) && kindOf(message) !== "client")
   .map(([name, value]) => `${name === plainType(message.body.type) ? "" : `${name}=`}${JSON.stringify(value)}`.slice(0, 60))].join(" ");
 
@@ -796,9 +798,10 @@ matchMedia("(prefers-color-scheme: dark)").addEventListener("change", readColour
 matchMedia("print").addEventListener("change", () => { readColours(); draw(); });
 new ResizeObserver(resize).observe(view);
 readColours();
-// What servers tell each other all the time hides the ops.
-const areServers = messages.some(each => /^(tcp|udp) /.test(each.body.type));
-if (areServers && ops.some(op => blamed.has(op))) only = new Set([...ops, ...messages.filter(each => kindOf(each) !== "ink")]);
+// What servers tell each other all the time hides the ops. The few messages of a shrunk test explain them.
+const FEW_MESSAGES = 200;
+const areBusyServers = messages.length > FEW_MESSAGES && messages.some(isSegment);
+if (areBusyServers && ops.some(op => blamed.has(op))) only = new Set([...ops, ...messages.filter(each => kindOf(each) !== "ink")]);
 filter();
 tell();
 const followed = (location.hash === "#value" && found.find(finding => finding.story)) || found[0];

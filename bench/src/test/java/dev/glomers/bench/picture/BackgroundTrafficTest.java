@@ -53,7 +53,7 @@ class BackgroundTrafficTest {
         String svg = run.svg().orElseThrow();
 
         assertEquals(List.of("tcp 3 bytes", "SET x 5"), segments(svg));
-        assertTrue(svg.contains("the nodes sent 61 messages without readable content"), svg);
+        assertTrue(svg.contains("the nodes sent 61 more messages"), svg);
         assertTrue(run.html().contains("tcp 159 bytes"), "the interactive page has them all");
     }
 

@@ -93,6 +93,22 @@ final class LogsCommandIT {
     }
 
     @Test
+    void aPowerFailureSaysWhatItHasUndone() throws IOException {
+        Files.writeString(writeStore(0).resolve("history.edn"), """
+                {:index 0, :time 500000000, :type :invoke, :process 1, :f :add, :value 5}
+                {:index 1, :time 500000000, :type :ok, :process 1, :f :add, :value 5}
+                {:index 2, :time 1000000000, :type :info, :process :nemesis, :f :start-power-failure,
+                 :value {"db" :killed}, :disk [{:node "db", :event :lost-write, :file "wal", :first 1, :last 1}]}
+                """);
+
+        assertEquals(
+                List.of(
+                        "1.000000s - fault index 2: start-power-failure {\"db\" :killed}",
+                        "1.000000s - fault On db, the write to wal was not synced when the power failed at 1.00 s."),
+                lines("--kind fault"));
+    }
+
+    @Test
     void filtersSelectServicesTimesAndText() throws IOException {
         writeStore(1);
 

@@ -2,6 +2,7 @@ package dev.glomers.bench.session.stored;
 
 import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.bench.session.stored.TimelineEntry.Kind;
+import dev.glomers.bench.sim.Packet;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -17,8 +18,9 @@ final class TimelineMessages {
     private static final Pattern MESSAGE =
             Pattern.compile("\\{.*?\"src\":\"([^\"]*)\",\"dest\":\"([^\"]*)\".*?\"body\":(.*?)}?", Pattern.DOTALL);
 
-    /** A segment of TCP or UDP has only a label, such as {@code PUT /items/7}. */
-    private static final Pattern LABEL = Pattern.compile("\\{\"type\":\"([^\"]*)\"}");
+    /** A segment of TCP or UDP has only a label, such as {@code PUT /items/7}, or its size and its first line. */
+    private static final Pattern LABEL =
+            Pattern.compile("\\{\"type\":\"(?:(?:tcp|udp) \\d+ bytes\",\"" + Packet.FIRST_LINE + "\":\")?([^\"]*)\"}");
 
     private TimelineMessages() {}
 

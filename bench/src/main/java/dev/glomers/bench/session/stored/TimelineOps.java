@@ -1,6 +1,8 @@
 package dev.glomers.bench.session.stored;
 
 import dev.glomers.bench.session.stored.TimelineEntry.Kind;
+import dev.glomers.bench.sim.DiskEvent;
+import dev.glomers.bench.sim.DiskWords;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnException;
@@ -17,6 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Describes operations and faults for a timeline, in the words of explanations, and marks those that prove an anomaly. */
 final class TimelineOps {
@@ -56,7 +59,16 @@ final class TimelineOps {
     TimelineEntry of(Op op, long micros) {
         Object error = op.extra().get(Keyword.of("error"));
         String rest = Edn.write(op.value()) + (error == null ? "" : " " + Edn.write(error));
-        return entry(micros, op.index(), op.process(), op.type().label(), op.f() + " " + rest);
+        return entry(micros, op.index(), op.process(), op.type().label(), op.f() + " " + rest + damage(op));
+    }
+
+    /** A further line for each node whose files a fault has affected. */
+    private static String damage(Op op) {
+        return DiskEvent.of(op).stream()
+                .map(DiskEvent::node)
+                .distinct()
+                .map(node -> "\nOn " + node + ", " + DiskWords.clause(DiskEvent.of(op, node), op.timeNanos()) + ".")
+                .collect(Collectors.joining());
     }
 
     /** An op of a test that ended before it wrote its history. The entry must be one for which {@link #isOp} holds. */

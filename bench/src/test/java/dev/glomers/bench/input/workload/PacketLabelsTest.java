@@ -13,9 +13,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PacketLabelsTest {
     private static String label(Kind kind, String text) {
+        return packet(kind, text).type();
+    }
+
+    private static Packet packet(Kind kind, String text) {
         String base64 = Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
         Segment segment = new Segment("198.18.0.1:1", "198.18.0.2:2", kind, base64);
-        return Packet.ofSegment("n0", "n1", segment, ClientProtocols::label).type();
+        return Packet.ofSegment("n0", "n1", segment, ClientProtocols::label);
     }
 
     @ParameterizedTest
@@ -37,6 +41,20 @@ class PacketLabelsTest {
     })
     void theFirstLineNamesASegmentOfAKnownProtocol(String label, String text) {
         assertEquals(label, label(Kind.BYTES, text.replace("~", "\r\n")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "APPEND 1 x, APPEND 1 x~APPEND 2 y~",
+        "say 'a/b', say \"a\\b\"~",
+        "'', no end of line",
+        "'', A~é",
+    })
+    void aLineOfAnUnknownTextProtocolIsShownButIsNotTheType(String line, String text) {
+        Packet packet = packet(Kind.BYTES, text.replace('~', '\n'));
+
+        assertEquals(line, packet.message().body().path(Packet.FIRST_LINE).asString(""));
+        assertEquals("tcp", packet.kind());
     }
 
     @Test
