@@ -43,10 +43,10 @@ public record Condition(TestOption option, List<String> values) {
         return conditions;
     }
 
-    /** The cell's value of an option, or the option's default. */
+    /** The cell's value of an option, or the option's default. A time is a number in the option's unit. */
     public static String valueOf(CellRecord cell, TestOption option) {
         String value = cell.parameters().getOrDefault(option.label(), option.defaultValue());
-        return value.isEmpty() ? NONE : value;
+        return value.isEmpty() ? NONE : option.withoutUnit(value);
     }
 
     private static boolean areNumbers(List<String> values) {

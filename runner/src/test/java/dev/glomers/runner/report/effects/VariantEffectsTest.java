@@ -69,6 +69,15 @@ final class VariantEffectsTest {
     }
 
     @Test
+    void latenciesWithUnitsAreNumbersOfMilliseconds() {
+        List<Condition> conditions = Condition.varyingIn(List.of(
+                SampleCells.at(Map.of("latency", "1s")).record(),
+                SampleCells.at(Map.of("latency", "50ms")).record()));
+
+        assertEquals(List.of(new Condition(TestOption.LATENCY, List.of("50", "1000"))), conditions);
+    }
+
+    @Test
     void aTrueEffectIsNearlyAlwaysFoundAndItsIntervalHasTheTrueRatio() {
         int found = 0;
         int covered = 0;
