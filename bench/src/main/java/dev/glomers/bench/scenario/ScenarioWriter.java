@@ -22,7 +22,6 @@ final class ScenarioWriter {
         if (!scenario.flags().isEmpty()) {
             line("test", scenario.flags().stream().map(ScenarioWriter::word).toList());
         }
-        scenario.plan().ifPresent(json -> line(ScenarioReader.PLAN, List.of(json)));
         scenario.seed().ifPresent(seed -> line("seed", List.of(Long.toString(seed))));
         if (scenario.hasSequentialDelays()) {
             line(ScenarioReader.DELAYS, List.of(ScenarioReader.SEQUENTIAL));
@@ -38,6 +37,11 @@ final class ScenarioWriter {
             heading("Messages: from, to, type, number, and a delay or lost.");
             scenario.messages().forEach(this::message);
         }
+        // A plan is longer than a screen, and would hide the events.
+        scenario.plan().ifPresent(json -> {
+            heading("The system under test.");
+            line(ScenarioReader.PLAN, List.of(json));
+        });
         return out.toString();
     }
 

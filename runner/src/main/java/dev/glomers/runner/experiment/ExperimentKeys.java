@@ -46,7 +46,8 @@ public final class ExperimentKeys {
     static boolean isMisplaced(String name, Yaml.Place place, String map) {
         boolean isMisplaced = EXPERIMENT.has(name);
         if (isMisplaced) {
-            String fix = "write " + name + " beside " + map + ", not in it";
+            String fix = "write " + name + " beside " + map + ", not in it"
+                    + (name.equals("nodes") ? ", or write node-count for the number of nodes" : "");
             place.refuse("a key of the experiment", "names such as node-count", fix);
         }
         return isMisplaced;

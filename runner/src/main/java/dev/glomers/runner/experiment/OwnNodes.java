@@ -91,8 +91,7 @@ public record OwnNodes(Experiment experiment, List<LeftOut> leftOut) {
                     + String.join(", ", without));
         }
         if (!twins.isEmpty()) {
-            sentences.add(
-                    "skipped, because it is the same test with another example node: " + String.join(", ", twins));
+            sentences.add("skipped, because with your node it repeats another test: " + String.join(", ", twins));
         }
         return sentences;
     }

@@ -98,7 +98,7 @@ final class NodeOptionIT {
         assertTrue(said.text().contains("2 cells on the simulator"), said.text());
         assertTrue(
                 said.text()
-                        .contains("skipped, because it is the same test with another example node: "
+                        .contains("skipped, because with your node it repeats another test: "
                                 + "4-g-counter-seq-kv (as 4-g-counter)"),
                 said.text());
     }

@@ -48,7 +48,7 @@ final class OwnNodesTest {
 
         assertEquals(List.of("1-echo", "3a-single-node", "3d-efficient", "3e-efficient", "30-more"), ids(own));
         assertEquals(
-                List.of("skipped, because it is the same test with another example node: "
+                List.of("skipped, because with your node it repeats another test: "
                         + "3d-efficient-flood (as 3d-efficient)"),
                 own.leftOut(cell -> true));
         Cell cell = own.experiment().cells().get(2);

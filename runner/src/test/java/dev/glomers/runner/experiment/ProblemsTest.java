@@ -416,10 +416,13 @@ final class ProblemsTest {
             matrix:
               rate: [10, 20]
               exclude: [{rate: 20}]
+              nodes: [2, 4]
             """, """
             x.yaml:4:11: options.expectations: found a key of the experiment; write expectations beside options, not in it
                 expected names such as node-count
             x.yaml:7:3: matrix.exclude: found a key of the experiment; write exclude beside matrix, not in it
+                expected names such as node-count
+            x.yaml:8:3: matrix.nodes: found a key of the experiment; write nodes beside matrix, not in it, or write node-count for the number of nodes
                 expected names such as node-count
             """);
     }

@@ -32,6 +32,8 @@ import java.util.stream.Stream;
  * @param requests the requests that were read without mistakes
  */
 record CheckReader(Path directory, Yaml.Mapping declared, Map<String, Request> requests, boolean isKeyed) {
+    private static final String READ = "read";
+
     private static final int MAX_CHECKS = 100;
 
     Optional<WorkloadChecks> read(Yaml yaml) {
@@ -109,8 +111,8 @@ record CheckReader(Path directory, Yaml.Mapping declared, Map<String, Request> r
                     ? entry.place()
                             .refuse(
                                     name + " without a model",
-                                    "a map with the model",
-                                    "write, for example, {" + name + ": mutex}")
+                                    CheckerOption.MODEL.expected(),
+                                    "write, for example, {" + name + ": {model: register}}")
                     : Optional.empty();
         }
         List<String> knownRoles = checker.roles(options);
@@ -120,13 +122,11 @@ record CheckReader(Path directory, Yaml.Mapping declared, Map<String, Request> r
         List<String> judgedRoles = checker.judged(options);
         boolean isOfLibrary = LibraryChecker.of(name).isPresent();
         if (isOfLibrary && !judgedRoles.isEmpty() && Collections.disjoint(roles.values(), judgedRoles)) {
-            String example = "{" + name + ": {" + judgedRoles.get(0) + ": "
-                    + requestNames().iterator().next() + "}}";
             return entry.place()
                     .refuse(
                             name + ", but no request that it judges",
                             "a request with the name " + String.join(" or ", judgedRoles),
-                            "say which one it is: " + example);
+                            "say which one it is: " + exampleWithRoles(name, options, judgedRoles));
         }
 
         checker.refuseContradiction(options, entry.place());
@@ -145,6 +145,32 @@ record CheckReader(Path directory, Yaml.Mapping declared, Map<String, Request> r
                 .withWarnings(tokens.warnings())
                 .withRoles(knownRoles, roles, tokens);
         return Optional.of(checker.has(CheckTrait.NEEDS_ALL_REQUESTS) ? check.requiringRolesForAllRequests() : check);
+    }
+
+    /** The check with its model, a read-only request as its read, and another request in its first other role. */
+    private String exampleWithRoles(String check, Map<CheckerOption, String> options, List<String> roles) {
+        List<String> assignments = new ArrayList<>();
+        if (roles.contains(READ)) {
+            firstRequest(true).ifPresent(request -> assignments.add(READ + ": " + request));
+        }
+        roles.stream()
+                .filter(role -> !role.equals(READ))
+                .findFirst()
+                .flatMap(role -> firstRequest(false).map(request -> role + ": " + request))
+                .ifPresent(assignments::add);
+        if (assignments.isEmpty()) {
+            assignments.add(roles.get(0) + ": " + requestNames().iterator().next());
+        }
+        String model = options.get(CheckerOption.MODEL);
+        return "{" + check + ": {" + (model == null ? "" : "model: " + model + ", ") + String.join(", ", assignments)
+                + "}}";
+    }
+
+    private Optional<String> firstRequest(boolean isReadOnly) {
+        return requests.values().stream()
+                .filter(request -> request.isReadOnly() == isReadOnly)
+                .map(Request::name)
+                .findFirst();
     }
 
     /** Such a request would come back empty whatever the response is. */

@@ -437,6 +437,18 @@ final class DefinitionTest {
                     expected a request without another role: reserve, release""", messageOf(requests + " {lock: {acquire: reserv}}"));
     }
 
+    @Test
+    void theExampleForMissingRolesKeepsTheModelAndReadsWithTheReadOnlyRequest() throws IOException {
+        assertEquals("""
+                mine.yaml:5:11: workload.check.linearizable: found linearizable, but no request that it judges; say which one it is: {linearizable: {model: register, read: get, write: put}}
+                    expected a request with the name read or write or cas""", messageOf("""
+                workload:
+                  requests:
+                    put: {value: $0..4, send: {type: put, value: $value}}
+                    get: {read-only: true, send: {type: get}, reply: {value: any}}
+                  check: {linearizable: register}"""));
+    }
+
     private static final String SEATS = """
             workload:
               keys: 5

@@ -16,7 +16,7 @@ public enum ExitCode {
     MISSED(
             1,
             "A cell missed its expectations, a test or a history is invalid, a hunt found a new"
-                    + " failure, or a comparison found a regression."),
+                    + " failure, or a comparison with a threshold found a regression."),
     BAD_INPUT(2, "The command line or an input file is wrong."),
     ENGINE_FAILED(
             3,
