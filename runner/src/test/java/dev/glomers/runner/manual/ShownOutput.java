@@ -12,7 +12,12 @@ final class ShownOutput {
     private static final String CONTINUATION = "↪ ";
 
     private static final Pattern RUN_ID = Pattern.compile("\\d{8}T\\d{6}(\\.\\d+)?Z(-\\d+)?");
-    private static final Pattern TIME = Pattern.compile("(\\d+ min )?\\d[\\d,]*(\\.\\d+)? ?m?s\\b");
+    private static final Pattern TIME = Pattern.compile("(\\d+ min )?\\d[\\d,]*(\\.\\d+)? ?m?s\\b|… s\\b");
+
+    /** What a cell has cost the machine, in its line of progress and in the last column of its row. */
+    private static final Pattern WALL_TIME = Pattern.compile(
+            "(?m)(?<progress>^\\[\\d+/\\d+] .*? in )(?:" + TIME + ")|(?<row>^  [✓✗?] .*  )(?:" + TIME + ")$");
+
     private static final Pattern RATIO_OF_TIMES = Pattern.compile("[\\d,.]+ times \\(<time>");
     private static final Pattern VERSION = Pattern.compile("\\b\\d+\\.\\d+\\.\\d+(-SNAPSHOT)?\\b");
 
@@ -27,10 +32,11 @@ final class ShownOutput {
 
     private ShownOutput() {}
 
-    /** Wraps long lines, so that readers need not scroll sideways. */
+    /** Wraps long lines, so that readers need not scroll sideways. Leaves out times that depend on the machine. */
     static String wrapped(String output) {
         StringBuilder text = new StringBuilder();
-        for (String line : output.stripTrailing().lines().toList()) {
+        String timeless = WALL_TIME.matcher(output).replaceAll("${progress}${row}… s");
+        for (String line : timeless.stripTrailing().lines().toList()) {
             String rest = line.stripTrailing();
             String prefix = " ".repeat(rest.length() - rest.stripLeading().length()) + CONTINUATION;
             while (rest.length() > LINE_WIDTH && rest.lastIndexOf(' ', LINE_WIDTH) > prefix.length()) {
