@@ -85,7 +85,7 @@ public final class EvidenceFiles {
 
     private static String line(String words, String file, boolean namesFile) {
         return namesFile
-                ? Sentences.more("Wrong: " + words, "See " + file + " in the store")
+                ? Sentences.more("Wrong: " + words, "See " + file + " in the store.")
                 : Sentences.sentence("Wrong: " + words);
     }
 }
