@@ -124,11 +124,17 @@ public record ProcessFamily(Process root, String name, boolean isLeader) {
         });
     }
 
-    /** Ends processes until none is left. Takes up to 5 s, even if the thread is interrupted. */
+    /**
+     * Ends processes until none is left, or for 5 s, even if the thread is interrupted. On a busy machine, a single
+     * search can take longer than that, and the processes that it has found are still ended.
+     */
     static void endAll(Supplier<List<Long>> pids) {
         long deadlineNanos = System.nanoTime() + Duration.ofSeconds(5).toNanos();
-        for (List<Long> left = pids.get(); !left.isEmpty() && System.nanoTime() < deadlineNanos; left = pids.get()) {
+        for (List<Long> left = pids.get(); !left.isEmpty(); left = pids.get()) {
             left.forEach(pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly));
+            if (System.nanoTime() >= deadlineNanos) {
+                return;
+            }
             Uninterrupted.run(() -> Thread.sleep(10));
         }
     }
