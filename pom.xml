@@ -95,10 +95,10 @@
       junit.jupiter.execution.parallel.config.fixed.max-pool-size = 10
       junit.jupiter.execution.timeout.default = 15 m
     </junit.settings>
-    <!-- For the JVMs of quick tests. Most code in them runs only a few times, so the optimizing compiler costs more time than it saves. -->
-    <quick.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</quick.jvm>
-    <!-- Integration tests simulate for minutes. This optimizes only hot code, with little inlining, as node/bin/launch does for a hunt. -->
-    <integration.jvm>-XX:+UseSerialGC -Xmn512m -XX:Tier4InvocationThreshold=30000 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=300000 -XX:MaxInlineLevel=3 -XX:FreqInlineSize=70 -XX:InlineSmallCode=600 -XX:LoopUnrollLimit=0</integration.jvm>
+    <!-- For the JVMs of tests. Most code in them runs only a few times, so the optimizing compiler and its profiling cost more time
+         than they save. Only Linux knows the option for large pages. .mvn/jvm.config gives Maven similar options. It selects the
+         serial collector with NeverActAsServerClassMachine, which does not conflict with a collector in MAVEN_OPTS. -->
+    <tests.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=128m -XX:+UseTransparentHugePages -Xlog:pagesize=off</tests.jvm>
     <!-- Java takes the encoding of file names from the locale. Tests get one with UTF-8, as node/bin/launch gives it to Glomers. -->
     <tests.locale>C.UTF-8</tests.locale>
     <!-- CONTRIBUTING.md says which tests have this tag. The profile long runs them. -->
@@ -109,10 +109,12 @@
     <minimize>false</minimize>
     <!-- Whether the runnable jars, their class-data archives and the package are up to date. .ci/run makes them before the tests. -->
     <packed>false</packed>
-    <!-- How many JVMs share the integration tests of a module. Each compiles the same code again. Many of the runner's tests wait for
-         another program. Those with Docker share images and a daemon, so they run one after the other. -->
+    <!-- How many JVMs share the integration tests of a module. Each compiles the same code again. Many of the runner's long tests wait
+         for another program. Those with Docker share images and a daemon, so they run one after the other. -->
     <integration.forks>2</integration.forks>
-    <runner.forks>3</runner.forks>
+    <runner.forks>2</runner.forks>
+    <!-- The check of the format skips the files that have not changed since this commit. See the profile changed-files. -->
+    <formatted.commit>NONE</formatted.commit>
     <!-- Whether to run the tests that need Docker. The profile docker-it sets this. -->
     <docker.it>false</docker.it>
     <!-- Failsafe no longer reads -DskipTests itself, and would run the full matrix. -DskipITs skips only the matrix. -->
@@ -541,6 +543,9 @@
             <goals>
               <goal>check</goal>
             </goals>
+            <configuration>
+              <ratchetFrom>${formatted.commit}</ratchetFrom>
+            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -624,13 +629,14 @@
             <configurationParameters>${junit.settings}</configurationParameters>
           </properties>
           <excludedGroups>${skipped.tests}</excludedGroups>
-          <!-- Tests that take long, or need all cores, are integration tests (*IT). -->
-          <forkCount>2</forkCount>
-          <argLine>${quick.jvm}</argLine>
+          <argLine>${tests.jvm}</argLine>
           <environmentVariables>
             <LC_ALL>${tests.locale}</LC_ALL>
             <GLOMERS_PULL>never</GLOMERS_PULL>
           </environmentVariables>
+          <systemPropertyVariables>
+            <archunit.resolveMissingDependenciesFromClassPath>false</archunit.resolveMissingDependenciesFromClassPath>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>
@@ -642,7 +648,7 @@
           <forkCount>${integration.forks}</forkCount>
           <!-- Begins with each module's top package, whose tests take longest. One that began last would run alone. -->
           <runOrder>alphabetical</runOrder>
-          <argLine>${integration.jvm}</argLine>
+          <argLine>${tests.jvm}</argLine>
           <environmentVariables>
             <LC_ALL>${tests.locale}</LC_ALL>
             <GLOMERS_PULL>never</GLOMERS_PULL>
@@ -698,7 +704,7 @@
         <skipped.tests/>
         <long.tests>true</long.tests>
         <minimize>true</minimize>
-        <runner.forks>4</runner.forks>
+        <runner.forks>3</runner.forks>
       </properties>
     </profile>
     <profile>
@@ -711,6 +717,21 @@
       </activation>
       <properties>
         <skipped.tests/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Checking the format of all files takes a minute. That only happens if the variable CI is set, or outside a clone. -->
+      <id>changed-files</id>
+      <activation>
+        <property>
+          <name>!env.CI</name>
+        </property>
+        <file>
+          <exists>${maven.multiModuleProjectDirectory}/.git</exists>
+        </file>
+      </activation>
+      <properties>
+        <formatted.commit>HEAD</formatted.commit>
       </properties>
     </profile>
     <profile>
@@ -946,7 +967,6 @@
       <properties>
         <docker.it>true</docker.it>
         <runner.forks>1</runner.forks>
-        <integration.jvm>${quick.jvm}</integration.jvm>
       </properties>
       <build>
         <plugins>

@@ -13,6 +13,10 @@
   <name>Glomers checkers</name>
   <description>Checkers of histories for the JVM: linearizability, transactions, queues and sets, as Knossos, Elle and Jepsen judge them.</description>
 
+  <properties>
+    <integration.forks>1</integration.forks>
+  </properties>
+
   <build>
     <plugins>
       <plugin>

@@ -17,6 +17,7 @@
     <main.class>dev.glomers.stdio.Main</main.class>
     <runnable.name>node</runnable.name>
     <training.class>dev.glomers.stdio.ArchiveTraining</training.class>
+    <integration.forks>1</integration.forks>
   </properties>
 
   <dependencies>

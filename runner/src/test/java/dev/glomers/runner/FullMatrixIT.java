@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.runner.cli.GlomersInDirectory;
 import dev.glomers.runner.cli.Printed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,8 +13,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.commons.io.FileUtils;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,9 +25,35 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FullMatrixIT {
     private static final Path RESULTS = Path.of("target", "full-matrix");
 
+    /**
+     * Unlike the other tests, the matrix runs the same code for minutes, so it gets a JVM with the optimizing compiler.
+     * That compiles only hot code, with little inlining, as in node/bin/launch.
+     */
+    private static final List<String> OPTIMIZING = List.of(
+            "-ea",
+            "-XX:+IgnoreUnrecognizedVMOptions",
+            "-XX:+UseSerialGC",
+            "-Xmn512m",
+            "-XX:+UseTransparentHugePages",
+            "-XX:Tier4InvocationThreshold=30000",
+            "-XX:Tier4CompileThreshold=60000",
+            "-XX:Tier4BackEdgeThreshold=300000",
+            "-XX:MaxInlineLevel=3",
+            "-XX:FreqInlineSize=70",
+            "-XX:InlineSmallCode=600",
+            "-XX:LoopUnrollLimit=0");
+
+    private static GlomersInDirectory glomers;
+
     @BeforeAll
-    static void removeTheLastMatrix() throws IOException {
+    static void start(@TempDir Path scratch) throws IOException {
         FileUtils.deleteDirectory(RESULTS.toFile());
+        glomers = new GlomersInDirectory(Path.of("").toAbsolutePath(), scratch, OPTIMIZING);
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        glomers.close();
     }
 
     /** Those that run the same programs as the others, for figures: with more ops, or with more nodes. */
@@ -51,15 +80,14 @@ class FullMatrixIT {
     @MethodSource("forFigures")
     @Tag("long")
     @Tag("release")
-    void everyExperimentForFiguresMeetsItsExpectations(Path experiment) {
+    void everyExperimentForFiguresMeetsItsExpectations(Path experiment) throws Exception {
         everyExperimentMeetsItsExpectations(experiment);
     }
 
     @ParameterizedTest
     @MethodSource("forVerdicts")
-    void everyExperimentMeetsItsExpectations(Path experiment) {
-        // In this JVM, since a new one would compile the same code again.
-        Printed run = Printed.by("run", experiment.toString(), "--results", RESULTS.toString());
+    void everyExperimentMeetsItsExpectations(Path experiment) throws Exception {
+        Printed run = glomers.run(List.of("run", experiment.toString(), "--results", RESULTS.toString()));
         System.out.println(run.out());
         assertEquals(0, run.exitCode(), run::toString);
     }

@@ -10,6 +10,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.commons.io.function.Uncheck;
 
@@ -17,29 +18,33 @@ import org.apache.commons.io.function.Uncheck;
  * Runs command lines of {@code glomers} in a working directory of the test's choice. They share one JVM, which is much
  * cheaper than a process for each. Their stdin is empty.
  */
-final class GlomersInDirectory implements AutoCloseable {
+public final class GlomersInDirectory implements AutoCloseable {
+    private static final List<String> FOR_SHORT_COMMANDS = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+
     private final Process jvm;
     private final SocketChannel channel;
     private final ObjectOutputStream requests;
     private final ObjectInputStream responses;
 
     GlomersInDirectory(Path directory) throws IOException {
-        Path socket = directory.resolve(".socket");
+        this(directory, directory, FOR_SHORT_COMMANDS);
+    }
+
+    /** @param scratch the directory for the JVM's socket and its own output */
+    public GlomersInDirectory(Path directory, Path scratch, List<String> jvmOptions) throws IOException {
+        Path socket = scratch.resolve(".socket");
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(jvmOptions);
+        command.addAll(List.of(
+                "-cp", System.getProperty("java.class.path"), GlomersInDirectory.class.getName(), socket.toString()));
         try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             server.bind(UnixDomainSocketAddress.of(socket));
-            ProcessBuilder builder = new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-XX:TieredStopAtLevel=1",
-                            "-XX:+UseSerialGC",
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            GlomersInDirectory.class.getName(),
-                            socket.toString())
+            ProcessBuilder builder = new ProcessBuilder(command)
                     .directory(directory.toFile())
                     .redirectInput(new File("/dev/null"))
                     .redirectErrorStream(true)
-                    .redirectOutput(directory.resolve(".output").toFile());
+                    .redirectOutput(scratch.resolve(".output").toFile());
             builder.environment().remove("GLOMERS_RESULTS");
             jvm = builder.start();
             // Without this, a JVM that cannot start would let the test wait forever.
@@ -50,7 +55,7 @@ final class GlomersInDirectory implements AutoCloseable {
         responses = new ObjectInputStream(Channels.newInputStream(channel));
     }
 
-    Printed run(List<String> line) throws IOException, ClassNotFoundException {
+    public Printed run(List<String> line) throws IOException, ClassNotFoundException {
         requests.writeObject(line.toArray(String[]::new));
         return new Printed(responses.readInt(), (String) responses.readObject(), (String) responses.readObject());
     }
