@@ -11,8 +11,10 @@ import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -23,11 +25,18 @@ class SwarmIT {
     private static final List<String> TEST =
             List.of("test", "-w", "lin-kv", "--program", "lin-kv", "--node-count", "5", "--concurrency", "4n");
     private static final List<String> FAULTS = List.of("partition", "slow", "kill");
+    private static final Map<List<String>, TestPlan> PLANS = new HashMap<>();
+
+    /** Parsing a command line takes much longer than varying its plan. */
+    private static TestPlan parse(List<String> argv) {
+        return PLANS.computeIfAbsent(
+                argv, line -> SavedTests.fromCommandLine(line, HERE).plan());
+    }
 
     private static List<String> play(String hunt, long number, List<String> flags) {
         List<String> argv = new ArrayList<>(TEST);
         argv.addAll(flags);
-        TestPlan usual = SavedTests.fromCommandLine(argv, HERE).plan();
+        TestPlan usual = parse(argv);
         return PlanFlags.conditions(
                 Objects.requireNonNull(Hunt.byName().get(hunt)).play(usual, number));
     }
@@ -82,10 +91,7 @@ class SwarmIT {
     private static TestPlan ofServers(long number, String flags) {
         String line = "test -w txn-list-append --bin /bin/cat --network isolated --node-count 3 --time-limit 20"
                 + " --rate 20 --nemesis partition,kill --nemesis-interval 4 " + flags;
-        return Hunt.SWARM.play(
-                SavedTests.fromCommandLine(List.of(line.strip().split(" ", -1)), HERE)
-                        .plan(),
-                number);
+        return Hunt.SWARM.play(parse(List.of(line.strip().split(" ", -1))), number);
     }
 
     @Test

@@ -33,6 +33,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -42,6 +43,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class KafkaWorkloadIT {
     private static final int SEEDS = 20;
     private static final int CLIENTS = 4;
+    /** Several tests look at the same runs. */
+    private static final Map<Long, Outcome> RIGHT_BY_SEED = new TreeMap<>();
 
     private static Simulation simulation(Supplier<Log> logs) {
         return Simulation.of("kafka", () -> new KafkaNode(logs))
@@ -50,8 +53,18 @@ class KafkaWorkloadIT {
                 .rate(100);
     }
 
+    private static Outcome right(long seed) {
+        return RIGHT_BY_SEED.computeIfAbsent(
+                seed, each -> simulation(KafkaLogs::right).seed(each).run());
+    }
+
     private static History play(long seed) {
-        return simulation(KafkaLogs::right).seed(seed).run().history();
+        return right(seed).history();
+    }
+
+    @AfterAll
+    static void forgetTheRuns() {
+        RIGHT_BY_SEED.clear();
     }
 
     private static List<Op> of(History history, OpType type, String f) {
@@ -62,7 +75,7 @@ class KafkaWorkloadIT {
 
     @Seeds(SEEDS)
     void aLogThatKeepsAllAndShowsAllIsValid(long seed) {
-        simulation(KafkaLogs::right).seed(seed).run().assertValid();
+        right(seed).assertValid();
     }
 
     @Seeds(5)
@@ -182,8 +195,10 @@ class KafkaWorkloadIT {
 
     @Seeds(5)
     void theSameSeedGivesTheSameHistoryAndAnotherSeedAnother(long seed) {
-        assertEquals(text(play(seed)), text(play(seed)));
-        assertNotEquals(text(play(seed)), text(play(seed + SEEDS)));
+        History again = simulation(KafkaLogs::right).seed(seed).run().history();
+
+        assertEquals(text(play(seed)), text(again));
+        assertNotEquals(text(play(seed)), text(play(seed + 1)));
     }
 
     private static String text(History history) {
@@ -199,9 +214,9 @@ class KafkaWorkloadIT {
         // Right nodes do not fail.
         real.removeIf(form -> form.contains(":error"));
         Set<String> ours = new TreeSet<>();
-        simulation(KafkaLogs::right)
-                .runSeeds(SEEDS)
-                .forEach(outcome -> outcome.history().ops().forEach(op -> ours.add(form(op))));
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            play(seed).ops().forEach(op -> ours.add(form(op)));
+        }
         assertEquals(real, ours);
     }
 

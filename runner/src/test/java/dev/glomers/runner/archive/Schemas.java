@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -19,6 +21,8 @@ public final class Schemas {
     private static final SchemaRegistry REGISTRY =
             SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
     private static final JsonMapper MAPPER = new JsonMapper();
+    /** Compiling a schema takes much longer than using it. */
+    private static final Map<String, Schema> BY_TEXT = new ConcurrentHashMap<>();
 
     private Schemas() {}
 
@@ -49,7 +53,8 @@ public final class Schemas {
     static List<String> complaints(String what, Path file) throws IOException {
         String content = Files.readString(file);
         int version = MAPPER.readTree(content).path("schema").asInt(1);
-        Schema schema = REGISTRY.getSchema(text(what, version), InputFormat.JSON);
+        Schema schema =
+                BY_TEXT.computeIfAbsent(text(what, version), text -> REGISTRY.getSchema(text, InputFormat.JSON));
         return schema.validate(content, InputFormat.JSON).stream()
                 .map(error -> file + ": " + error)
                 .toList();

@@ -11,8 +11,6 @@ import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunManifest.Resumption;
 import dev.glomers.runner.archive.RunWriter;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,23 +34,17 @@ final class ResumeOptionIT {
 
     private Path file = Path.of("");
 
-    private record Said(int exitCode, String out, String err) {}
-
     @BeforeEach
     void writeExperiment() throws IOException {
         file = Files.writeString(folder.resolve("trial.yaml"), EXPERIMENT);
     }
 
-    private Said run(String... options) {
+    private Printed run(String... options) {
         List<String> line = new ArrayList<>(List.of("run"));
         line.addAll(List.of(options));
         line.addAll(List.of(file.toString(), "--engine", "embedded"));
         line.addAll(List.of("--results", archive().folder().toString()));
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        int exitCode = Main.commandLine(new PrintWriter(out, true), new PrintWriter(err, true))
-                .execute(line.toArray(String[]::new));
-        return new Said(exitCode, out.toString(), err.toString());
+        return Printed.by(line);
     }
 
     private Archive archive() {
@@ -75,7 +67,7 @@ final class ResumeOptionIT {
         tear(first, "rate=2");
         String before = Files.readString(Archive.cellFolder(first, "rate=1").resolve("cell.json"));
 
-        Said said = run("--resume");
+        Printed said = run("--resume");
 
         assertEquals(0, said.exitCode(), said.err());
         assertTrue(said.out().contains("Resuming " + first + ": 2 of 3 cells are finished"), said.out());
@@ -94,7 +86,7 @@ final class ResumeOptionIT {
         Path first = newest();
         tear(first, "rate=2");
 
-        Said hinted = run();
+        Printed hinted = run();
 
         assertEquals(
                 first + " is unfinished: 1 of 3 cells are left; --resume resumes it",
@@ -109,7 +101,7 @@ final class ResumeOptionIT {
         run();
         tear(newest(), "rate=2");
 
-        Said said = run("--fresh");
+        Printed said = run("--fresh");
 
         assertEquals("", said.err());
         assertEquals(2, archive().runs().size());
@@ -118,7 +110,7 @@ final class ResumeOptionIT {
 
     @Test
     void withoutAnUnfinishedRunResumeIsAnErrorAndAutoIsNot() {
-        Said none = run("--resume");
+        Printed none = run("--resume");
         assertEquals(2, none.exitCode());
         assertTrue(none.err().startsWith("--resume: found no unfinished run of trial"), none.err());
         assertFalse(Files.exists(archive().folder()));
@@ -148,7 +140,7 @@ final class ResumeOptionIT {
         // What a writer leaves that is killed before it is done with everything.
         Files.writeString(first.resolve(".writing"), "process 4711 on elsewhere");
 
-        Said said = run("--resume=auto");
+        Printed said = run("--resume=auto");
 
         assertEquals(0, said.exitCode(), said.err());
         assertTrue(said.out().contains("3 of 3 cells are finished"), said.out());
@@ -167,7 +159,7 @@ final class ResumeOptionIT {
             assertEquals(0, run("--resume", name).exitCode(), name);
         }
         assertEquals(3, Archive.manifest(first).resumptions().size());
-        Said unknown = run("--resume", "20000101T000000Z");
+        Printed unknown = run("--resume", "20000101T000000Z");
         assertEquals(2, unknown.exitCode());
         assertTrue(unknown.err().contains("found \"20000101T000000Z\", which is no run in "), unknown.err());
     }
@@ -178,7 +170,7 @@ final class ResumeOptionIT {
         Path first = newest();
         tear(first, "rate=2");
 
-        Said seed = run("--resume", "--seed", "7");
+        Printed seed = run("--resume", "--seed", "7");
         assertEquals(2, seed.exitCode());
         assertTrue(seed.err().contains("seed: there 0, here 7"), seed.err());
         assertTrue(seed.err().contains("start a new run without --resume"), seed.err());
@@ -200,7 +192,7 @@ final class ResumeOptionIT {
         String other = "\"provenance\" : {\n    \"other-jar-sha256\" : \"0123\",";
         Files.writeString(manifest, text.replace("\"provenance\" : {", other));
 
-        Said said = run("--resume=" + first);
+        Printed said = run("--resume=" + first);
 
         assertEquals(2, said.exitCode());
         assertTrue(said.err().contains("other-jar-sha256: there 0123, here unknown"), said.err());
@@ -215,12 +207,12 @@ final class ResumeOptionIT {
         RunWriter holder = RunWriter.resume(first, new Resumption(manifest.start(), List.of()));
 
         for (String option : List.of("--resume", "--resume=auto")) {
-            Said said = run(option);
+            Printed said = run(option);
             assertEquals(3, said.exitCode(), said.out());
             String pid = Long.toString(ProcessHandle.current().pid());
             assertTrue(said.err().contains("is being written by process " + pid + " on "), said.err());
         }
-        Said beside = run();
+        Printed beside = run();
         assertEquals(0, beside.exitCode(), beside.err());
         assertEquals("", beside.err(), "nobody is asked to go on with a run that goes on");
         holder.finish(manifest.start());

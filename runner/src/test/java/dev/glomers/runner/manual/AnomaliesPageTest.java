@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
 import dev.glomers.bench.session.EvidenceGap;
 import dev.glomers.bench.session.FailureKind;
 import dev.glomers.checkers.AnomalyKind;
@@ -18,7 +20,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Generates docs/reference/checks.md from the kinds that the checkers declare. */
@@ -33,20 +37,31 @@ final class AnomaliesPageTest {
             ClientExitChecker.CLIENT_TIMEOUT,
             StatsChecker.NEVER_SUCCEEDED);
 
+    /** The kinds of anomalies that the library of checkers declares, ordered by name. */
+    private static final List<AnomalyKind> KINDS = Stream.concat(
+                    new ClassFileImporter()
+                                    .withImportOption(new ImportOption.DoNotIncludeTests())
+                                    .importPackages("dev.glomers.checkers")
+                                    .stream()
+                                    .filter(type -> type.getFields().stream()
+                                            .anyMatch(
+                                                    field -> field.getRawType().isEquivalentTo(AnomalyKind.class)))
+                                    .flatMap(type -> AnomalyKind.declaredBy(type.reflect()).stream()),
+                    ElleKinds.all().stream())
+            .distinct()
+            .sorted(Comparator.comparing(AnomalyKind::name))
+            .toList();
+
     @Test
     void noTwoKindsHaveTheSameName() {
         assertEquals(
-                CheckDescriptions.KINDS.size(),
-                CheckDescriptions.KINDS.stream()
-                        .map(AnomalyKind::name)
-                        .distinct()
-                        .count());
+                KINDS.size(), KINDS.stream().map(AnomalyKind::name).distinct().count());
     }
 
     @Test
     void theChecksNameOnlyKindsThatExist() {
         List<String> known = new ArrayList<>(List.of(CheckDescriptions.CYCLES));
-        CheckDescriptions.KINDS.forEach(kind -> known.add(kind.name()));
+        KINDS.forEach(kind -> known.add(kind.name()));
         for (String check : CheckDescriptions.names()) {
             assertTrue(known.containsAll(CheckDescriptions.anomalies(check)), check);
         }
@@ -61,7 +76,7 @@ final class AnomaliesPageTest {
                 .toList();
         List<AnomalyKind> ofTransactions = AnomalyKind.declaredBy(ElleKinds.class);
         List<AnomalyKind> ofKafka = AnomalyKind.declaredBy(KafkaKinds.class);
-        List<AnomalyKind> others = new ArrayList<>(CheckDescriptions.KINDS);
+        List<AnomalyKind> others = new ArrayList<>(KINDS);
         others.removeAll(ElleKinds.all());
         others.removeAll(ofKafka);
 

@@ -1,12 +1,9 @@
 package dev.glomers.runner.manual;
 
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import dev.glomers.bench.check.LibraryChecker;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.elle.ElleKinds;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -16,21 +13,6 @@ final class CheckDescriptions {
 
     /** In the list of a check's anomalies, this word stands for every kind of dependency cycle. */
     static final String CYCLES = "cycles";
-
-    /** The kinds of anomalies that the library of checkers declares, ordered by name. */
-    static final List<AnomalyKind> KINDS = Stream.concat(
-                    new ClassFileImporter()
-                                    .withImportOption(new ImportOption.DoNotIncludeTests())
-                                    .importPackages("dev.glomers.checkers")
-                                    .stream()
-                                    .filter(type -> type.getFields().stream()
-                                            .anyMatch(
-                                                    field -> field.getRawType().isEquivalentTo(AnomalyKind.class)))
-                                    .flatMap(type -> AnomalyKind.declaredBy(type.reflect()).stream()),
-                    ElleKinds.all().stream())
-            .distinct()
-            .sorted(Comparator.comparing(AnomalyKind::name))
-            .toList();
 
     private CheckDescriptions() {}
 

@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.databind.JsonNode;
 
 /** A JSON Schema that {@code glomers schema} prints, with a validator that does not share any code with Glomers. */
@@ -19,6 +21,8 @@ enum ShippedSchema {
     WORKLOAD;
 
     private static final SchemaRegistry REGISTRY = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7);
+    /** Compiling a schema takes much longer than using it. The file changes with {@code -Dgolden=write}. */
+    private static final Map<String, Schema> BY_TEXT = new ConcurrentHashMap<>();
 
     Path file() {
         return Path.of("src/main/resources/dev/glomers/runner/cli", name().toLowerCase(Locale.ROOT) + ".schema.json");
@@ -27,7 +31,8 @@ enum ShippedSchema {
     /** Returns the validator's errors for a document. */
     List<String> errorsIn(JsonNode document) {
         try {
-            Schema schema = REGISTRY.getSchema(Files.readString(file()), InputFormat.JSON);
+            Schema schema = BY_TEXT.computeIfAbsent(
+                    Files.readString(file()), text -> REGISTRY.getSchema(text, InputFormat.JSON));
             return schema.validate(Json.text(document), InputFormat.JSON).stream()
                     .map(Object::toString)
                     .toList();

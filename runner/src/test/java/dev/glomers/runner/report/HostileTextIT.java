@@ -61,8 +61,15 @@ final class HostileTextIT {
 
     @ParameterizedTest
     @MethodSource("texts")
-    void noPageHasAnElementOrAnAttributeOfANode(String text) throws IOException {
+    void noPageMarkdownOrPictureHasMarkupOfANode(String text) throws Exception {
         Path run = run(text);
+
+        assertSafePages(run);
+        assertSafeMarkdown(run);
+        assertSafePictures(run);
+    }
+
+    private static void assertSafePages(Path run) throws IOException {
         String report = Files.readString(run.resolve("report.html"));
         assertOnlyOurs("report.html", report, 2);
         assertOnlyOurs("cell.html", Files.readString(run.resolve("cells/a/cell.html")), 1);
@@ -76,10 +83,7 @@ final class HostileTextIT {
         assertEquals(scripts, page.split("<script", -1).length - 1, () -> name + " has a script of a node's");
     }
 
-    @ParameterizedTest
-    @MethodSource("texts")
-    void theMarkdownHasNoElementLinkOrEscapeOfANode(String text) throws IOException {
-        Path run = run(text);
+    private static void assertSafeMarkdown(Path run) throws IOException {
         String markdown = Files.readString(run.resolve("report.md"));
         assertFalse(
                 Pattern.compile("(?<!\\\\)<(?!\\w*picture|https)")
@@ -95,12 +99,10 @@ final class HostileTextIT {
         assertTrue(markdown.length() < 100_000, () -> markdown.length() + " characters");
     }
 
-    @ParameterizedTest
-    @MethodSource("texts")
-    void thePicturesAreWellFormedAndHaveNoScript(String text) throws Exception {
+    private static void assertSafePictures(Path run) throws Exception {
         var factory = javax.xml.parsers.DocumentBuilderFactory.newInstance();
         List<Path> pictures;
-        try (Stream<Path> files = Files.list(run(text))) {
+        try (Stream<Path> files = Files.list(run)) {
             pictures = files.filter(file -> file.toString().endsWith(".svg")).toList();
         }
         assertFalse(pictures.isEmpty(), "no picture at all");

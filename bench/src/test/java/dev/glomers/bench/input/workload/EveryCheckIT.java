@@ -11,9 +11,14 @@ import dev.glomers.bench.check.standin.Response;
 import dev.glomers.bench.check.standin.StandIn;
 import dev.glomers.bench.input.workload.CheckTable.Row;
 import dev.glomers.bench.input.workload.CheckTable.Values;
+import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.plan.Readiness;
+import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.bench.support.Seed;
+import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.WorkloadOptions;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.Validity;
@@ -59,22 +64,36 @@ final class EveryCheckIT {
                 .toList();
     }
 
-    private String workload(Row row, Values values) throws IOException {
-        return Files.writeString(folder.resolve("workload.yaml"), row.yaml(values))
-                .toString();
+    private NamedWorkload workload(Row row, Values values) throws IOException {
+        Path file = Files.writeString(folder.resolve("workload.yaml"), row.yaml(values));
+        return WorkloadLoader.find(file.toString(), Path.of(""));
     }
 
-    private static Verdict verdict(String workload, StandIn service) {
-        return verdict(Simulation.of(workload, () -> new StandInNode(service)));
+    /** The self-test would take longer than the test itself, so only {@link #warns} runs it. */
+    private static Simulation withoutSelfTest(NamedWorkload workload, StandIn service) {
+        NamedWorkload silent = new NamedWorkload(
+                workload.name(),
+                workload.flag(),
+                workload.definition(),
+                workload.source(),
+                options -> List.of(),
+                workload.servers(),
+                workload.clientProgram());
+        Launch launch = new Launch.InThisJvm(List.of(), () -> new StandInNode(service));
+        Role role = Role.serving(Role.DEFAULT_NAME, 1, launch, Readiness.of(silent));
+        return Simulation.of(TestPlan.builder(silent).roles(List.of(role)).build());
     }
 
-    private static Verdict strictVerdict(String workload, StandIn service) {
-        return verdict(Simulation.of(workload, () -> new StandInNode(service)).strict());
+    private static Verdict verdict(NamedWorkload workload, StandIn service) {
+        return verdict(withoutSelfTest(workload, service));
+    }
+
+    private static Verdict strictVerdict(NamedWorkload workload, StandIn service) {
+        return verdict(withoutSelfTest(workload, service).strict());
     }
 
     private static Verdict verdict(Simulation simulation) {
         Outcome outcome = simulation
-                .nodes(1)
                 .clients(CLIENTS)
                 .rate(20)
                 .timeLimit(Duration.ofSeconds(4))
@@ -83,12 +102,9 @@ final class EveryCheckIT {
         return assertInstanceOf(Outcome.Judged.class, outcome).verdict();
     }
 
-    private static boolean warns(String workload) {
+    private static boolean warns(NamedWorkload workload) {
         WorkloadOptions options = WorkloadOptions.defaults(List.of("n0", "n1", "n2"), new Seed(1));
-        return !WorkloadLoader.find(workload, Path.of(""))
-                .selfTest()
-                .apply(options)
-                .isEmpty();
+        return !workload.selfTest().apply(options).isEmpty();
     }
 
     private static String shown(Verdict verdict) {
@@ -100,7 +116,7 @@ final class EveryCheckIT {
     void aCorrectServicePassesAndNoBrokenOnePassesSilently(Row row) throws IOException {
         List<String> wrong = new ArrayList<>();
         for (Values values : valuesToTry(row)) {
-            String workload = workload(row, values);
+            NamedWorkload workload = workload(row, values);
             Verdict correct = verdict(workload, row.correct().get());
             // A check that needs distinct values, or a cas that matches, must say so and not blame the service.
             boolean mayBeUnknown = !values.areDistinct() && (row.needsDistinctValues() || row.hasRole("cas"));
@@ -134,7 +150,7 @@ final class EveryCheckIT {
     @ParameterizedTest
     @MethodSource("rows")
     void withStrictACorrectServiceStillPassesAndOneThatForgetsStillDoesNot(Row row) throws IOException {
-        String workload = workload(row, row.values().get(0));
+        NamedWorkload workload = workload(row, row.values().get(0));
         Verdict correct = strictVerdict(workload, row.correct().get());
         assertEquals(Validity.VALID, correct.validity(), () -> shown(correct));
         assertNotEquals(
@@ -150,7 +166,7 @@ final class EveryCheckIT {
     @ParameterizedTest
     @MethodSource("rowsOfSetFull")
     void onlyStrictRejectsInventedAndRepeatedElements(Row row) throws IOException {
-        String workload = workload(row, Values.INTEGERS);
+        NamedWorkload workload = workload(row, Values.INTEGERS);
         for (UnaryOperator<List<?>> added : List.<UnaryOperator<List<?>>>of(all -> List.of(-1L), all -> all)) {
             assertEquals(
                     Validity.VALID, verdict(workload, readingMore(row, added)).validity());
