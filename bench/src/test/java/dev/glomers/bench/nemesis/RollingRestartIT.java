@@ -29,6 +29,7 @@ class RollingRestartIT {
               submit: {value: $unique, http: POST /jobs, send: {ids: [$value]}}
               results: {read-only: true, at-end: only, http: GET /results, reply: [int]}
             check: {set: {add: submit, read: results}}
+            recovery-limit: 10 s
             """);
 
     private static Simulation withWorkers(SimulatedService workers) {

@@ -74,11 +74,11 @@ final class NodeFaultsIT {
                   - {name: saboteur, node: [NODES/vanishing.sh, REMOVED, LOCKED], options: {time-limit: 1}}
                   - {name: crashes-at-once, node: NODES/stillborn.sh}
                   - {name: crashes-midway, node: NODES/crashing-echo.sh}
-                  - {name: floods-with-text, node: [NODES/flood.sh, text]}
+                  - {name: floods-with-text, node: [NODES/flood.sh, text], options: {time-limit: 2}}
                   - {name: floods-with-one-line, node: [NODES/flood.sh, endless-line]}
                   # How these two end depends on how much they write until then: see FloodIT.
-                  - {name: floods-with-messages, node: [NODES/flood.sh, messages]}
-                  - {name: floods-its-log, node: [NODES/flood.sh, stderr]}
+                  - {name: floods-with-messages, node: [NODES/flood.sh, messages], options: {time-limit: 1}}
+                  - {name: floods-its-log, node: [NODES/flood.sh, stderr], options: {time-limit: 1}}
                   - {name: never-answers-init, node: NODES/mute.sh}
                   - {name: is-removed, node: REMOVED}
                   - {name: loses-its-right, node: LOCKED}

@@ -97,10 +97,11 @@ final class TracerIT {
 
     @Test
     void aTestThatStandsStillSaysWhatItWasDoing() throws Exception {
+        // The tracer writes its first report after five seconds.
         Engine engine = engine("#!/bin/sh\nmkdir -p store\nwhile :; do :; done\n");
 
         HarnessOutcome.TimedOut killed = assertInstanceOf(
-                HarnessOutcome.TimedOut.class, engine.run(task(7), attempt(folder, Duration.ofSeconds(20))));
+                HarnessOutcome.TimedOut.class, engine.run(task(7), attempt(folder, Duration.ofSeconds(9))));
 
         String lastSeen = killed.lastSeen().orElseThrow();
         assertTrue(lastSeen.matches("thread \\d+ of maelstrom computed at 0 s of virtual time, .*"), lastSeen);
