@@ -77,6 +77,7 @@ class AimedKillIT {
     }
 
     @Test
+    @Tag("long")
     void randomKillsReachDeepIntoLongCommits() {
         String program =
                 Path.of("src/test/resources/nodes/file-set.py").toAbsolutePath().toString();

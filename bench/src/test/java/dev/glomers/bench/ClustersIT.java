@@ -57,6 +57,7 @@ class ClustersIT {
     }
 
     @Test
+    @Tag("long")
     void grpcClientsOfEtcdDontTakeATimeoutForAFailure(@TempDir Path directory)
             throws IOException, InterruptedException {
         needs("etcd");

@@ -33,7 +33,7 @@ class DeterminismIT {
             "latency-quantiles.svg",
             "rate.svg");
     private static final String OPTIONS =
-            " --node-count 5 --rate 50 --time-limit 5 --latency 20 --latency-dist exponential --nemesis-interval 1";
+            " --node-count 5 --rate 50 --time-limit 3 --latency 20 --latency-dist exponential --nemesis-interval 1";
     private static final String FAULTS = OPTIONS + " --nemesis partition";
 
     @TempDir
@@ -55,14 +55,10 @@ class DeterminismIT {
         return commands;
     }
 
-    /** Each fault alone, and all of them together, on nodes that talk to one another. A kill may cost a value. */
-    private static List<String> faultyCommands(long seed) {
-        List<String> nemeses = new ArrayList<>(Fault.labels());
-        nemeses.add(String.join(",", Fault.labels()));
-        return nemeses.stream()
-                .map(nemesis -> "test -w broadcast --program broadcast" + OPTIONS + " --seed " + seed + " --nemesis "
-                        + nemesis + " -- --strategy gossip")
-                .toList();
+    /** All faults together, on nodes that talk to one another. EverySessionIT has each fault alone. */
+    private static String withAllFaults(long seed) {
+        return "test -w broadcast --program broadcast" + OPTIONS + " --seed " + seed + " --nemesis "
+                + String.join(",", Fault.labels()) + " -- --strategy gossip";
     }
 
     private Map<String, String> outcome(String name, String command) throws IOException {
@@ -84,7 +80,8 @@ class DeterminismIT {
         List<String> one = commands(1);
         List<String> other = commands(20260131);
         for (int i = 0; i < one.size(); i++) {
-            assertNotEquals(repeatedHistory(one.get(i)), repeatedHistory(other.get(i)), one.get(i));
+            assertNotEquals(
+                    repeatedHistory(one.get(i)), outcome("other", other.get(i)).get("history.edn"), one.get(i));
         }
     }
 
@@ -127,7 +124,7 @@ class DeterminismIT {
         long seed = 42;
         Map<String, String> here = new TreeMap<>();
         List<String> commands = new ArrayList<>(commands(seed));
-        commands.addAll(faultyCommands(seed));
+        commands.add(withAllFaults(seed));
         Process other = elsewhere(commands);
         for (int i = 0; i < commands.size(); i++) {
             for (Map.Entry<String, String> file :

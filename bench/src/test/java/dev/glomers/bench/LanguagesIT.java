@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class LanguagesIT {
     private static final Path NODES = Path.of("src/test/resources/nodes").toAbsolutePath();
-    private static final int RUNS = 3;
+    private static final int RUNS = Boolean.getBoolean("glomers.long") ? 3 : 2;
 
     @BeforeAll
     static void needsTheTracer() {

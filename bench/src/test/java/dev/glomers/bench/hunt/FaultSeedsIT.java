@@ -3,6 +3,7 @@ package dev.glomers.bench.hunt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.SeedCount;
 import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.simulation.Outcome;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class FaultSeedsIT {
-    private static final int SEEDS = 20;
+    private static final int SEEDS = SeedCount.atLeast(10, 20);
 
     private static OptionalLong first(int nodes, Map<TestOption, String> values, long from) {
         return FaultSeeds.first(

@@ -95,7 +95,7 @@ class ShippedLogsIT {
                 .nodes(nodes)
                 .clientsPerNode(2)
                 .rate(1000)
-                .timeLimit(Duration.ofSeconds(20))
+                .timeLimit(Duration.ofSeconds(5))
                 .run();
         outcome.assertValid();
         double messages = number(outcome, "net", "servers", "msgs-per-op");

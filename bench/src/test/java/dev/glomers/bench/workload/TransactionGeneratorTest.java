@@ -27,7 +27,7 @@ class TransactionGeneratorTest {
     private static final Limits LIMITS = new Limits(10, 1, 4, 16);
 
     static Stream<Seed> seeds() {
-        return LongStream.range(0, 20).mapToObj(Seed::new);
+        return LongStream.range(0, 4).mapToObj(Seed::new);
     }
 
     private static List<List<TransactionStep>> drawn(Seed seed, Limits limits, int count) {

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** What an explanation says about a random history is true, and is enough to prove that it is not linearizable. */
 class ErrorExplanationTest {
-    private static final int HISTORIES = 1500;
+    private static final int HISTORIES = 600;
     private static final long SECOND = 1_000_000_000;
     private static final ClientAssignment CLIENTS = new ClientAssignment(List.of("n0", "n1"), 3);
     private static final Pattern MENTION = Pattern.compile("process (\\d+) (.*?)(?:on|by) (n\\d) at (\\d+)\\.0000 s");

@@ -28,12 +28,14 @@ class BroadcastIT {
 
     // As long as Maelstrom waits between the last operation and the final reads.
     private static final Duration RECOVERY = Duration.ofSeconds(10);
+    /** Every fourth seed has a large cluster. */
+    private static final int SEEDS = Boolean.getBoolean("glomers.long") ? 8 : 4;
 
     @TestFactory
     Stream<DynamicTest> everyNodeGetsEveryValueOnce() {
         return STRATEGIES.stream()
                 .flatMap(strategy -> Faults.all().entrySet().stream()
-                        .flatMap(fault -> IntStream.range(0, 8)
+                        .flatMap(fault -> IntStream.range(0, SEEDS)
                                 .mapToObj(seed -> DynamicTest.dynamicTest(
                                         strategy + ", " + fault.getKey() + ", seed " + seed,
                                         () -> everyNodeGetsEveryValueOnce(strategy, fault.getValue(), seed)))));

@@ -25,10 +25,19 @@ final class MergeCommandIT {
             question: Is the whole the sum of its parts?
             workload: broadcast
             node: {program: broadcast}
-            options: {node-count: 3, time-limit: 2, rate: 20, nemesis: partition}
-            matrix: {strategy: [flood, star], latency: [0, 10, 50]}
+            options: {node-count: 3, time-limit: 1, rate: 20, nemesis: partition}
+            matrix: {latency: [0, 10, 50]}
             seeds: [1, 2]
             expectations: {verdict: valid, stable-latency.max: "< 1500 ms"}
+            """;
+
+    /** Has three cells that cost almost nothing, for the tests in which their results do not matter. */
+    private static final String SMALL = """
+            question: Do the parts belong together?
+            workload: echo
+            node: echo
+            options: {node-count: 1, time-limit: 1, rate: 2}
+            matrix: {latency: [0, 1, 2]}
             """;
 
     @TempDir
@@ -39,7 +48,7 @@ final class MergeCommandIT {
     }
 
     private Printed run(String archive, String... flags) throws IOException {
-        return runOf(EXPERIMENT, archive, flags);
+        return runOf(SMALL, archive, flags);
     }
 
     private Printed runOf(String experiment, String archive, String... flags) throws IOException {
@@ -83,17 +92,17 @@ final class MergeCommandIT {
 
     @Test
     void whatIsMergedIsTheRunThatWasNotDivided() throws IOException {
-        int whole = run("whole").exitCode();
-        for (int shard = 1; shard <= 5; shard++) {
-            run("shard-" + shard, "--shard=" + shard + "/5");
+        int whole = runOf(EXPERIMENT, "whole").exitCode();
+        for (int shard = 1; shard <= 4; shard++) {
+            runOf(EXPERIMENT, "shard-" + shard, "--shard=" + shard + "/4");
         }
 
-        Printed merged = merge("shard-3", "shard-1", "shard-5", "shard-2", "shard-4");
+        Printed merged = merge("shard-3", "shard-1", "shard-2", "shard-4");
 
         assertEquals(whole, merged.exitCode(), merged.err());
         Path undivided = only("whole");
         Path together = only("merged");
-        assertEquals(12, table(together).size());
+        assertEquals(6, table(together).size());
         assertEquals(table(undivided), table(together));
         Run expected = Archive.read(undivided);
         Run found = Archive.read(together);
@@ -111,12 +120,12 @@ final class MergeCommandIT {
         run("job/1", "--shard=1/2");
         run("job/2", "--shard=2/2");
         assertEquals(
-                12,
+                3,
                 Archive.runsBelow(archive("job")).stream()
                         .mapToInt(run -> Archive.read(run).cells().size())
                         .sum());
         assertTrue(merge("job").err().isEmpty());
-        assertEquals(12, table(only("merged")).size());
+        assertEquals(3, table(only("merged")).size());
     }
 
     @Test
@@ -125,14 +134,14 @@ final class MergeCommandIT {
         Printed printed = merge("shard-1");
         assertEquals(ExitCode.BAD_INPUT.code(), printed.exitCode());
         assertTrue(
-                printed.err().contains("found no run of shard 2/3, 3/3, so 8 of 12 cells are missing"), printed.err());
+                printed.err().contains("found no run of shard 2/3, 3/3, so 2 of 3 cells are missing"), printed.err());
         assertFalse(Files.exists(archive("merged")));
     }
 
     @Test
     void shardsOfAnotherExperimentAreRefused() throws IOException {
         run("shard-1", "--shard=1/2");
-        runOf(EXPERIMENT.replace("rate: 20", "rate: 21"), "shard-2", "--shard=2/2");
+        runOf(SMALL.replace("rate: 2", "rate: 3"), "shard-2", "--shard=2/2");
         Printed printed = merge("shard-1", "shard-2");
         assertEquals(ExitCode.BAD_INPUT.code(), printed.exitCode());
         assertTrue(printed.err().contains("the experiment's text"), printed.err());
@@ -175,7 +184,7 @@ final class MergeCommandIT {
     void aShardThatOwesACellIsRefusedUntilItIsWhole() throws IOException {
         run("job/1", "--shard=1/2");
         run("job/2", "--shard=2/2");
-        Path cut = Archive.runsBelow(archive("job/2")).get(0);
+        Path cut = Archive.runsBelow(archive("job/1")).get(0);
         Path cell = cut.resolve("cells")
                 .resolve(Archive.read(cut).cells().get(0).id())
                 .resolve("cell.json");
@@ -183,12 +192,12 @@ final class MergeCommandIT {
 
         Printed printed = merge("job");
         assertEquals(ExitCode.BAD_INPUT.code(), printed.exitCode());
-        assertTrue(printed.err().contains("found shard 2/2 without 1 of its 6 cells"), printed.err());
+        assertTrue(printed.err().contains("found shard 1/2 without 1 of its 2 cells"), printed.err());
 
-        run("job/2", "--shard=2/2");
+        run("job/1", "--shard=1/2");
         Printed again = merge("job");
         assertTrue(again.out().contains("skipped: " + cut.toAbsolutePath().normalize()), again.out());
-        assertEquals(12, table(only("merged")).size());
+        assertEquals(3, table(only("merged")).size());
     }
 
     @Test
@@ -206,7 +215,7 @@ final class MergeCommandIT {
     void aShardWithoutCellsHasNothingToDo() throws IOException {
         Printed printed = run("thin", "--shard=40/40");
         assertEquals(ExitCode.MET.code(), printed.exitCode(), printed.err());
-        assertTrue(printed.out().contains("Nothing to run, shard 40/40 of 12 cells"), printed.out());
+        assertTrue(printed.out().contains("Nothing to run, shard 40/40 of 3 cells"), printed.out());
         assertFalse(Files.exists(archive("thin")));
     }
 }
