@@ -37,9 +37,9 @@ final class ServerSwarm implements Hunt {
     private static final double MIN_RATE = 5;
 
     /** Long enough for clients to sit out many deadlocks, whose detection takes about a second. */
-    private static final int CALM_SECONDS = 40;
+    private static final int CALM_SECONDS = 80;
 
-    private static final int CALM_RATE = 40;
+    private static final int CALM_RATE = 25;
 
     /** Whether the test has real servers, faults, and clients that report their ops to the nemesis. */
     static boolean suits(TestPlan plan) {

@@ -42,7 +42,7 @@ public final class Episodes implements NetworkLog {
         RANDOM(3),
         FAILOVER(1),
         CATCH_UP(3),
-        STALL(2),
+        STALL(3),
         GLITCH(3);
 
         final int cards;
