@@ -51,6 +51,13 @@ void start_receiving_events(void (*handler)(struct thread *t, int status)) {
     sigaction(SIGCHLD, &(struct sigaction){.sa_handler = on_sigchld, .sa_flags = SA_RESTART}, NULL);
 }
 
+void set_sigchld_blocked(bool is_blocked) {
+    sigset_t signals;
+    sigemptyset(&signals);
+    sigaddset(&signals, SIGCHLD);
+    sigprocmask(is_blocked ? SIG_BLOCK : SIG_UNBLOCK, &signals, NULL);
+}
+
 bool program_has_turn(void) {
     // A whole hand-over can finish between the two loads in the middle. The turn counter reveals that.
     uint64_t turns = __atomic_load_n(&shared->turns, __ATOMIC_ACQUIRE);

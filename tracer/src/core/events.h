@@ -60,5 +60,8 @@ void accept_event(pid_t tid, int status);
 // there was any.
 bool handle_event(int options);
 
+// Blocking SIGCHLD saves a signal at each of many stops in a row. Meanwhile, only wait_for_stop notices events.
+void set_sigchld_blocked(bool is_blocked);
+
 // Accepts all pending events without blocking. Returns whether SIGCHLD had announced any.
 bool handle_events(void);

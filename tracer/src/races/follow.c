@@ -173,7 +173,9 @@ bool handle_breakpoint(struct thread *t) {
     p.avoids_syscalls = true;
     struct follower *f = follower_of(t);
     change_breakpoints(t, (struct breakpoints){0});
+    set_sigchld_blocked(true);
     const struct preemption *preemption = step_on(&p, f);
+    set_sigchld_blocked(false);
     end_probe(&p);
     if (preemption) {
         preempt(&p, f, preemption);
