@@ -130,6 +130,16 @@ final class Participants {
                         .findFirst();
                 asked.ifPresent(each -> known.add(each.invocation().process()));
                 threads.put(client, asked.map(this::thread).orElse(assignment.clientAt(node, 0)));
+            } else if (isAsked) {
+                // A request to a database connects at the moment of its op, which a readiness probe lacks.
+                operations.stream()
+                        .filter(each -> each.invocation().timeNanos() == message.sentNanos())
+                        .filter(each -> !known.contains(each.invocation().process()))
+                        .findFirst()
+                        .ifPresent(each -> {
+                            known.add(each.invocation().process());
+                            threads.put(client, thread(each));
+                        });
             }
         }
         return threads;

@@ -62,7 +62,10 @@ record WorkloadRun(
     private void startSystem() throws NodeFailure, InterruptedException {
         TestPlan plan = cluster.plan();
         Seed seed = new Seed(plan.seed());
-        recorder.info("Starting services: " + String.join(", ", Services.IDS));
+        // These are Maelstrom's services. In a test of servers, the word means the user's own.
+        if (plan.workload().servers().isEmpty()) {
+            recorder.info("Starting services: " + String.join(", ", Services.IDS));
+        }
         Services.start(network, id -> seed.fork("service " + id).stream(), recorder::warn);
         if (plan.faults().backlog() > 0) {
             recorder.info("Up to " + plan.faults().backlog()
