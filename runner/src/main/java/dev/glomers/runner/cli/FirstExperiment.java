@@ -7,6 +7,7 @@ import dev.glomers.bench.support.yaml.Problems;
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.support.yaml.YamlReader;
 import dev.glomers.runner.cli.common.Terminal;
+import dev.glomers.runner.experiment.openapi.ExperimentText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,13 +24,9 @@ import java.util.stream.Collectors;
  * @param directory the absolute directory of the new file. The user's paths are relative to the current one
  */
 record FirstExperiment(Path directory) {
-    /** The request of an experiment that has no real workload yet. */
-    static final String PLACEHOLDER_REQUEST =
-            "read: {read-only: true, http: GET /, ok: [200, 204, 301, 302, 303, 307, 308, 401, 403, 404, 405], result: $status}";
-
     static final String PLACEHOLDER_QUESTION = "Does the system respond to requests?";
     static final Map<String, String> PLACEHOLDER_OPTIONS =
-            Map.of("rate", "10", "time-limit", "5", "nemesis-interval", "1");
+            Map.of("rate", "50", "concurrency", "12", "time-limit", "5", "latency", "5", "nemesis-interval", "1");
 
     /** Each comment is in or above a key that a generated workload replaces, so that it goes with that key. */
     private static String httpWorkload(int port, String service) {
@@ -38,7 +35,7 @@ record FirstExperiment(Path directory) {
                   port: %s
                   requests:
                     # This request only shows that the service starts and responds. To find bugs, replace it with requests
-                    # that write and read your data, and check what must hold: see docs/guides/own-system.md.
+                    # that write and read your data, and check what must hold: see Glomers' docs/guides/own-system.md.
                     %s
                   check: convergence
                   # A response with a 5xx status fails the test, unless a fault explains it.
@@ -48,7 +45,7 @@ record FirstExperiment(Path directory) {
                 # To add faults, remove the # from the next line.
                 # faults: {kill: %s, rolling-restart: %s}
                 options: %s
-                """.formatted(port, PLACEHOLDER_REQUEST, service, service, flow(PLACEHOLDER_OPTIONS));
+                """.formatted(port, ExperimentText.PLACEHOLDER_REQUEST, service, service, flow(PLACEHOLDER_OPTIONS));
     }
 
     private static String flow(Map<String, String> map) {
@@ -113,7 +110,7 @@ record FirstExperiment(Path directory) {
             lines.add("  ignore: " + list(choices.ignored()));
         }
         lines.add("services:");
-        lines.add("  # Clients send their requests to this service. Keys here go over those of the Compose file.");
+        lines.add("  # Clients send their requests to this service. Keys here override those of the Compose file.");
         String server = scalar(choices.server().orElse("app"));
         lines.add("  " + server + ": {serves-clients: true}");
         choices.leftOut().forEach((service, reason) -> {

@@ -9,6 +9,7 @@ import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.cli.common.Terminal;
+import dev.glomers.runner.cli.selection.ExperimentArgument;
 import dev.glomers.runner.experiment.ExperimentReader;
 import dev.glomers.runner.experiment.ExperimentReader.ReadResult;
 import dev.glomers.runner.experiment.openapi.ExperimentText;
@@ -37,19 +38,24 @@ record FirstWorkload(Path file, Optional<String> source, List<String> resources,
 
     private Optional<ExperimentText> placeholder() {
         try {
-            return ExperimentText.of(Files.readString(file), FirstExperiment.PLACEHOLDER_REQUEST);
+            return ExperimentText.of(Files.readString(file), ExperimentText.PLACEHOLDER_REQUEST);
         } catch (IOException e) {
             return Optional.empty();
         }
     }
 
-    ExitCode generate() {
+    /** The command that continues with this file. */
+    String command() {
         String name = ShellWords.quoted(file);
-        String again = "glomers init" + (name.equals("experiment.yaml") ? "" : " " + name)
+        return "glomers init" + (file.equals(ExperimentArgument.FIRST_EXPERIMENT) ? "" : " " + name)
                 + source.map(each -> " --openapi " + ShellWords.quoted(each)).orElse("")
                 + resources.stream()
                         .map(each -> " --resource " + ShellWords.quoted(each))
                         .collect(Collectors.joining());
+    }
+
+    ExitCode generate() {
+        String name = ShellWords.quoted(file);
         Result result = result();
         if (result instanceof Result.Generated generated) {
             try {
@@ -63,20 +69,22 @@ record FirstWorkload(Path file, Optional<String> source, List<String> resources,
         }
         if (result instanceof Result.NeedsLogin login) {
             say("The service needs a login: " + login.refusal());
-            say("Add this below workload: in " + file + ", and replace the words in capitals:");
+            say("Add this to the workload in " + file
+                    + ", with values instead of the capitals. Variables from .env do not work there.");
             say("");
             login.lines().forEach(line -> say("  " + line));
             login.registration().ifPresent(line -> say("\nIf the user does not exist yet, also add:\n\n  " + line));
-            say("\nThen run this again, which keeps your lines: " + again);
+            say("\nThen run this again, which keeps your lines: " + command());
             return ExitCode.BAD_INPUT;
         }
         if (result instanceof Result.Failed failed) {
             say(failed.why());
-            say(file + " has no workload from the description yet. To try again, run: " + again);
+            say(file + " has no workload from the description yet. To try again, run: " + command());
             return ExitCode.BAD_INPUT;
         }
         say(((Result.NoDescription) result).why());
-        say("Wrote " + file + ". Run it with: glomers run " + name);
+        say("Wrote " + file + " with a placeholder request. See whether the system responds: glomers run " + name);
+        say("To find bugs, replace that request with your own, as in Glomers' docs/guides/own-system.md.");
         return ExitCode.MET;
     }
 

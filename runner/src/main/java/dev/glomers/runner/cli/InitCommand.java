@@ -3,12 +3,15 @@ package dev.glomers.runner.cli;
 import dev.glomers.bench.input.compose.DefaultFiles;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.support.yaml.Problem;
+import dev.glomers.bench.support.yaml.Problems;
 import dev.glomers.bench.support.yaml.YamlReader;
 import dev.glomers.checkers.history.TextFile;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.cli.common.Terminal;
+import dev.glomers.runner.cli.selection.ComposeFile;
+import dev.glomers.runner.cli.selection.ExperimentArgument;
 import dev.glomers.runner.experiment.ExperimentReader;
 import dev.glomers.runner.support.UserError;
 import java.io.IOException;
@@ -21,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -53,7 +57,7 @@ final class InitCommand extends GlomersCommand {
                     + " experiment to write. Default: experiment.yaml.")
     private List<Path> paths = new ArrayList<>();
 
-    private Path file = Path.of("experiment.yaml");
+    private Path file = ExperimentArgument.FIRST_EXPERIMENT;
 
     @Option(
             names = "--compose",
@@ -96,7 +100,7 @@ final class InitCommand extends GlomersCommand {
             paramLabel = "NAME",
             description =
                     "Test the collection with this name or path in the description. Repeat the option for several."
-                            + " Default: up to three related ones.")
+                            + " Default: up to three related ones, but none that may hold accounts.")
     private List<String> resources = new ArrayList<>();
 
     @Override
@@ -124,7 +128,8 @@ final class InitCommand extends GlomersCommand {
         String command = "glomers run " + ShellWords.quoted(file);
         if (!problems.isEmpty()) {
             problems.forEach(problem -> err().println(Terminal.multiline(problem.toString())));
-            out().println("Wrote " + file + ". Solve these problems, and then run: " + command);
+            out().println("Wrote " + file + ". Solve these problems, and then run: "
+                    + (mayGenerate ? firstWorkload.command() : command));
             return ExitCode.BAD_INPUT;
         }
         if (mayGenerate) {
@@ -155,17 +160,9 @@ final class InitCommand extends GlomersCommand {
 
     /** A missing file with one of Compose's names is a mistake, and not the name for an experiment. */
     private boolean isComposeFile(Path path) {
-        if (!Files.isRegularFile(path)) {
-            return composeFiles.isEmpty()
-                    && String.valueOf(path.getFileName()).matches("(docker-)?compose(\\..+)?\\.ya?ml");
-        }
-        try {
-            List<String> lines =
-                    TextFile.read(path, YamlReader.MAX_CHARACTERS).lines().toList();
-            return lines.stream().noneMatch(line -> line.matches("(question|workload|compose) *:.*"));
-        } catch (IOException e) {
-            return true;
-        }
+        return Files.isRegularFile(path)
+                ? ComposeFile.lacksKeysOfExperiment(path)
+                : composeFiles.isEmpty() && ComposeFile.hasUsualName(path);
     }
 
     private List<Problem> writeForCompose(FirstExperiment experiment) {
@@ -179,6 +176,7 @@ final class InitCommand extends GlomersCommand {
         String text = experiment.ofCompose(files, choices);
         write(text);
         choices.sentences().forEach(sentence -> out().println(Terminal.printable(sentence)));
+        BuildContext.advice(Path.of("")).ifPresent(out()::println);
         return experiment.check(text, file.toString());
     }
 
@@ -225,10 +223,27 @@ final class InitCommand extends GlomersCommand {
         try {
             Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
         } catch (FileAlreadyExistsException e) {
-            throw new UserError("glomers init: found " + file
-                    + ", which exists already; name another file, as in glomers init second.yaml");
+            throw new UserError(syntaxErrors()
+                    .orElse("glomers init: found " + file + ", which exists already; test it with glomers hunt "
+                            + ShellWords.quoted(file) + ", or name another file, as in glomers init second.yaml"));
         } catch (IOException e) {
             throw new UncheckedIOException("Failed to write " + file + ": " + e.getMessage(), e);
         }
+    }
+
+    /** A slip while the user adds a login must not look as if the experiment were finished. */
+    private Optional<String> syntaxErrors() {
+        Problems problems = new Problems(file.toString());
+        try {
+            if (new YamlReader(problems)
+                    .read(TextFile.read(file, YamlReader.MAX_CHARACTERS))
+                    .isPresent()) {
+                return Optional.empty();
+            }
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+        return Optional.of(problems.inOrder().stream().map(Problem::toString).collect(Collectors.joining("\n")))
+                .filter(text -> !text.isEmpty());
     }
 }

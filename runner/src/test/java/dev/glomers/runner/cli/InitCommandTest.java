@@ -1,6 +1,7 @@
 package dev.glomers.runner.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -59,6 +60,57 @@ final class InitCommandTest {
                         && text.contains("shop: {serves-clients: true}")
                         && text.contains("port: 3000\n"),
                 text);
+    }
+
+    @Test
+    void aSlipInTheEditedExperimentIsReportedWithItsPlace(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("first.yaml");
+        assertEquals(0, glomers("init", file.toString(), "--service", "true", "--openapi=none"), output::toString);
+        Files.writeString(file, Files.readString(file).replace("workload:\n", "workload:\n  headers: {Key: ${KEY}}\n"));
+
+        assertEquals(2, glomers("init", file.toString(), "--service", "true"));
+        assertTrue(output.toString().contains("first.yaml:6:"), output::toString);
+    }
+
+    @Test
+    void aRunWarnsOfThePlaceholderAndOfThePortOfTheHost(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("compose.yaml"), "services: {shop: {image: shop, ports: ['8080:3000']}}");
+        String text = init(directory, directory.toString())
+                .replace("{serves-clients", "{image: none, command: [sleep, '1'], serves-clients");
+        Path file = Files.writeString(directory.resolve("first.yaml"), text);
+
+        glomers("run", file.toString(), "--dry-run");
+        assertTrue(output.toString().contains("placeholder"), output::toString);
+        assertFalse(output.toString().contains("write port"), output::toString);
+
+        Files.writeString(file, text.replace("port: 3000", "port: 8080"));
+        glomers("run", file.toString(), "--dry-run");
+        assertTrue(output.toString().contains("write port: 3000"), output::toString);
+    }
+
+    @Test
+    void aComposeFileInPlaceOfAnExperimentLeadsToInit(@TempDir Path directory) throws IOException {
+        Path compose = Files.writeString(directory.resolve("docker-compose.yml"), "services: {app: {build: .}}");
+
+        assertEquals(2, glomers("hunt", compose.toString()));
+        assertTrue(output.toString().strip().endsWith("glomers init " + compose), output::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "COPY . ., node_modules, true",
+        "copy --chown=node ./ /app, '', true",
+        "COPY . ., /results/, false",
+        "COPY . ., *, false",
+        "COPY ./src src, '', false",
+        "COPY --from=build . ., '', false"
+    })
+    void anImageThatWouldContainTheResultsGetsAdvice(
+            String copy, String ignored, boolean isAdvised, @TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("Dockerfile"), "FROM node\n" + copy + "\n");
+        Files.writeString(directory.resolve(".dockerignore"), ignored);
+
+        assertEquals(isAdvised, BuildContext.advice(directory).isPresent());
     }
 
     private String init(Path directory, String project) throws IOException {

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class OpenApiIT {
     private static Path directory = Path.of("");
     private static String generated = "";
+    private static String summary = "";
 
     private record Run(int exitCode, String output) {}
 
@@ -60,6 +61,7 @@ final class OpenApiIT {
         Run second = glomers("init", file.toString());
         assertEquals(0, second.exitCode, second.output);
         generated = Files.readString(file);
+        summary = second.output;
     }
 
     private static Run hunt(String bug, String... options) throws IOException {
@@ -73,6 +75,7 @@ final class OpenApiIT {
     void theWorkloadKeepsTheUsersLinesAndNamesWhatDidNotWork() {
         assertTrue(generated.contains("  # Mine.\n"), generated);
         assertTrue(generated.contains("# Left out: POST /api/tags got status 404"), generated);
+        assertTrue(summary.matches("(?s).*Left out: POST /api/tags.*does not test [^\n]*tags.*"), summary);
         assertFalse(generated.contains("expectations"), generated);
     }
 

@@ -69,15 +69,44 @@ public record SystemDescription(
             return List.of();
         }
         Map<String, Yaml.Scalar> all = new LinkedHashMap<>(settings);
+        Optional<Integer> port = workload.flatMap(NamedWorkload::servers).map(Servers::port);
         if (!namesServer(settings)) {
-            workload.flatMap(NamedWorkload::servers)
-                    .flatMap(servers -> serverAt(servers.port()))
+            port.flatMap(this::serverAt)
                     .ifPresent(name -> all.put(
                             name + "." + SERVES_CLIENTS, new Yaml.Scalar(services.place(), "true", Yaml.Kind.BOOLEAN)));
         }
         List<Role> read = new SystemReader(directory).read(services, all, workload);
         workload.ifPresent(each -> checkDatabases(each, read));
+        if (namesServer(settings)) {
+            port.ifPresent(each -> checkPort(each, read));
+        }
         return read;
+    }
+
+    /** This only warns, because the experiment may have made the service listen at the port of the host. */
+    private void checkPort(int port, List<Role> read) {
+        List<PublishedPort> ofServers = ports.stream()
+                .filter(each -> read.stream()
+                        .anyMatch(role -> role.servesClients() && role.name().equals(each.service())))
+                .toList();
+        if (ofServers.stream().noneMatch(each -> each.target() == port)) {
+            ofServers.stream()
+                    .filter(each -> each.published().equals(Optional.of(port)))
+                    .findFirst()
+                    .ifPresent(each -> services.place()
+                            .warn(
+                                    mapping(port, each),
+                                    correction(each) + ", since clients connect to the nodes directly"));
+        }
+    }
+
+    private static String mapping(int port, PublishedPort published) {
+        return "the workload's port " + port + ", which the Compose file maps to port " + published.target() + " of "
+                + published.service();
+    }
+
+    private static String correction(PublishedPort published) {
+        return "write port: " + published.target() + " in the workload";
     }
 
     private void checkDatabases(NamedWorkload workload, List<Role> read) {
@@ -127,11 +156,9 @@ public record SystemDescription(
         if (listening.isEmpty() && published.isPresent()) {
             services.place()
                     .refuse(
-                            "the workload's port " + port + ", which the Compose file maps to port "
-                                    + published.get().target() + " of "
-                                    + published.get().service(),
+                            mapping(port, published.get()),
                             "the port at which the service listens, since clients connect to its nodes directly",
-                            "write port: " + published.get().target() + " in the workload");
+                            correction(published.get()));
         }
         return published.map(PublishedPort::service);
     }

@@ -6,6 +6,7 @@ import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.support.WordWrap;
 import dev.glomers.bench.support.yaml.Problem;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.cli.common.Terminal;
@@ -17,6 +18,7 @@ import dev.glomers.runner.experiment.ExperimentFiles;
 import dev.glomers.runner.experiment.ExperimentReader;
 import dev.glomers.runner.experiment.OwnNodes;
 import dev.glomers.runner.experiment.WeakWorkloads;
+import dev.glomers.runner.experiment.openapi.ExperimentText;
 import dev.glomers.runner.run.Timing;
 import dev.glomers.runner.support.UserError;
 import java.io.IOException;
@@ -35,9 +37,16 @@ import picocli.CommandLine.Parameters;
 /** The argument that names an experiment, by its file or by its name. */
 public final class ExperimentArgument {
     public static final String LABEL = "EXPERIMENT";
+    /** The file that {@code glomers init} writes by default. */
+    public static final Path FIRST_EXPERIMENT = Path.of("experiment.yaml");
+
     private static final Path HERE = Path.of("");
     /** Fits into a terminal with 80 columns. */
     private static final int WIDTH = 78;
+
+    private static final Sentences ONLY_PLACEHOLDER = new Sentences(
+            "The workload has only the placeholder request of glomers init, so a test shows only that the system responds",
+            "write requests and a check, as in Glomers' docs/guides/own-system.md");
 
     @Parameters(
             index = "0",
@@ -60,7 +69,11 @@ public final class ExperimentArgument {
      */
     public Experiment read(GlomersCommand command, NodeOption node) {
         if (written == null) {
-            throw new UserError(list(Home.find().experiments(), command.spec().qualifiedName()));
+            String name = command.spec().qualifiedName();
+            String own = Files.isRegularFile(FIRST_EXPERIMENT)
+                    ? "\n\nFor the experiment in this directory, run: " + name + " " + FIRST_EXPERIMENT
+                    : "";
+            throw new UserError(list(Home.find().experiments(), name) + own);
         }
         Experiment experiment = read(written, node.isGiven());
         warn(experiment, command);
@@ -71,7 +84,11 @@ public final class ExperimentArgument {
         experiment
                 .warnings()
                 .forEach(warning -> command.err().println(command.terminal().warning(warning.toString())));
-        for (String warning : WeakWorkloads.warnings(experiment)) {
+        List<String> weaknesses = ExperimentText.of(experiment.source(), ExperimentText.PLACEHOLDER_REQUEST)
+                        .isPresent()
+                ? List.of(ONLY_PLACEHOLDER.text())
+                : WeakWorkloads.warnings(experiment);
+        for (String warning : weaknesses) {
             command.terminal().remarkLines("warning", Style.DOUBTFUL, warning).forEach(command.err()::println);
         }
     }
@@ -134,6 +151,11 @@ public final class ExperimentArgument {
         ExperimentFiles files = Home.find().experiments();
         ExperimentFiles.Found found =
                 files.find(text, HERE).orElseThrow(() -> error(List.of(files.missing(text, HERE))));
+        if (ComposeFile.hasUsualName(found.file()) && ComposeFile.lacksKeysOfExperiment(found.file())) {
+            throw new UserError(
+                    text + ": found a Compose file; expected an experiment, which this command writes:\n    "
+                            + Launchers.GLOMERS + " init " + ShellWords.quoted(text));
+        }
         ExperimentReader reader = new ExperimentReader(files);
         ExperimentReader.ReadResult result = (hasOwnNode ? reader.withoutNodes() : reader).read(found.file());
         if (result instanceof ExperimentReader.ReadResult.Accepted accepted) {

@@ -10,6 +10,10 @@ import java.util.stream.Collectors;
 
 /** An experiment that has no requests of the user's yet. Replacing its requests keeps all other lines, with their comments. */
 public final class ExperimentText {
+    /** The request of an experiment that has no real workload yet. */
+    public static final String PLACEHOLDER_REQUEST =
+            "read: {read-only: true, http: GET /, ok: [200, 204, 301, 302, 303, 307, 308, 401, 403, 404, 405], result: $status}";
+
     private static final List<String> REPLACED = List.of("requests", "check");
 
     private final List<String> lines;

@@ -12,8 +12,10 @@ import java.util.stream.Stream;
 /**
  * The resources of a description, and how they depend on each other. As in RESTler and Schemathesis, an endpoint consumes
  * what another one produces if its path continues the other's path, or if a field has the name of the other's collection.
+ *
+ * @param wantedNouns the {@link Resource#noun}s of the collections that the user has named
  */
-record Resources(List<Resource> all) {
+record Resources(List<Resource> all, List<String> wantedNouns) {
     /** A path or a tag with one of these words administers the server, or concerns credentials or other servers. */
     private static final Set<String> ADMINISTRATION = Set.of(
             "admin",
@@ -62,29 +64,41 @@ record Resources(List<Resource> all) {
             "mirror",
             "runner");
 
-    /** Such a collection may hold accounts. The setup may create one, but no request changes or deletes it. */
+    /**
+     * Such a collection may hold accounts. The setup may create one, but no request changes or deletes it unless the user
+     * has named the collection.
+     */
     private static final Set<String> ACCOUNTS =
             Set.of("user", "account", "member", "profile", "identity", "me", "tenant", "register", "signup", "email");
 
     /** The limit keeps the workload that probes them within the limit of requests. */
     private static final int MAX_RESOURCES = 80;
 
-    /** The most promising resources come first. */
-    static Resources of(Description description) {
+    /**
+     * The most promising resources come first.
+     *
+     * @param wanted the names or paths of the collections that the user wants to test
+     */
+    static Resources of(Description description, List<String> wanted) {
+        List<String> nouns = wanted.stream()
+                .map(name -> Resource.singular(name.replaceFirst("/$", "").replaceFirst(".*/", "")))
+                .toList();
         List<Resource> found = new ArrayList<>();
         for (Endpoint endpoint : description.endpoints()) {
             // Some APIs create with PUT, and update with POST.
             boolean creates =
                     description.find(endpoint.pattern(), "POST", "PUT").equals(Optional.of(endpoint));
             if (creates && endpoint.pattern().matches(".*/[A-Za-z][\\w-]*") && isHarmless(endpoint)) {
-                resource(endpoint, description).ifPresent(found::add);
+                resource(endpoint, description, nouns).ifPresent(found::add);
             }
         }
-        Resources unsorted = new Resources(found);
-        return new Resources(found.stream()
-                .sorted(Comparator.comparing(unsorted::promise).reversed())
-                .limit(MAX_RESOURCES)
-                .toList());
+        Resources unsorted = new Resources(found, nouns);
+        return new Resources(
+                found.stream()
+                        .sorted(Comparator.comparing(unsorted::promise).reversed())
+                        .limit(MAX_RESOURCES)
+                        .toList(),
+                nouns);
     }
 
     private static boolean isHarmless(Endpoint endpoint) {
@@ -97,7 +111,7 @@ record Resources(List<Resource> all) {
         return Arrays.stream(text.split("[^A-Za-z0-9]+|(?<=[a-z])(?=[A-Z])")).map(Resource::singular);
     }
 
-    private static Optional<Resource> resource(Endpoint create, Description description) {
+    private static Optional<Resource> resource(Endpoint create, Description description, List<String> wantedNouns) {
         String collection = create.pattern();
         String name = collection.substring(collection.lastIndexOf('/') + 1);
         Optional<Endpoint> item = description.endpoints().stream()
@@ -114,7 +128,7 @@ record Resources(List<Resource> all) {
             // It is an action or a single object.
             return Optional.empty();
         }
-        boolean mayChange = words(name).noneMatch(ACCOUNTS::contains);
+        boolean mayChange = mayChange(name, wantedNouns);
         return Optional.of(new Resource(
                 name,
                 create,
@@ -124,6 +138,10 @@ record Resources(List<Resource> all) {
                 description.find(itemPattern, "GET").filter(Resources::isHarmless),
                 description.find(itemPattern, "PATCH", "PUT", "POST").filter(each -> mayChange && isHarmless(each)),
                 description.find(itemPattern, "DELETE").filter(each -> mayChange && isHarmless(each))));
+    }
+
+    private static boolean mayChange(String name, List<String> wantedNouns) {
+        return wantedNouns.contains(Resource.singular(name)) || words(name).noneMatch(ACCOUNTS::contains);
     }
 
     /** An item need not be below its collection: {@code /projects/{}/tasks} may create {@code /tasks/{}}. */
@@ -148,9 +166,12 @@ record Resources(List<Resource> all) {
 
     /** The resources that a workload may be about. */
     List<Resource> testable() {
-        return all.stream()
-                .filter(each -> words(each.name()).noneMatch(ACCOUNTS::contains))
-                .toList();
+        return all.stream().filter(each -> mayChange(each.name(), wantedNouns)).toList();
+    }
+
+    /** The names of all collections, in alphabetical order. */
+    List<String> names() {
+        return all.stream().map(Resource::name).distinct().sorted().toList();
     }
 
     /** Those with this name or this path. */

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class WorkloadGeneration {
     private static final int MAX_BYTES = 32 << 20;
     private static final int MAX_SEQUENTIAL_RUNS = 3;
+    private static final int MAX_NAMES_SHOWN = 10;
     /** How long a proxy may answer in place of a service that is still starting. */
     private static final int MAX_WAIT_SECONDS = 120;
 
@@ -42,7 +43,7 @@ public final class WorkloadGeneration {
 
     /** How the generation ended. */
     public sealed interface Result {
-        /** @param summary a sentence */
+        /** @param summary lines that say what the workload tests, and what it does not */
         record Generated(String experiment, String summary) implements Result {}
 
         /**
@@ -56,7 +57,7 @@ public final class WorkloadGeneration {
         record Failed(String why) implements Result {}
     }
 
-    /** The system did not start or respond, or it crashed. */
+    /** The system could not be started, did not respond, or crashed. */
     public static final class NotRunning extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -95,8 +96,7 @@ public final class WorkloadGeneration {
             isExpected = true;
             return generate(description.get(), names);
         } catch (NotRunning e) {
-            String why = "No request to the simulated system succeeded:\n"
-                    + String.valueOf(e.getMessage()).indent(2).stripTrailing();
+            String why = String.valueOf(e.getMessage());
             return isExpected ? new Result.Failed(why) : new Result.NoDescription(why);
         }
     }
@@ -137,6 +137,7 @@ public final class WorkloadGeneration {
     }
 
     private Optional<Description> download(List<String> paths) throws NotRunning {
+        loadPlan();
         progress.accept("Starting the system, to ask it for an OpenAPI description.");
         List<Endpoint> endpoints =
                 paths.stream().map(DescriptionSearch::endpoint).toList();
@@ -155,13 +156,19 @@ public final class WorkloadGeneration {
     }
 
     private Result generate(Description description, List<String> names) throws NotRunning {
-        Resources resources = Resources.of(description);
-        if (resources.testable().isEmpty()) {
+        Resources resources = Resources.of(description, names);
+        if (resources.all().isEmpty()) {
             return new Result.Failed(
-                    "The description has no collection in which a POST creates items, apart from accounts and administration.");
+                    "The description has no collection in which a POST creates items, apart from administration.");
         }
         List<List<Resource>> named =
                 names.stream().map(name -> meanings(name, resources)).toList();
+        if (resources.testable().isEmpty()) {
+            return new Result.Failed(
+                    "A collection that may hold accounts is tested only if you name it, as in --resource "
+                            + resources.names().get(0) + ". The description has no other.");
+        }
+        loadPlan();
         progress.accept("Trying its requests, one at a time.");
         List<Endpoint> endpoints = resources.all().stream()
                 .flatMap(ResourceTrial::endpoints)
@@ -179,7 +186,8 @@ public final class WorkloadGeneration {
             boolean isConfirmed = draft.onlyRead(culprits.keySet());
             draft = draft.without(culprits);
             if (isConfirmed) {
-                return new Result.Generated(text(draft), summary(draft));
+                return new Result.Generated(
+                        text(draft), summary(draft, names.isEmpty() ? resources.names() : List.of()));
             }
         }
         return new Result.Failed("The requests fail even one at a time.");
@@ -197,12 +205,7 @@ public final class WorkloadGeneration {
     private static List<Resource> meanings(String name, Resources resources) {
         List<Resource> meanings = resources.named(name);
         if (meanings.isEmpty()) {
-            String known = resources.testable().stream()
-                    .map(Resource::name)
-                    .distinct()
-                    .sorted()
-                    .collect(Collectors.joining(", "));
-            throw UserError.badValue("--resource", name, "one of " + known);
+            throw UserError.badValue("--resource", name, "one of " + String.join(", ", resources.names()));
         }
         return meanings;
     }
@@ -224,12 +227,25 @@ public final class WorkloadGeneration {
                         + (denied.isPresent() ? "\nCheck the workload's login and headers." : ""));
     }
 
-    private static String summary(Draft draft) {
-        String names = draft.sections().stream()
+    /** @param candidates the names of the collections among which the draft has chosen */
+    private static String summary(Draft draft, List<String> candidates) {
+        List<String> tested = draft.sections().stream()
                 .filter(section -> !section.requests().isEmpty())
                 .map(section -> section.resource().name())
-                .collect(Collectors.joining(", "));
-        return "The workload has " + draft.requests().size() + " requests about " + names + ".";
+                .toList();
+        List<String> lines = new ArrayList<>();
+        draft.failures().forEach(failure -> lines.add("Left out: " + failure.getMessage()));
+        lines.add("The workload has " + draft.requests().size() + " requests about " + String.join(", ", tested) + ".");
+        List<String> untested =
+                candidates.stream().filter(name -> !tested.contains(name)).toList();
+        if (!untested.isEmpty()) {
+            int more = untested.size() - MAX_NAMES_SHOWN;
+            lines.add("It does not test "
+                    + untested.stream().limit(MAX_NAMES_SHOWN).collect(Collectors.joining(", "))
+                    + (more > 0 ? " and " + more + " more" : "")
+                    + ". To choose a collection, run init with another file name and --resource NAME.");
+        }
+        return String.join("\n", lines);
     }
 
     private <T> T probe(List<Endpoint> endpoints, Function<Probe, T> trial) throws NotRunning {
@@ -260,23 +276,34 @@ public final class WorkloadGeneration {
         });
         T value = result.get();
         if (value == null) {
-            throw new NotRunning(anyRead + " " + first.get());
+            throw unresponsive(anyRead + " " + first.get());
         }
         return value;
     }
 
-    private Outcome drive(String text, Consumer<RunningSimulation> script) throws NotRunning {
+    /** A step calls this before it announces itself, so that builds and mistakes in the experiment come first. */
+    private TestPlan loadPlan() throws NotRunning {
         if (plan == null) {
             plan = plans.get();
         }
-        TestPlan test = plan.toBuilder()
+        return plan;
+    }
+
+    private Outcome drive(String text, Consumer<RunningSimulation> script) throws NotRunning {
+        TestPlan base = loadPlan();
+        TestPlan test = base.toBuilder()
                 .workload(WorkloadLoader.ofText(
-                        plan.workload().name(), plan.workload().flag(), text, directory))
+                        base.workload().name(), base.workload().flag(), text, directory))
                 .build();
         Outcome outcome = Simulation.of(test).clients(SequentialRun.CLIENTS).drive(script);
         if (outcome instanceof Outcome.Crashed crashed) {
-            throw new NotRunning(crashed.why());
+            throw unresponsive(crashed.why());
         }
         return outcome;
+    }
+
+    private static NotRunning unresponsive(String why) {
+        return new NotRunning("No request to the simulated system succeeded:\n"
+                + why.indent(2).stripTrailing());
     }
 }

@@ -49,7 +49,10 @@ class DescriptionTest {
         boolean isSwagger = version.equals("2.0");
         String text = (isSwagger ? SWAGGER : OPENAPI.replace("VERSION", version))
                 .formatted(reference.orElse(isSwagger ? "#/definitions/Order" : "#/components/schemas/Order"), order);
-        return Resources.of(Description.parse(text).orElseThrow()).all().get(0).create();
+        return Resources.of(Description.parse(text).orElseThrow(), List.of())
+                .all()
+                .get(0)
+                .create();
     }
 
     private static Map<String, Object> body(Endpoint creation) {
@@ -89,6 +92,28 @@ class DescriptionTest {
         assertTrue(Description.parse(text).isEmpty());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"members", "member", "/v1/members/"})
+    void accountsAreTestedIfTheUserNamesTheirCollection(String wanted) {
+        String text = """
+                openapi: 3.0.3
+                info: {title: x, version: x}
+                paths:
+                  /v1/members: {get: {}, post: {}}
+                  /v1/members/{id}: {get: {}, patch: {}}
+                  /v1/users: {get: {}, post: {}}
+                """;
+        Resources resources = Resources.of(Description.parse(text).orElseThrow(), List.of(wanted));
+
+        assertEquals(List.of("members", "users"), resources.names());
+        assertEquals(resources.testable(), resources.named(wanted));
+        assertEquals(
+                List.of("PATCH /v1/members/{id}"),
+                resources.testable().stream()
+                        .map(each -> each.update().orElseThrow().toString())
+                        .toList());
+    }
+
     @Test
     void noRequestChangesAccountsOrAdministersTheServer() {
         StringBuilder text = new StringBuilder("openapi: 3.0.3\ninfo: {title: x, version: x}\npaths:\n");
@@ -96,7 +121,7 @@ class DescriptionTest {
             text.append("  %s: {get: {}, post: {}}\n  %s/{id}: {get: {}, put: {}, delete: {}}\n".formatted(path, path));
         }
         text.append("  /jobs: {get: {tags: [Admin]}, post: {tags: [Admin]}}\n");
-        Resources resources = Resources.of(Description.parse(text.toString()).orElseThrow());
+        Resources resources = Resources.of(Description.parse(text.toString()).orElseThrow(), List.of());
 
         assertEquals(
                 List.of("repos"),
