@@ -41,11 +41,17 @@ record FirstExperiment(Path directory) {
                   # A response with a 5xx status fails the test, unless a fault explains it.
                   server-errors: fail
                 # Without writes, the check has nothing to judge. Remove this line once the workload has some.
-                expectations: {verdict: unknown, ok-count: "> 0"}
+                %s
                 # To add faults, remove the # from the next line.
                 # faults: {kill: %s, rolling-restart: %s}
                 options: %s
-                """.formatted(port, ExperimentText.PLACEHOLDER_REQUEST, service, service, flow(PLACEHOLDER_OPTIONS));
+                """.formatted(
+                        port,
+                        ExperimentText.PLACEHOLDER_REQUEST,
+                        ExperimentText.PLACEHOLDER_EXPECTATIONS,
+                        service,
+                        service,
+                        flow(PLACEHOLDER_OPTIONS));
     }
 
     private static String flow(Map<String, String> map) {

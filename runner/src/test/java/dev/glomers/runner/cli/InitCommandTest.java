@@ -89,6 +89,18 @@ final class InitCommandTest {
     }
 
     @Test
+    void ownRequestsWithThePlaceholdersExpectationsCauseAWarning(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("first.yaml");
+        assertEquals(0, glomers("init", file.toString(), "--service", "true", "--openapi=none"), output::toString);
+        glomers("run", file.toString(), "--dry-run");
+        assertFalse(output.toString().contains("remove the line"), output::toString);
+
+        Files.writeString(file, Files.readString(file).replace("GET /,", "GET /orders,"));
+        glomers("run", file.toString(), "--dry-run");
+        assertTrue(output.toString().contains("remove the line with expectations"), output::toString);
+    }
+
+    @Test
     void aComposeFileInPlaceOfAnExperimentLeadsToInit(@TempDir Path directory) throws IOException {
         Path compose = Files.writeString(directory.resolve("docker-compose.yml"), "services: {app: {build: .}}");
 

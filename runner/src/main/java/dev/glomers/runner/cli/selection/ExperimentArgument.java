@@ -48,6 +48,10 @@ public final class ExperimentArgument {
             "The workload has only the placeholder request of glomers init, so a test shows only that the system responds",
             "write requests and a check, as in Glomers' docs/guides/own-system.md");
 
+    private static final Sentences LEFTOVER_EXPECTATIONS = new Sentences(
+            "The experiment expects the verdict unknown, as glomers init wrote it for its placeholder, so a valid test fails",
+            "remove the line with expectations");
+
     @Parameters(
             index = "0",
             arity = "0..1",
@@ -84,13 +88,21 @@ public final class ExperimentArgument {
         experiment
                 .warnings()
                 .forEach(warning -> command.err().println(command.terminal().warning(warning.toString())));
-        List<String> weaknesses = ExperimentText.of(experiment.source(), ExperimentText.PLACEHOLDER_REQUEST)
-                        .isPresent()
-                ? List.of(ONLY_PLACEHOLDER.text())
-                : WeakWorkloads.warnings(experiment);
-        for (String warning : weaknesses) {
+        for (String warning : workloadWarnings(experiment)) {
             command.terminal().remarkLines("warning", Style.DOUBTFUL, warning).forEach(command.err()::println);
         }
+    }
+
+    private static List<String> workloadWarnings(Experiment experiment) {
+        if (ExperimentText.of(experiment.source(), ExperimentText.PLACEHOLDER_REQUEST)
+                .isPresent()) {
+            return List.of(ONLY_PLACEHOLDER.text());
+        }
+        List<String> warnings = new ArrayList<>(WeakWorkloads.warnings(experiment));
+        if (experiment.source().lines().anyMatch(ExperimentText.PLACEHOLDER_EXPECTATIONS::equals)) {
+            warnings.add(LEFTOVER_EXPECTATIONS.text());
+        }
+        return warnings;
     }
 
     private static String list(ExperimentFiles files, String command) {

@@ -14,6 +14,9 @@ public final class ExperimentText {
     public static final String PLACEHOLDER_REQUEST =
             "read: {read-only: true, http: GET /, ok: [200, 204, 301, 302, 303, 307, 308, 401, 403, 404, 405], result: $status}";
 
+    /** The line with which a test of that request passes, although its check has nothing to judge. */
+    public static final String PLACEHOLDER_EXPECTATIONS = "expectations: {verdict: unknown, ok-count: \"> 0\"}";
+
     private static final List<String> REPLACED = List.of("requests", "check");
 
     private final List<String> lines;
