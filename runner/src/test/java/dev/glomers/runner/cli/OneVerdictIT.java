@@ -46,7 +46,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Each plan of a table has the same status in the Java API, {@code test}, {@code run}, {@code hunt} and {@code replay}.
- * Every command that these print is executed as it is printed, and so are the commands that those print.
+ * Every command that these print is executed, and so are the commands that those print.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class OneVerdictIT {
@@ -61,6 +61,7 @@ final class OneVerdictIT {
                 add: {value: $1..5, http: POST /add/$value}
                 read: {read-only: true, http: GET /sum, reply: int}
               check: counter
+              recovery-limit: 10 s
             """;
 
     /** What is tested. Each has one node that serves clients. */
@@ -239,7 +240,7 @@ final class OneVerdictIT {
 
     private void hunt() throws Exception {
         Printed printed =
-                glomers.run(List.of("hunt", "counter.yaml", "--seeds", "1", "--hunt", "seeds", "--jobs", "1"));
+                glomers.run(bounded(List.of("hunt", "counter.yaml", "--seeds", "1", "--hunt", "seeds", "--jobs", "1")));
         List<String> statuses = new ArrayList<>();
         for (Path file : find("seed=1.json")) {
             statuses.add(Json.parse(Files.readString(file)).path("status").asString());
@@ -259,12 +260,23 @@ final class OneVerdictIT {
             String kind = command.get(0) + " " + command.get(1).replaceAll(".*?(\\.txt|\\.json)?$", "$1")
                     + command.subList(2, command.size());
             if (followed.add(printer + " " + kind)) {
-                Printed next = glomers.run(command);
+                Printed next = glomers.run(bounded(command));
                 expectPromise(command, printer + " printed " + command, next);
                 // What a replay prints is what test prints.
                 follow(command.get(0).equals("replay") ? "test" : command.get(0), next);
             }
         }
+    }
+
+    /** A few trials show that a search keeps the status. Without a bound, it would start processes for half a minute. */
+    private static List<String> bounded(List<String> command) {
+        List<String> bounds = switch (command.get(0)) {
+            case "shrink" -> List.of("--trials", "3");
+            case "keep" -> List.of("--trials", "3", "--variations", "1");
+            case "hunt" -> List.of("--shrink-budget", "1s");
+            default -> List.of();
+        };
+        return Stream.concat(command.stream(), bounds.stream()).toList();
     }
 
     /** The arguments of the next step, and of the commands that are said to take the same path. */

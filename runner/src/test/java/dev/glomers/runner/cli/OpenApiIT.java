@@ -57,7 +57,10 @@ final class OpenApiIT {
         Files.writeString(
                 file,
                 Files.readString(file)
-                        .replace("workload:\n", "workload:\n" + login.replace("PASSWORD", "secret") + "  # Mine.\n"));
+                        .replace(
+                                "workload:\n",
+                                "workload:\n" + login.replace("PASSWORD", "secret")
+                                        + "  # Mine.\n  recovery-limit: 10 s\n"));
         Run second = glomers("init", file.toString());
         assertEquals(0, second.exitCode, second.output);
         generated = Files.readString(file);
