@@ -179,7 +179,6 @@ final class LaunchersIT {
 
     @Test
     @Tag("long")
-    @Tag("release")
     void thePackageRunsAnywhereAndItsProgramsAreNodes() throws IOException, InterruptedException {
         String version = System.getProperty("glomers.version");
         Path place = Files.createDirectories(folder.resolve("some where/josé"));
