@@ -297,6 +297,18 @@ class ErrorExplanationTest {
     }
 
     @Test
+    void aValueThatItsOwnTransactionOverwroteIsNotSaidToBeUnwritten() {
+        String text = explanation(Models.multiRegister(), """
+                {:type :invoke, :process 0, :f :txn, :value [[:w :x 1] [:w :x 2]]}
+                {:type :ok, :process 0, :f :txn, :value [[:w :x 1] [:w :x 2]]}
+                {:type :invoke, :process 1, :f :txn, :value [[:r :x nil]]}
+                {:type :ok, :process 1, :f :txn, :value [[:r :x 1]]}
+                """);
+
+        assertTrue(text.contains(FALLBACK), text);
+    }
+
+    @Test
     void theStateOfATextIsQuoted() {
         String text = explanation(Models.text(), """
                 {:type :invoke, :process 0, :f :put, :value ""} {:type :ok, :process 0, :f :put, :value ""}
