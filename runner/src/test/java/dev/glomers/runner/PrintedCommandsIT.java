@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every command that repeats a failure, pasted as it stands into a shell in another folder, gives the same failure. */
+@Tag("long")
 final class PrintedCommandsIT {
     private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
     private static final Path NODES = PROJECT.resolve("bench/src/test/resources/nodes");
@@ -157,7 +158,6 @@ final class PrintedCommandsIT {
     }
 
     @Test
-    @Tag("long")
     void thoseOfAFailedClass() throws IOException, InterruptedException {
         handIn("wrong-echo.sh", start.resolve("students/Zoë & Max"), "run");
         handIn("echo.sh", start.resolve("students/ann"), "run");
@@ -176,7 +176,6 @@ final class PrintedCommandsIT {
     }
 
     @Test
-    @Tag("long")
     void thoseOfAFailedHunt() throws IOException, InterruptedException {
         Files.writeString(start.resolve("echoes.yaml"), ECHO + "node: ./my nodes/echo.sh\n");
         Ended ended =

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What {@code glomers run} says of the nodes of BeginnersNodesIT: the first line names the cause, and the second the
  * fix. {@code golden/beginners.txt} is what the user reads.
  */
+@Tag("long")
 class BeginnersScreenIT {
     private static final Path NODES = Path.of("../bench/src/test/resources/nodes/beginner")
             .toAbsolutePath()

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -96,6 +97,7 @@ final class TracerIT {
     }
 
     @Test
+    @Tag("long")
     void aTestThatStandsStillSaysWhatItWasDoing() throws Exception {
         // The tracer writes its first report after five seconds.
         Engine engine = engine("#!/bin/sh\nmkdir -p store\nwhile :; do :; done\n");
