@@ -70,10 +70,15 @@
         <include>LICENSE</include>
         <include>NOTICE</include>
         <include>experiments/**</include>
+        <!-- The manual, which messages cite, and the pages on the tracer and the example nodes that it links to. -->
+        <include>docs/**</include>
+        <include>node/examples/*.md</include>
+        <include>tracer/*.md</include>
       </includes>
       <excludes>
         <exclude>experiments/**/target/**</exclude>
         <exclude>experiments/**/node_modules/**</exclude>
+        <exclude>docs/site/**</exclude>
       </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

@@ -36,7 +36,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
                 faults of one test.
 
                 `glomers COMMAND --help` describes a command. A flag's value follows a space or an equals sign, and a
-                duration has the unit ms, s, m, min or h, as in `--latency 100ms`. The manual starts at docs/README.md.
+                duration has the unit ms, s, m, min or h, as in `--latency 100ms`. The manual starts at docs/README.md,
+                in the directory that `glomers doctor` shows as home.
                 """,
         mixinStandardHelpOptions = true,
         versionProvider = Main.VersionProvider.class)

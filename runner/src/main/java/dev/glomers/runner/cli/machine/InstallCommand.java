@@ -65,6 +65,7 @@ public final class InstallCommand extends GlomersCommand {
             throw PrefixOption.cannotWrite(e);
         }
         out().println("Installed Glomers " + Version.number() + " in " + installation.folder());
+        out().println("Its manual starts at " + installation.folder().resolve("docs/README.md"));
         String bin = installation.prefix().resolve("bin").toString();
         String path = Objects.requireNonNullElse(System.getenv("PATH"), "");
         if (!List.of(path.split(File.pathSeparator, -1)).contains(bin)) {

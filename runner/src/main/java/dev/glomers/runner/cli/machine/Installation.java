@@ -20,7 +20,7 @@ import org.apache.commons.io.file.PathUtils;
 record Installation(Path prefix) {
     /** The content of the package; see {@code runner/src/package/package.xml}. */
     private static final List<String> PARTS =
-            List.of("LICENSE", "NOTICE", "bin", "experiments", "lib", "licenses", "share");
+            List.of("LICENSE", "NOTICE", "bin", "docs", "experiments", "lib", "licenses", "node", "share", "tracer");
 
     private static final List<String> LINKS = List.of(
             "bin/glomers",

@@ -28,6 +28,9 @@ class InstallationTest {
                 "NOTICE",
                 "bin/bench",
                 "bin/glomers",
+                "docs/README.md",
+                "node/examples/README.md",
+                "tracer/README.md",
                 "experiments/old.yaml",
                 "lib/glomers.jar",
                 "licenses/libraries.txt",
@@ -63,6 +66,12 @@ class InstallationTest {
                 List.of("glomers.jar", "installed-files"),
                 filesIn(installation.folder().resolve("lib")));
         assertEquals("1", Files.readString(installation.prefix().resolve("bin/glomers")));
+    }
+
+    @Test
+    void theManualIsInstalled() throws IOException {
+        installation.install(unpacked);
+        assertEquals(List.of("README.md"), filesIn(installation.folder().resolve("docs")));
     }
 
     @Test
