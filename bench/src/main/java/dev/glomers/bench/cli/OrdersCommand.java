@@ -1,6 +1,7 @@
 package dev.glomers.bench.cli;
 
 import dev.glomers.bench.cli.common.OrdersSummary;
+import dev.glomers.bench.cli.common.ScenarioOut;
 import dev.glomers.bench.cli.common.Screen;
 import dev.glomers.bench.cli.common.SearchFlags;
 import dev.glomers.bench.hunt.orders.Orders;
@@ -78,8 +79,9 @@ final class OrdersCommand implements BenchCommand {
         }
         SearchBudget budget = search.budget();
         test.notes().forEach(note -> out.println("Warning: " + note));
-        out.println("Exploring all interleavings, for at most " + budget.time().toSeconds() + " s");
-        Path file = test.scenarioOut().orElse(directory.resolve(OrdersSummary.DEFAULT_FILE));
+        out.println("Exploring all interleavings, for at most " + budget.time().toSeconds() + " s"
+                + (budget.isCpuTime() ? " of CPU time" : ""));
+        Path file = ScenarioOut.checked(test.scenarioOut().orElse(directory.resolve(OrdersSummary.DEFAULT_FILE)));
         OrdersSummary summary = new OrdersSummary(Orders.explore(test, Duration.ofMillis(late), budget), file);
         summary.saveFailure();
         summary.print(new Screen.Plain(out), directory);

@@ -1,5 +1,6 @@
 package dev.glomers.bench.cli;
 
+import dev.glomers.bench.cli.common.ScenarioOut;
 import dev.glomers.bench.cli.common.Screen;
 import dev.glomers.bench.cli.common.ShrinkFlags;
 import dev.glomers.bench.cli.common.ShrinkSummary;
@@ -57,7 +58,7 @@ final class ShrinkCommand implements BenchCommand {
         if (flags.isStored() || test.scenario().isPresent()) {
             test.notes().forEach(note -> out.println("Warning: " + note));
         }
-        Path file = test.scenarioOut().orElse(directory.resolve(ShrinkFlags.DEFAULT_FILE));
+        Path file = ScenarioOut.checked(test.scenarioOut().orElse(directory.resolve(ShrinkFlags.DEFAULT_FILE)));
         ShrinkOptions options = shrinking.options(plan.clock()).savingTo(file);
         ShrinkSummary summary = new ShrinkSummary(new Screen.Plain(out));
         if (!(Shrinker.shrink(plan, test.scenario(), options, summary) instanceof ShrinkResult.Shrunk shrunk)) {

@@ -1,5 +1,6 @@
 package dev.glomers.bench.cli;
 
+import dev.glomers.bench.cli.common.ScenarioOut;
 import dev.glomers.bench.cli.screen.ExitCodes;
 import dev.glomers.bench.cli.screen.TestScreen;
 import dev.glomers.bench.input.InvalidTestException;
@@ -51,6 +52,7 @@ final class TestCommand implements BenchCommand {
                     "--scenario-out needs virtual time, in which a test is deterministic. Leave out"
                             + " --clock real, or pass --clock virtual to see why virtual time is not available.");
         }
+        read.scenarioOut().ifPresent(ScenarioOut::checked);
         // Our own programs check their arguments themselves.
         List<String> notes = read.plan().hasProcesses() ? words.all() : words.notes();
         PreparedTest test = read.withNotes(notes);

@@ -245,4 +245,29 @@ final class SingleTestCommandsIT {
 
         assertTrue(error.startsWith(mistake.replace("@", directory.toString()) + ": "), error);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "test, question: Does it hold?",
+        "shrink, question: Does it hold?",
+        "shrink, '#: bug wrong-echo\ntest -w echo'"
+    })
+    void aScenarioReplacesNeitherAnExperimentNorARegressionTest(String command, String text) throws IOException {
+        Path file = Files.writeString(directory.resolve("mine.txt"), text);
+
+        String error = glomers(2, command + " echo --program unique-ids --scenario-out @/mine.txt")
+                .err();
+
+        assertTrue(error.startsWith("--scenario-out: "), error);
+        assertEquals(text, Files.readString(file));
+    }
+
+    @Test
+    void thePictureOfAScenarioReplacesNoPageOfTheUser() throws IOException {
+        Path page = Files.writeString(directory.resolve("index.html"), "<p>Mine</p>");
+
+        glomers(2, "shrink echo --program unique-ids --scenario-out @/index.txt");
+
+        assertEquals("<p>Mine</p>", Files.readString(page));
+    }
 }

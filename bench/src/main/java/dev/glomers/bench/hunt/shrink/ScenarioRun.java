@@ -84,10 +84,14 @@ public record ScenarioRun(TestPlan plan, Scenario scenario) {
     }
 
     static Path write(Spacetime picture, Path file) throws IOException {
-        String name = String.valueOf(file.getFileName()).replaceFirst("[.]txt$", "");
-        Path page = picture.write(file.resolveSibling(name + ".html"));
+        Path page = picture.write(pictureOf(file, ".html"));
         Optional<String> sheet = picture.svg();
-        return sheet.isEmpty() ? page : StoreFile.write(file.resolveSibling(name + ".svg"), sheet.get());
+        return sheet.isEmpty() ? page : StoreFile.write(pictureOf(file, ".svg"), sheet.get());
+    }
+
+    /** The picture with this ending that belongs to the file of a scenario. */
+    public static Path pictureOf(Path file, String ending) {
+        return file.resolveSibling(String.valueOf(file.getFileName()).replaceFirst("[.]txt$", "") + ending);
     }
 
     /** Describes the size of the run: {@code 5 ops, 2 lines of faults, 3 nodes, 2 clients}. */

@@ -1,6 +1,7 @@
 package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.check.MemoryErrors;
+import dev.glomers.bench.cli.common.ScenarioOut;
 import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.input.OptionFlags;
 import dev.glomers.bench.input.PreparedTest;
@@ -173,6 +174,6 @@ abstract class SingleTestCommand extends ArchiveCommand {
                 "--scenario-out",
                 file + ", whose directory does not exist",
                 "a file in an existing directory");
-        return whole;
+        return ScenarioOut.checked(whole);
     }
 }

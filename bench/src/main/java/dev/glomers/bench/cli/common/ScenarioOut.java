@@ -1,0 +1,65 @@
+package dev.glomers.bench.cli.common;
+
+import dev.glomers.bench.hunt.shrink.ScenarioRun;
+import dev.glomers.bench.input.InvalidTestException;
+import dev.glomers.bench.input.ScenarioFile;
+import dev.glomers.bench.scenario.ScenarioException;
+import dev.glomers.bench.session.regression.RegressionFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Keeps {@code --scenario-out}, and its default, from replacing a file of the user. */
+public final class ScenarioOut {
+    private static final int HEAD_BYTES = 1024;
+
+    private ScenarioOut() {}
+
+    /**
+     * Returns the file if it is new, empty, or holds an earlier scenario that is not a regression test.
+     *
+     * @throws InvalidTestException otherwise
+     */
+    public static Path checked(Path file) {
+        if (!Files.exists(file)) {
+            checkPicture(ScenarioRun.pictureOf(file, ".html"), "space and time</title>");
+            checkPicture(ScenarioRun.pictureOf(file, ".svg"), "<svg class=\"drawn\"");
+        }
+        // /dev/stdout may lead to a log that has other text.
+        if (!Files.isRegularFile(file)
+                || file.startsWith("/dev")
+                || file.toFile().length() == 0) {
+            return file;
+        }
+        try {
+            ScenarioFile.read(file.toString(), Path.of(""));
+            if (RegressionFile.read(file).isEmpty()) {
+                return file;
+            }
+        } catch (InvalidTestException | ScenarioException | IOException e) {
+            throw refusal(file, "is not a scenario");
+        }
+        throw refusal(file, "is a regression test");
+    }
+
+    /** A scenario is drawn beside its file. A picture with the mark was left by a scenario that has been deleted. */
+    private static void checkPicture(Path picture, String mark) {
+        if (!Files.isRegularFile(picture)) {
+            return;
+        }
+        try (InputStream in = Files.newInputStream(picture)) {
+            if (!new String(in.readNBytes(HEAD_BYTES), StandardCharsets.UTF_8).contains(mark)) {
+                throw refusal(picture, "has the name of the scenario's picture");
+            }
+        } catch (IOException e) {
+            throw refusal(picture, "cannot be read");
+        }
+    }
+
+    private static InvalidTestException refusal(Path file, String what) {
+        return new InvalidTestException("--scenario-out: found " + file + ", which " + what
+                + " and would be overwritten; name another file, or delete this one");
+    }
+}
