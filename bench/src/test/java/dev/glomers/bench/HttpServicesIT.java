@@ -77,6 +77,15 @@ class HttpServicesIT {
     }
 
     @Test
+    void aRequestWhoseReplyNeverMatchesLeavesTheTestWithoutAVerdict() throws IOException {
+        String wrong = changed("error-with-status-200/store.yaml", "{value: any}", "{val: any}");
+        BenchRun run = run(wrong, "error-with-status-200/store.py -- $ADDRESS");
+        String text = run.console().replaceAll("\\s+", " ");
+        assertTrue(text.contains("no verdict, because the request read never succeeded"), text);
+        assertTrue(text.contains("correct reply: below read"), text);
+    }
+
+    @Test
     void aServerDecodesWhatTheClientMeantToSend() {
         BenchRun run = run("what-the-client-sends/test.yaml", "what-the-client-sends/echo.py");
         assertEquals(

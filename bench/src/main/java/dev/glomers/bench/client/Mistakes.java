@@ -28,6 +28,9 @@ public final class Mistakes {
     /** The first error of each request to a database, by the request's name. */
     private final Map<String, String> errors = new LinkedHashMap<>();
 
+    /** The first response to each request that the workload does not account for, by the request's name. */
+    private final Map<String, Sentences> unexpected = new LinkedHashMap<>();
+
     private final Set<String> working = new TreeSet<>();
 
     /** The server of each request for which a connection could not be opened, by the request's name. */
@@ -45,6 +48,21 @@ public final class Mistakes {
     /** Counts a mistake that is {@link #hopeless} unless some response is valid. Of those with one key, the user sees the first. */
     public void count(String key, Sentences advice) {
         counted.merge(key, new Counted(advice, 1), (first, again) -> new Counted(first.advice, first.count + 1));
+    }
+
+    /** Counts a response that the workload does not account for. */
+    public void countResponse(String request, Sentences advice) {
+        count(advice.cause(), advice);
+        unexpected.putIfAbsent(request, advice);
+    }
+
+    /** As {@link WorkloadClient#mismatch}. */
+    public Optional<Sentences> mismatch() {
+        return unexpected.entrySet().stream()
+                .filter(each -> !working.contains(each.getKey()))
+                .findFirst()
+                .map(each -> each.getValue()
+                        .after("The test has no verdict, because the request " + each.getKey() + " never succeeded: "));
     }
 
     public void recordValidResponse() {

@@ -26,6 +26,11 @@ public interface WorkloadClient {
         return Optional.empty();
     }
 
+    /** Describes a request that never succeeded, and that got a response which the workload does not account for. */
+    default Optional<Sentences> mismatch() {
+        return Optional.empty();
+    }
+
     /** Probable mistakes in the workload that any client of this test has found. */
     default List<String> warnings() {
         return List.of();

@@ -12,8 +12,11 @@ import dev.glomers.bench.process.tracer.NodeCpu;
 import dev.glomers.bench.sim.NetworkStats;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
 import dev.glomers.bench.workload.Workload;
+import dev.glomers.checkers.Anomaly;
+import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.Checks;
+import dev.glomers.checkers.StatsChecker;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.history.History;
@@ -136,10 +139,17 @@ final class Findings {
         all.addAll(serverErrors.warnings());
         recovery.warning().ifPresent(all::add);
         Verdict verdict = serverErrors.addTo(check(history));
-        InterruptedWork.of(verdict, history, recentLogs).ifPresent(observed::add);
-        recovery.explanation().ifPresent(observed::add);
+        List<Explanation> ofVerdict = new ArrayList<>();
+        InterruptedWork.of(verdict, history, recentLogs).ifPresent(ofVerdict::add);
+        recovery.explanation().ifPresent(ofVerdict::add);
         verdict = new ResultsMap(plan, history, metrics(), all).addTo(verdict);
         verdict = nodes.races().addTo(nodes.assertions().addTo(verdict));
+        Optional<Sentences> mismatch = workload.client().get().mismatch();
+        if (mismatch.isPresent() && restsOnFailedRequests(verdict)) {
+            // The workload may be wrong about the response, so nothing shows that the system is.
+            return endedEarly(new NodeFailure(new Warning(Warning.Kind.CRASH, "", mismatch.get()), ""));
+        }
+        observed.addAll(ofVerdict);
         if (verdict.validity() == Validity.VALID) {
             evidence.explanation().ifPresent(observed::add);
             if (!schedule.hasScenario()) {
@@ -150,6 +160,15 @@ final class Findings {
             }
         }
         return result(Optional.of(evidence.addTo(verdict, plan.workload().isOfMaelstrom())), all, true);
+    }
+
+    /** Whether a kind of request never succeeded, and no anomaly is of another sort than that too few ops did. */
+    private static boolean restsOnFailedRequests(Verdict verdict) {
+        List<AnomalyKind> kinds =
+                verdict.anomalies().stream().map(Anomaly::kind).toList();
+        return verdict.validity() == Validity.INVALID
+                && kinds.contains(StatsChecker.NEVER_SUCCEEDED)
+                && kinds.stream().allMatch(kind -> kind.category() == AnomalyKind.Category.PROGRESS);
     }
 
     /** The faults of the plan that affected no node. A script has its own faults, and ignores those of the plan. */
@@ -200,7 +219,7 @@ final class Findings {
     }
 
     private TestResult result(Optional<Verdict> verdict, List<Warning> all, boolean isDeterministic) {
-        if (hasSkippedFirstBoot && (verdict.isEmpty() || verdict.get().validity() == Validity.INVALID)) {
+        if (hasSkippedFirstBoot && mayStemFromFirstBoot(verdict)) {
             all.add(FirstBoot.REMINDER);
         }
         return new TestResult(
@@ -213,6 +232,13 @@ final class Findings {
                 verdict.isPresent() ? nodes.assertions().reached() : AssertionCoverage.NONE,
                 Optional.empty(),
                 isDeterministic && plan.clock() == Clock.VIRTUAL && wasIsolated());
+    }
+
+    /** Whether the system did not start, or had wrong data from the beginning. */
+    private boolean mayStemFromFirstBoot(Optional<Verdict> verdict) {
+        return verdict.isEmpty()
+                ? schedule.originNanos() == Long.MAX_VALUE
+                : FirstBoot.mayExplain(verdict.get().anomalies(), scene().history());
     }
 
     private TestMetrics metrics() {

@@ -13,6 +13,12 @@ import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.process.tracer.NetworkAccess;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.TestNode.NodeLog;
+import dev.glomers.checkers.Anomaly;
+import dev.glomers.checkers.AnomalyKind;
+import dev.glomers.checkers.ClientExitChecker;
+import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.text.Warning;
 import java.io.IOException;
@@ -70,6 +76,23 @@ final class FirstBoot {
         return plan.nodes().stream()
                 .filter(id -> !plan.isClientProgram(plan.roleOf(id)))
                 .toList();
+    }
+
+    /**
+     * Whether an anomaly could come from data that a second start has written again. Such data shows in the first
+     * response to a read, and needs no other kind of request to be wrong.
+     */
+    static boolean mayExplain(List<Anomaly> anomalies, History history) {
+        return anomalies.stream()
+                .filter(anomaly -> anomaly.kind().category() == AnomalyKind.Category.SAFETY)
+                .filter(anomaly -> !anomaly.kind().equals(ClientExitChecker.CLIENT_FAILED))
+                .map(Anomaly::ops)
+                .filter(ops -> ops.stream().map(Op::f).distinct().count() == 1)
+                .anyMatch(ops -> history.clientOps()
+                        .filter(op -> op.type() == OpType.OK
+                                && op.f().equals(ops.get(0).f()))
+                        .limit(1)
+                        .anyMatch(ops::contains));
     }
 
     static SystemFiles filesOf(TestPlan plan, SessionRecorder recorder, NodeFactory nodes) throws IOException {

@@ -190,6 +190,17 @@ class FirstBootIT {
     }
 
     @Test
+    void aFailureAfterTheStartDoesNotPointToTheFirstBoot() throws IOException {
+        writeSystem("pause", service("setup", "write:/v/rows:x", ONE_SHOT), "sleep:100 read:/missing exit-if-failed");
+
+        BenchRun run = test(1);
+
+        assertEquals(1, run.exitCode(), run::toString);
+        assertTrue(run.text("jepsen.log").contains(FROM_CACHE), run::toString);
+        assertFalse(run.console().contains("first-boot"), run::toString);
+    }
+
+    @Test
     void locksOfTheUserAndOfCommandsThatHaveFinishedAreNotStale() throws IOException {
         Files.createFile(directory.resolve("conf/yarn.lock"));
         writeSystem("pause", service("setup", "flock:/data/setup.lock", ONE_SHOT), "sleep:1");

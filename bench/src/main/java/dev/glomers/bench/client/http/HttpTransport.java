@@ -60,11 +60,13 @@ final class HttpTransport implements Transport<HttpRequestSpec> {
         if (mistake.isPresent()) {
             Sentences advice =
                     UnexpectedResponses.protocolMismatch(request.port(), reply).orElse(mistake.get());
-            mistakes.count(advice.cause(), advice);
+            mistakes.countResponse(request.name(), advice);
         } else if (!request.isPreparation()) {
             // A successful login does not show that the workload's other requests are right.
-
             mistakes.recordValidResponse();
+        }
+        if (outcome instanceof RequestOutcome.Ok || outcome instanceof RequestOutcome.Absent) {
+            mistakes.recordWorking(request.name());
         }
     }
 

@@ -56,7 +56,18 @@ record CheckReader(Path directory, Yaml.Mapping declared, Map<String, Request> r
         }
         refuseUnlessAllChecksAllow(ignored, checks);
         ignored.removeIf(this::isWorkBetweenOthers);
+        if (checks.stream().anyMatch(CheckReader::searchesData)) {
+            ignored.removeIf(
+                    name -> requests.containsKey(name) && !requests.get(name).isReadOnly());
+        }
         return Optional.of(new WorkloadChecks(checks, ignored));
+    }
+
+    /** Such a check judges every write by what it leaves in the data, even a write that has no role. */
+    private static boolean searchesData(Check check) {
+        return CheckDefinition.named(check.name())
+                .filter(known -> known.has(CheckTrait.TAKES_QUERIES))
+                .isPresent();
     }
 
     /** Such a request has nothing to check. An example is the work between an acquire and its release. */

@@ -72,6 +72,11 @@ final class DefinedClient implements WorkloadClient {
     }
 
     @Override
+    public Optional<Sentences> mismatch() {
+        return shared.mistakes.mismatch();
+    }
+
+    @Override
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>(shared.mistakes.warnings());
         warnings.addAll(shared.variables.warnings());

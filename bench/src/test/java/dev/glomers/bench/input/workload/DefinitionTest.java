@@ -553,6 +553,11 @@ final class DefinitionTest {
     }
 
     @Test
+    void theWritesOfAWorkloadWithTheCheckNoneCauseNoWarning() throws IOException {
+        assertEquals(List.of(), checker(SEATS + " {none: seats}").warnings());
+    }
+
+    @Test
     void eachOfSeveralChecksHasAPartOfTheResults() throws IOException {
         Checker checker =
                 checker(SEATS + " [{set: {read: reserve}}, {lock: {acquire: reserve}}, {lock: {acquire: cancel}}]");
