@@ -111,6 +111,19 @@ public record Archive(Path folder) {
         return newestFirst(experiment(experiment), HuntRecord.MANIFEST);
     }
 
+    /** The run or hunt of an experiment that began last. */
+    public Optional<Path> latestOf(String experiment) {
+        Optional<Path> run = runsOf(experiment).stream().findFirst();
+        Optional<Path> hunt = huntsOf(experiment).stream().findFirst();
+        boolean isHuntLater = run.isPresent()
+                && hunt.isPresent()
+                && HuntRecord.manifest(hunt.get())
+                        .run()
+                        .start()
+                        .isAfter(manifest(run.get()).start());
+        return run.isEmpty() || isHuntLater ? hunt : run;
+    }
+
     /** The directories in these that have a file of this name. */
     private static List<Path> newestFirst(List<Path> experiments, String file) {
         record Found(Path folder, RunId id) {}

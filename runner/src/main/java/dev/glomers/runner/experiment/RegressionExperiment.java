@@ -67,11 +67,13 @@ public final class RegressionExperiment {
     static Experiment read(Path path) {
         List<Cell> cells = new ArrayList<>();
         List<String> builds = new ArrayList<>();
+        boolean hasVariations = false;
         StringBuilder source = new StringBuilder();
         for (Path file : filesAt(path)) {
             try {
                 RegressionFile settings =
                         RegressionFile.read(file).orElseThrow(() -> new UserError(RegressionFile.notOne(file)));
+                hasVariations |= settings.variations() > 0;
                 Scenario scenario = Scenario.read(file);
                 cells.add(cell(file, scenario, settings, nodeName(settings.build(), builds)));
                 source.append(CaseScenario.comment("The regression test " + file.getFileName(), scenario.text()));
@@ -88,7 +90,8 @@ public final class RegressionExperiment {
                 nameOf(path),
                 path,
                 source.toString(),
-                "Do the bugs that were found stay fixed?",
+                "Do the bugs that were found stay fixed"
+                        + (hasVariations ? ", also in variations of their scenarios?" : "?"),
                 Experiment.MemoryRequest.NONE,
                 cells,
                 List.of());

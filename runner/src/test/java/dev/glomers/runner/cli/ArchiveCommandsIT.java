@@ -114,6 +114,15 @@ final class ArchiveCommandsIT {
     }
 
     @Test
+    void reportTakesTheNameOfAnExperiment() {
+        Path run = SampleRuns.broadcast(archive());
+
+        Said said = glomers("report", "broadcast");
+
+        assertTrue(said.out().contains("Report: " + run.resolve("report.html")), said::toString);
+    }
+
+    @Test
     void showTellsTheQuestionTheSourceOfTheFiguresAndTheCells() {
         Path run = SampleRuns.broadcast(archive());
 

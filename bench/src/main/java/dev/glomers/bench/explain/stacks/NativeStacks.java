@@ -30,6 +30,10 @@ final class NativeStacks {
 
     private static final Pattern RUNTIME_SOURCE = Pattern.compile("/rustc/|/rustlib/|/usr/include/|/include/c\\+\\+/");
 
+    /** Interpreters whose own stacks Glomers cannot read. Their users do not build them. */
+    private static final Pattern INTERPRETER =
+            Pattern.compile("(ruby|perl|php(-fpm)?|lua(jit)?|tclsh|beam[.]smp|bash|dash|busybox)[-.\\d]*");
+
     /** In glibc, a thread waits for the first field of a mutex, and this one has the id of its holder. */
     private static final int MUTEX_OWNER = 8;
 
@@ -117,7 +121,10 @@ final class NativeStacks {
                     process.addr2line().lookUp(file.elf().path(), List.copyOf(addresses));
             found.forEach((address, functions) -> sources.put(new Code(file, address), functions));
             boolean hasLines = found.values().stream().flatMap(List::stream).anyMatch(source -> source.line() > 0);
-            if (!hasLines && isExecutable(file)) {
+            if (isExecutable(file) && INTERPRETER.matcher(file.fileName()).matches()) {
+                process.note("These are the native stacks of " + file.fileName()
+                        + ". Glomers cannot read those of the program that it runs.");
+            } else if (!hasLines && isExecutable(file)) {
                 process.note(file.fileName() + " has no debug information, so its frames have no lines. Build it with"
                         + " -g (in Cargo, with debug = true) and do not strip it, or install its debug symbols.");
             }

@@ -4,8 +4,8 @@ import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.Run;
+import dev.glomers.runner.cli.common.ArchiveCommand;
 import dev.glomers.runner.cli.common.ExitCode;
-import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.engine.store.StoreReader;
 import dev.glomers.runner.report.ArchiveReport;
 import dev.glomers.runner.report.Reports;
@@ -26,12 +26,13 @@ import picocli.CommandLine.Parameters;
                 The command runs no tests. It also updates the archive's `index.html`. See
                 docs/reference/results.md#reports.
                 """)
-public final class ReportCommand extends GlomersCommand {
+public final class ReportCommand extends ArchiveCommand {
     @Parameters(
             index = "0",
-            paramLabel = "RUN_DIR",
-            description = "RUN_DIR is the directory of the run or the hunt, such as `results/EXPERIMENT/RUN-ID`.")
-    private Path directory = Path.of("");
+            paramLabel = "RUN",
+            description = "RUN is the directory of the run or the hunt, such as `results/EXPERIMENT/RUN-ID`, or the"
+                    + " name of an experiment, which stands for its latest run or hunt.")
+    private String name = "";
 
     @Mixin
     private CiOption ci = new CiOption();
@@ -39,11 +40,12 @@ public final class ReportCommand extends GlomersCommand {
     @Override
     protected ExitCode run() {
         ci.check();
+        Path directory = archive.runOrHunt(name);
         Path experiment = directory.toAbsolutePath().normalize().resolveSibling("");
-        Archive archive = Archive.open(experiment.resolveSibling(""));
+        Archive around = Archive.open(experiment.resolveSibling(""));
         if (HuntRecord.isHunt(directory)) {
-            out().println("Report: " + HuntReport.write(HuntRecord.read(directory), archive));
-            out().println("All runs: " + ArchiveReport.write(archive));
+            out().println("Report: " + HuntReport.write(HuntRecord.read(directory), around));
+            out().println("All runs: " + ArchiveReport.write(around));
             return ExitCode.MET;
         }
         Run run = Archive.read(directory);
@@ -53,7 +55,7 @@ public final class ReportCommand extends GlomersCommand {
         out().println("Report: " + report);
         // The directory of a run may have been copied out of its archive.
         if (Archive.experimentOf(directory).equals(run.manifest().experiment())) {
-            out().println("All runs: " + ArchiveReport.write(archive));
+            out().println("All runs: " + ArchiveReport.write(around));
         }
         return ExitCode.MET;
     }

@@ -1,6 +1,7 @@
 package dev.glomers.runner.cli.common;
 
 import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.report.ArchiveReport;
 import dev.glomers.runner.support.UserError;
@@ -50,6 +51,15 @@ public final class ArchiveOption {
                         .filter(run -> hasLabel(run, name))
                         .findFirst())
                 .orElseThrow(() -> unknown(name));
+    }
+
+    /** As {@link #run}, but the name may also be that of a hunt. An experiment stands for whichever began last. */
+    public Path runOrHunt(String name) {
+        return Stream.of(Path.of(name), directory.resolve(name))
+                .filter(each -> isRun(each) || HuntRecord.isHunt(each))
+                .findFirst()
+                .or(() -> open().latestOf(name))
+                .orElseGet(() -> run(name));
     }
 
     private static boolean hasLabel(Path run, String label) {

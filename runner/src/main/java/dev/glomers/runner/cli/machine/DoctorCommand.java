@@ -102,7 +102,7 @@ public final class DoctorCommand extends ArchiveCommand {
         Optional<String> problem = isInContainer ? Optional.empty() : TracerProgram.ourProblem();
         String works = isInContainer
                 ? "your nodes run in virtual time, in the image " + EngineChoice.DEFAULT_IMAGE
-                : "--clock virtual works with --engine local";
+                : "your nodes can run in virtual time";
         checks.add(new Check("tracer", problem.isEmpty(), problem.orElse(works)));
         if (!isInContainer && problem.isEmpty()) {
             String missing = NamespaceSupport.ofThisMachine().problem();
