@@ -42,7 +42,8 @@ final class RolesReplayIT {
                 .role(Role.serving("app", 3, echo, new Readiness.MaelstromInit()))
                 .options(Map.of(TestOption.TIME_LIMIT, "3", TestOption.AVAILABILITY, "total"))
                 .build();
-        ShrinkOptions options = ShrinkOptions.within(new SearchBudget(Duration.ofMinutes(5), 200))
+        ShrinkOptions options = ShrinkOptions.within(
+                        SearchBudget.of(Duration.ofMinutes(5)).withMaxTrials(200))
                 .savingTo(directory.resolve("shrunk.txt"));
         ShrinkResult.Shrunk shrunk = assertInstanceOf(
                 ShrinkResult.Shrunk.class, Shrinker.shrink(plan, Optional.empty(), options, ShrinkListener.NONE));

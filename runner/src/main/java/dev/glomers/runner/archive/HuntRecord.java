@@ -118,6 +118,13 @@ public record HuntRecord(
         return cells.stream().map(Tally::evidence).reduce(HuntEvidence.NONE, HuntEvidence::plus);
     }
 
+    /** Whether the hunt can pass: some test had enough evidence, and so had one of each cell that was tested. */
+    public boolean hasEvidence() {
+        return played() > 0
+                && cells.stream()
+                        .noneMatch(tally -> tally.played() > 0 && tally.rate().isEmpty());
+    }
+
     public int count(HuntFailure find) {
         return cells.stream()
                 .filter(tally -> tally.cell().id().equals(find.cell()))

@@ -2,6 +2,7 @@ package dev.glomers.runner.run;
 
 import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
+import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.NodeSpec;
@@ -126,5 +127,10 @@ public final class Timing {
 
     private static Duration seconds(double seconds) {
         return Duration.ofMillis(Math.round(seconds * 1000));
+    }
+
+    /** The time of a budget: {@code 50 s} or {@code 50 s of CPU time}. */
+    public static String show(SearchBudget budget) {
+        return show(budget.time()) + (budget.isCpuTime() ? " of CPU time" : "");
     }
 }

@@ -90,6 +90,23 @@ final class HuntCommandIT {
     }
 
     @Test
+    void shrinkingStatesItsBudgetAndEndsWithIt() throws IOException {
+        Printed printed = hunt(echo("ops: \"< 3\""), "--seeds", "1", "--shrink-budget", "1ms-cpu");
+        String text = printed.out().replaceAll("\\s+", " ");
+        assertTrue(text.contains(" of CPU time (--shrink-budget). Ctrl-C keeps"), text);
+        assertTrue(text.contains("a longer --shrink-budget may shrink it further"), text);
+    }
+
+    @Test
+    void aMistakeInTheWorkloadIsNotShrunk() throws IOException {
+        String workload = "workload: {requests: {echo: {send: {type: echo, echo: 1}, reply: {echo: any},"
+                + " result: $reply.echo.id}}, check: unique-ids}";
+        Printed printed = hunt(echo("verdict: valid").replace("workload: echo", workload), "--seeds", "1");
+        assertTrue(printed.out().contains("The test has no verdict"), printed::toString);
+        assertFalse(printed.out().contains("↳"), printed::toString);
+    }
+
+    @Test
     void findsAreLeftAsTheyAreIfThatIsWished() throws IOException {
         Printed printed = hunt(echo("ops: \"< 3\""), "--seeds", "1", "--no-shrink");
         assertEquals(1, printed.exitCode(), printed.err());

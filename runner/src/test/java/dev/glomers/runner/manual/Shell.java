@@ -14,7 +14,7 @@ public final class Shell implements Walkthrough.Terminal {
     private static final Path LAUNCHER = Path.of("../glomers").toAbsolutePath().normalize();
 
     /** Only a slow machine prints these lines of progress, so pages do not show them. */
-    private static final String STILL_RUNNING = "(?m)^\\S+ is running: .*\n";
+    private static final String STILL_RUNNING = "(?m)^(\\S+ is running|Progress): .*\n";
 
     private final Path bin;
     private final Path directory;

@@ -1,7 +1,6 @@
 package dev.glomers.bench.cli.common;
 
 import dev.glomers.bench.process.SearchBudget;
-import dev.glomers.bench.support.TimeWithUnit;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -16,11 +15,12 @@ public final class SearchFlags {
             names = "--budget",
             paramLabel = "TIME",
             converter = Time.class,
-            description = "Stop the search after this time, such as `90s`, `5m` or `1h`. A plain number counts"
-                    + " seconds. Default: 60s. For shrinking, the time of ten runs of the test, but at least 30s, and twice"
-                    + " as long while over ten ops or five faults are left. With only --trials, shrinking has no time"
-                    + " limit.")
-    private @Nullable Duration time;
+            description =
+                    "Stop the search after this time, such as `90s` or `5m`, or `5m-cpu` for CPU time. A plain number counts"
+                            + " seconds. Default: 60s. For shrinking, the time of ten runs of the test, but at least 30s, and twice"
+                            + " as long while over ten ops or five faults are left. With only --trials, shrinking has no time"
+                            + " limit.")
+    private @Nullable SearchBudget time;
 
     @Option(
             names = "--trials",
@@ -30,7 +30,7 @@ public final class SearchFlags {
     private int trials = Integer.MAX_VALUE;
 
     public SearchBudget budget() {
-        return new SearchBudget(time == null ? DEFAULT_TIME : time, trials);
+        return (time == null ? SearchBudget.of(DEFAULT_TIME) : time).withMaxTrials(trials);
     }
 
     /** Empty if the user has given neither flag. */
@@ -41,13 +41,13 @@ public final class SearchFlags {
         return trials < Integer.MAX_VALUE ? Optional.of(SearchBudget.ofTrials(trials)) : Optional.empty();
     }
 
-    static final class Time implements ITypeConverter<Duration> {
+    static final class Time implements ITypeConverter<SearchBudget> {
         @Override
-        public Duration convert(String text) {
+        public SearchBudget convert(String text) {
             if (text.matches("\\d{1,9}")) {
-                return Duration.ofSeconds(Long.parseLong(text));
+                return SearchBudget.of(Duration.ofSeconds(Long.parseLong(text)));
             }
-            return TimeWithUnit.parse(text).orElseThrow(() -> new UnexpectedValue(TimeWithUnit.EXPECTED));
+            return SearchBudget.parse(text).orElseThrow(() -> new UnexpectedValue(SearchBudget.EXPECTED));
         }
     }
 

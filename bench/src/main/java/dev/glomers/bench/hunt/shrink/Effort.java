@@ -35,6 +35,11 @@ final class Effort {
         limit = Collections.max(List.of(MIN_TIME, elapsed.get().multipliedBy(TESTS)));
     }
 
+    /** The longest time that the search can take. Empty if the user has given a budget. */
+    Optional<Duration> defaultLimit() {
+        return given.isPresent() ? Optional.empty() : Optional.of(limit.multipliedBy(2));
+    }
+
     void smallestIs(ScenarioRun run) {
         isReadable = run.isReadable();
     }

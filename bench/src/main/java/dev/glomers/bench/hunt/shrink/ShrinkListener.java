@@ -1,6 +1,7 @@
 package dev.glomers.bench.hunt.shrink;
 
 import dev.glomers.bench.session.FailureKind;
+import java.time.Duration;
 
 /** Follows the progress of shrinking. All methods are called on the thread that shrinks. */
 public interface ShrinkListener {
@@ -8,6 +9,9 @@ public interface ShrinkListener {
 
     /** The original test has failed, and the search begins. */
     default void failed(FailureKind kind, ScenarioRun original) {}
+
+    /** The search has no budget, and begins no trial after this time, which follows from the original test. */
+    default void limitedTo(Duration time) {}
 
     /** A simpler test fails in the same way. It may have the same size, with simpler times or messages. */
     default void smaller(ScenarioRun run) {}

@@ -44,6 +44,7 @@ public final class Shrinker {
         effort.smallestIs(original);
         save(original, options);
         listener.failed(search.kind(), original);
+        effort.defaultLimit().ifPresent(listener::limitedTo);
         ScenarioRun smallest = search.run();
         save(smallest, options);
         int failedReruns = search.failsAgain(reruns(plan));

@@ -1,5 +1,11 @@
 package dev.glomers.runner.cli.common;
 
+import dev.glomers.bench.process.SearchBudget;
+import dev.glomers.bench.session.output.TestStatus;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBarStyle;
@@ -15,10 +21,33 @@ public final class BarLine implements ProgressBarConsumer {
 
     private final int width = Terminal.widthOfProcess().orElse(DEFAULT_WIDTH);
     private final boolean isShown;
+    private final Consumer<String> log;
 
     /** A line on stderr, if somebody is at the terminal. */
     public BarLine(boolean isShown) {
+        this(isShown, line -> {});
+    }
+
+    private BarLine(boolean isShown, Consumer<String> log) {
         this.isShown = isShown;
+        this.log = log;
+    }
+
+    /** For a command that can be silent for minutes. Without a terminal, stderr gets the line now and then. */
+    public static BarLine orLog(Terminal terminal) {
+        return new BarLine(terminal.isInteractive(), nowAndThen(SearchBudget.stopwatch(), System.err::println));
+    }
+
+    /** Passes a line on only if a whole interval has gone by since the start, or since the last one. */
+    static Consumer<String> nowAndThen(Supplier<Duration> elapsed, Consumer<String> log) {
+        AtomicReference<Duration> last = new AtomicReference<>(Duration.ZERO);
+        return line -> {
+            Duration now = elapsed.get();
+            if (!line.isEmpty() && now.minus(last.get()).compareTo(TestStatus.LOG_INTERVAL) >= 0) {
+                last.set(now);
+                log.accept("Progress: " + line.strip());
+            }
+        };
     }
 
     /** @param things what is counted: {@code cells} */
@@ -42,6 +71,8 @@ public final class BarLine implements ProgressBarConsumer {
         if (isShown) {
             System.err.print(CLEAR_LINE + line);
             System.err.flush();
+        } else {
+            log.accept(line);
         }
     }
 

@@ -24,8 +24,8 @@ public enum ExitCode {
                     + " had an internal error."),
     NOT_JUDGED(
             4,
-            "Nothing was decided: a single test or history has no verdict, no test of a hunt had enough"
-                    + " evidence, a test that should be shrunk does not fail, or a run missed limits only while the"
+            "Something was not decided: a single test or history has no verdict, a hunt had no evidence in any test"
+                    + " of a cell, a test that should be shrunk does not fail, or a run missed limits only while the"
                     + " machine was busy."),
     INTERRUPTED(130, "Ctrl-C stopped the command. The report of a run covers the finished cells."),
     TERMINATED(143, "SIGTERM stopped the command. The report of a run covers the finished cells.");
@@ -63,7 +63,7 @@ public enum ExitCode {
         boolean hadNoWork = hunt.played() == 0
                 && hunt.manifest().run().shard() != null
                 && hunt.manifest().stop() == HuntStop.ALL_TRIED;
-        return hunt.played() == hunt.evidence().testsWithoutEvidence() && !hadNoWork ? NOT_JUDGED : MET;
+        return hunt.hasEvidence() || hadNoWork ? MET : NOT_JUDGED;
     }
 
     public static ExitCode of(Run run) {

@@ -4,7 +4,6 @@ import static dev.glomers.bench.hunt.Hunt.byName;
 
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.process.SearchBudget;
-import dev.glomers.bench.support.TimeWithUnit;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.BehaviourFile;
 import dev.glomers.runner.archive.HuntFailure;
@@ -45,7 +44,6 @@ import dev.glomers.runner.search.hunt.TestFailure;
 import dev.glomers.runner.support.UserError;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -91,7 +89,7 @@ public final class HuntCommand extends SearchCommand {
             names = "--shrink-budget",
             paramLabel = "TIME",
             description =
-                    "Stop shrinking a failure after this time. Default: the time of ten runs of its test, as for `glomers shrink`.")
+                    "Stop shrinking a failure after this time, such as `90s` or `2m-cpu`. Default: the time of 10 to 20 runs of its test, as for `glomers shrink`.")
     private @Nullable String shrinkBudget;
 
     @Mixin
@@ -105,9 +103,7 @@ public final class HuntCommand extends SearchCommand {
         HuntRun.Limits limits = limitFlags.checked(jobs());
         boolean isMethod = method == null || byName().containsKey(method);
         UserError.require(isMethod, "--hunt", "\"" + method + "\"", "swarm or seeds");
-        if (shrinkBudget != null) {
-            Duration unused = timeAboveZero("--shrink-budget", shrinkBudget);
-        }
+        Optional<SearchBudget> unused = toShrink();
         Experiment read = experimentArgument.read(this, node);
         KnownFailuresReader.Result known = KnownFailuresReader.of(read, knownFailures(read));
         ExperimentArgument.refuse(known.problems());
@@ -161,9 +157,10 @@ public final class HuntCommand extends SearchCommand {
         try {
             HuntPart part = shard == null ? HuntPart.WHOLE : new HuntPart(shard.index(), shard.count());
             Terminal terminal = terminal();
-            Watcher watcher = new Watcher(writer, known, terminal, new BarLine(terminal.isInteractive()), isOnBench);
+            Watcher watcher = new Watcher(writer, known, terminal, BarLine.orLog(terminal), isOnBench);
             HuntRun huntRun = new HuntRun(engine, cells, limits, part, how, watcher);
-            terminal.text(Plural.of(huntRun.plays(), "test") + ", seeds " + from + " to " + (from + seeds - 1)
+            terminal.text("Up to " + Plural.of(huntRun.plays(), "test") + ", seeds " + from + " to "
+                    + (from + seeds - 1)
                     + (part.equals(HuntPart.WHOLE) ? "" : ", shard " + part.index() + "/" + part.count())
                     + ", for at most " + Timing.show(limits.budget()) + (limits.isCpuBudget() ? " of CPU time" : "")
                     + ", on " + chosen.describe());
@@ -226,14 +223,8 @@ public final class HuntCommand extends SearchCommand {
                 || there.stop() == HuntStop.OUT_OF_TIME && planned.budgetMs() <= there.budgetMs();
     }
 
-    private static Duration timeAboveZero(String flag, String text) {
-        Duration time = TimeWithUnit.parse(text).orElse(Duration.ZERO);
-        UserError.require(!time.isZero(), flag, "\"" + text + "\"", TimeWithUnit.EXPECTED);
-        return time;
-    }
-
     private Optional<SearchBudget> toShrink() {
-        return Optional.ofNullable(shrinkBudget).map(time -> SearchBudget.of(timeAboveZero("--shrink-budget", time)));
+        return Optional.ofNullable(shrinkBudget).map(time -> HuntLimits.budget("--shrink-budget", time));
     }
 
     private ExitCode finish(HuntRun huntRun, Watcher watcher, FailureShrinker shrinker) {
@@ -249,7 +240,9 @@ public final class HuntCommand extends SearchCommand {
                 .toList();
         if (!leavesFinds && watcher.isOnBench() && stop != HuntStop.INTERRUPTED && !whole.isEmpty()) {
             // On Maelstrom, a test can't be reduced to a scenario.
-            terminal().text("Shrinking the failures. Ctrl-C keeps the smallest so far.");
+            terminal()
+                    .text("Shrinking each failure to a scenario, for " + shrinker.limit()
+                            + " (--shrink-budget). Ctrl-C keeps the failures, and the smallest scenario so far.");
             for (HuntFailure find : whole) {
                 Optional<HuntFailure> shrunk = shrinker.shrink(find, huntRun.cell(find));
                 watcher.line().clear();

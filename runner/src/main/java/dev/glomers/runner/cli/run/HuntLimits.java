@@ -1,15 +1,12 @@
 package dev.glomers.runner.cli.run;
 
-import dev.glomers.bench.support.TimeWithUnit;
+import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.runner.search.hunt.HuntRun;
 import dev.glomers.runner.support.UserError;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -25,8 +22,6 @@ final class HuntLimits {
     /** Files and flags have room for seeds with 18 digits. */
     private static final long MAX_SEED = 999_999_999_999_999_999L;
 
-    private static final Pattern CPU_TIME = Pattern.compile("(?i)(.*?)[- ]?cpu");
-
     @Option(
             names = "--seeds",
             paramLabel = "N",
@@ -41,7 +36,7 @@ final class HuntLimits {
             paramLabel = "TIME",
             description =
                     "Stop the hunt after this time, such as `90s`, `5m` or `1h`. With `-cpu`, as in `10m-cpu`, it is"
-                            + " the CPU time of Glomers and all nodes. The hunt still finishes its first test, and replays and shrinks its failures. Default: `"
+                            + " the CPU time of Glomers and all nodes. The hunt still finishes its first test, and shrinking comes on top: see --shrink-budget. Default: `"
                             + DEFAULT_BUDGET + "`.")
     private @Nullable String budget;
 
@@ -73,24 +68,22 @@ final class HuntLimits {
         UserError.require(maxFailures >= 1, "--failures", maxFailures, "1 or more");
         until.forEach(
                 name -> UserError.require(!name.isBlank(), "--until", "nothing", "a kind of failure or a signature"));
-        String written = Objects.requireNonNullElse(budget, DEFAULT_BUDGET);
-        Matcher cpu = CPU_TIME.matcher(written);
-        Duration time =
-                TimeWithUnit.parse(cpu.matches() ? cpu.group(1) : written).orElse(Duration.ZERO);
-        UserError.require(
-                !time.isZero(),
-                "--budget",
-                "\"" + written + "\"",
-                TimeWithUnit.EXPECTED + ", or CPU time, such as 10m-cpu");
+        SearchBudget time = budget("--budget", Objects.requireNonNullElse(budget, DEFAULT_BUDGET));
         boolean hasLimit = seeds != null || budget != null || failures != null || !until.isEmpty();
         return new HuntRun.Limits(
                 from,
                 seeds(),
-                time,
+                time.time(),
                 maxFailures,
                 jobs,
-                cpu.matches(),
+                time.isCpuTime(),
                 List.copyOf(until),
                 hasLimit ? Long.MAX_VALUE : PATIENCE);
+    }
+
+    static SearchBudget budget(String flag, String written) {
+        return SearchBudget.parse(written)
+                .filter(budget -> !budget.time().isZero())
+                .orElseThrow(() -> UserError.badValue(flag, "\"" + written + "\"", SearchBudget.EXPECTED));
     }
 }

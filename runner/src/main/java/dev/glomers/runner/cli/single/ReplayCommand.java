@@ -105,7 +105,7 @@ public final class ReplayCommand extends SingleTestCommand {
                     + " expected a short scenario"
                     + "\n    glomers shrink reduces a failing test to a scenario");
         }
-        terminal().text("Exploring all interleavings of its messages, for at most " + Timing.show(limits.time()) + ".");
+        terminal().text("Exploring all interleavings of its messages, for at most " + Timing.show(limits) + ".");
         OrdersSummary summary = new OrdersSummary(Orders.explore(loaded.test(), maxLate, limits), file);
         summary.saveFailure();
         if (format.isText()) {

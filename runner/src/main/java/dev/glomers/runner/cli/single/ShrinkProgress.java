@@ -17,7 +17,7 @@ final class ShrinkProgress implements ShrinkListener, AutoCloseable {
 
     ShrinkProgress(Terminal terminal, BooleanSupplier isStopped) {
         this.summary = new ShrinkSummary(new VerdictScreen(terminal));
-        this.line = new BarLine(terminal.isInteractive());
+        this.line = BarLine.orLog(terminal);
         this.isStopped = isStopped;
     }
 

@@ -103,7 +103,7 @@ public record HuntSummary(Terminal terminal) {
             terminal.println(terminal.styled(
                     "No test " + lack + ", so this hunt says nothing about the nodes.", Style.DOUBTFUL));
         } else {
-            terminal.println(terminal.styled("Found: nothing new.", Style.GOOD));
+            terminal.println(terminal.styled("Found: nothing new.", hunt.hasEvidence() ? Style.GOOD : Style.DOUBTFUL));
         }
         news.forEach(find -> printFound(hunt, find));
         printUnjudgedCells(hunt);
@@ -176,6 +176,9 @@ public record HuntSummary(Terminal terminal) {
         }
         if (2 * hunt.evidence().testsWithoutEvidence() > hunt.played()) {
             return "raise time-limit or nemesis-interval, since most tests had too little evidence. glomers run says what a test lacks.";
+        }
+        if (hunt.played() > 0 && !hunt.hasEvidence()) {
+            return "glomers run says what the tests without evidence lack.";
         }
         if (isRepeating) {
             return "try other faults, node counts or workloads. More seeds (--resume) can still find a rare bug.";

@@ -111,10 +111,9 @@ public record HuntReport(
         return BehaviourPicture.of(Objects.requireNonNull(behaviours));
     }
 
-    /** The class of the headline's sign. A hunt is only good if some test had enough evidence. */
+    /** The class of the headline's sign. */
     public String style() {
-        boolean hasEvidence = hunt.played() > hunt.evidence().testsWithoutEvidence();
-        return !hunt.news().isEmpty() ? "bad" : hasEvidence ? "good" : "absent";
+        return !hunt.news().isEmpty() ? "bad" : hunt.hasEvidence() ? "good" : "absent";
     }
 
     public String sign() {

@@ -10,6 +10,9 @@ import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.bench.process.tracer.TracerFailure;
+import dev.glomers.bench.session.FailureKind;
+import dev.glomers.bench.session.Status;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.HuntFailure;
@@ -17,12 +20,17 @@ import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.run.Grading;
+import dev.glomers.runner.run.Timing;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.Uncheck;
 
@@ -41,6 +49,12 @@ public final class FailureShrinker {
         this.folder = directory;
         this.budget = budget;
         this.progress = progress;
+    }
+
+    /** How long each failure may take, as the end of a sentence. */
+    public String limit() {
+        return budget.map(given -> "at most " + Timing.show(given))
+                .orElse("up to a minute, or 20 runs of its test if these take longer");
     }
 
     public void stop() {
@@ -74,15 +88,28 @@ public final class FailureShrinker {
         }
         Path file = folder.resolve(find.name() + ".txt");
         PreparedTest test = test(find);
+        AtomicBoolean blamesNoNode = new AtomicBoolean();
         FailureCriterion criterion = FailureCriterion.defaultFor(test.plan().clock())
-                .withJudge(run -> Grading.of(cell.expectations(), CellResult.of(run))
-                        .failure()
-                        .about(find.signature()));
+                .withJudge(run -> {
+                    blamesNoNode.set(hasEndedWithoutCulprit(run));
+                    return hasEndedWithoutCulprit(run)
+                            ? FailureKind.NONE
+                            : Grading.of(cell.expectations(), CellResult.of(run))
+                                    .failure()
+                                    .about(find.signature());
+                });
         ShrinkOptions options =
                 ShrinkOptions.within(budget).withCriterion(criterion).savingTo(file);
         ShrinkResult result = Shrinker.shrink(test.plan(), test.scenario(), options, new Progress(find));
         if (!(result instanceof ShrinkResult.Shrunk shrunk)) {
-            return Optional.of(find.with(null, new HuntFailure.Again(0, criterion.runs())));
+            return blamesNoNode.get()
+                    ? Optional.empty()
+                    : Optional.of(find.with(null, new HuntFailure.Again(0, criterion.runs())));
+        }
+        if (find.isVirtual() && !shrunk.isSmaller() && shrunk.reruns() > 0 && shrunk.failedReruns() == 0) {
+            // The seed has just failed again. A scenario is judged more leniently: a request need not ever succeed.
+            Uncheck.run(() -> Files.deleteIfExists(file));
+            return Optional.empty();
         }
         ScenarioRun smallest = shrunk.smallest();
         List<String> preemptions = shrunk.preemptions();
@@ -101,6 +128,14 @@ public final class FailureShrinker {
                 find.with(small, isMeasured ? new HuntFailure.Again(shrunk.failedReruns(), shrunk.reruns()) : null));
     }
 
+    /** Whether a test was ended by something other than a node, such as a mistake in its workload. Shrinking cannot explain that. */
+    private static boolean hasEndedWithoutCulprit(TestResult run) {
+        return run.status() == Status.CRASHED
+                && run.observed().stream()
+                        .allMatch(explanation -> explanation.node().isEmpty()
+                                && explanation.ops().isEmpty());
+    }
+
     /** Loads the plan in the failure's store. Hunts of earlier releases recorded only a command line. */
     private PreparedTest test(HuntFailure find) {
         Path directory = folder.resolve(find.name()).toAbsolutePath();
@@ -110,13 +145,20 @@ public final class FailureShrinker {
         return SavedTests.fromCommandLine(find.argv(), folder.toAbsolutePath());
     }
 
-    /** Reports the seed, the number of trials and the size so far, and stops the search when the user does. */
+    /** Reports the seed, the time, the number of trials and the size so far, and stops the search when the user does. */
     private final class Progress implements ShrinkListener {
         private final HuntFailure find;
+        private final Supplier<Duration> elapsed = SearchBudget.stopwatch();
+        private String limit = "";
         private String size = "";
 
         Progress(HuntFailure find) {
             this.find = find;
+        }
+
+        @Override
+        public void limitedTo(Duration time) {
+            limit = " of at most " + Timing.show(time);
         }
 
         @Override
@@ -126,7 +168,8 @@ public final class FailureShrinker {
 
         @Override
         public void progress(int trials) {
-            progress.accept("seed " + find.seed() + ": " + Plural.of(trials, "trial") + size);
+            progress.accept("Shrinking seed " + find.seed() + " for " + Timing.show(elapsed.get()) + limit + ": "
+                    + Plural.of(trials, "trial") + size);
         }
 
         @Override

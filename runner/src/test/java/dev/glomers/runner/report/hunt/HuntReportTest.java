@@ -80,6 +80,18 @@ final class HuntReportTest {
     }
 
     @Test
+    void aCellWithoutEvidenceIsNoPassBesideOneThatPasses() throws IOException {
+        List<HuntRecord.TestRecord> tests = List.of(
+                new HuntRecord.TestRecord("a", 1, 5, "", new TreeMap<>(), "", new HuntEvidence(1, 40, 2), 900),
+                new HuntRecord.TestRecord("b", 1, 6, "", new TreeMap<>()));
+        Path hunt =
+                SampleHunts.write(Archive.open(folder), SampleHunts.manifest(SampleCells.START, null, "a", "b"), tests);
+
+        assertEquals(ExitCode.NOT_JUDGED, ExitCode.of(HuntRecord.read(hunt)));
+        assertFalse(page(hunt).contains("sign good"));
+    }
+
+    @Test
     void aHuntThatStoppedBeforeItsFirstTestIsNoPass() {
         HuntWriter writer = HuntWriter.start(Archive.open(folder), SampleHunts.manifest(SampleCells.START, null, "a"));
         writer.writeEnd(LATER, HuntRecord.read(writer.directory()).outcome(HuntStop.OUT_OF_TIME), List.of());
