@@ -64,6 +64,7 @@ final class DoctorCommandIT {
             engine.path("missing").forEach(missing -> assertTrue(text.contains(missing.stringValue()), text));
         }
         assertTrue(text.contains(json.path("jdk").stringValue()), text);
+        assertTrue(text.lines().noneMatch(line -> line.startsWith("  ✓ tracer") && line.contains("--engine")), text);
         assertTrue(text.contains(json.path("home").stringValue()), text);
     }
 

@@ -80,7 +80,8 @@ final class KeepCommandIT {
 
         glomers(0, keep + " --name refused");
         assertTrue(glomers(2, keep + " --name refused").err().startsWith("--name"));
-        assertTrue(glomers(1, "run @/kept").out().contains("glomers logs"));
+        String run = glomers(1, "run @/kept").out();
+        assertTrue(run.contains("glomers logs") && run.contains("variations"), run);
 
         replace("kept/refused.txt", "--program unique-ids", "--program echo");
         glomers(0, "replay @/kept/refused.txt");

@@ -147,6 +147,20 @@ class HangsIT {
 
     @Tag("long")
     @Test
+    void theUserOfAnInterpreterIsNotToldToRebuildIt() throws Exception {
+        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
+        Path script = Files.writeString(directory.resolve("loop.sh"), "#!/bin/bash\nwhile :; do :; done\n");
+        assertTrue(script.toFile().setExecutable(true));
+        String line = "test -w echo --node-count 1 --seed 1 --clock virtual --compute-limit 1 --bin " + script;
+
+        Run run = run(SavedTests.fromCommandLine(List.of(line.split(" ", -1)), directory), StoreDetail.FOR_HUNT);
+
+        String stacks = Files.readString(run.stacks());
+        assertTrue(stacks.contains("These are the native stacks of bash."), stacks);
+    }
+
+    @Tag("long")
+    @Test
     void aBusyWaitIsNamedWithItsLine() throws Exception {
         run(PlantedNode.C, "spin", "").assertBeginsWith("The main thread is running in " + PlantedNode.C.place("spin"));
     }
