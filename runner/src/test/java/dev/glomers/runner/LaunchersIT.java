@@ -220,8 +220,15 @@ final class LaunchersIT {
             Files.createDirectories(clone.resolve(file).getParent());
             Files.copy(PROJECT.resolve(file), clone.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
         }
-        for (String other :
-                List.of("runner/src/main", "runner/src/package", "experiments", "tracer", "LICENSE", "NOTICE")) {
+        for (String other : List.of(
+                "runner/src/main",
+                "runner/src/package",
+                "docs",
+                "experiments",
+                "node/examples",
+                "tracer",
+                "LICENSE",
+                "NOTICE")) {
             Files.createDirectories(clone.resolve(other));
         }
         Files.copy(PROJECT.resolve("runner/pom.xml"), clone.resolve("runner/pom.xml"));
