@@ -14,7 +14,7 @@ class HuntingExperimentTest {
     @Test
     void thePlaceholdersGoHoweverTheyAreFormatted() {
         String reformatted = FIRST.replace("{verdict: unknown, ok-count: \"> 0\"}", "\n  verdict: 'unknown'")
-                .replace("{nemesis-interval: 1, rate: 10,", "{ rate: 10,\n  nemesis-interval: 1,");
+                .replace("nemesis-interval: 1, rate: 50,", " rate: 50,\n  nemesis-interval: 1,");
 
         String adapted = HuntingExperiment.of(reformatted);
 
@@ -26,7 +26,7 @@ class HuntingExperimentTest {
     @Test
     void theUsersOptionsAndFaultsStay() {
         String adapted =
-                HuntingExperiment.of(FIRST.replace("rate: 10", "rate: 7").replace("# faults:", "faults:"));
+                HuntingExperiment.of(FIRST.replace("rate: 50", "rate: 7").replace("# faults:", "faults:"));
 
         assertTrue(adapted.contains("rate: 7") && adapted.contains("\nfaults: {kill: app"), adapted);
         assertFalse(adapted.contains("cases:"), adapted);
