@@ -27,7 +27,7 @@ final class NodeRuntime implements LanguageRuntime {
         this.process = process;
         this.memory = process.memory();
         this.heap = new V8Heap(memory, file);
-        this.positions = new V8Positions(memory, heap, file);
+        this.positions = new V8Positions(process.space(), heap, file);
     }
 
     static Optional<LanguageRuntime> find(InspectedProcess process) {
@@ -77,9 +77,7 @@ final class NodeRuntime implements LanguageRuntime {
             long function = memory.word(fp + heap.constant("off_fp_function"));
             long shared = heap.typeOf(function) < 0 ? 0 : heap.field(function, "JSFunction.shared");
             if (heap.is(shared, "SharedFunctionInfo")) {
-                boolean isGenerated =
-                        process.space().codeAt(frame.instruction()).isEmpty();
-                positions.of(frame, shared, isGenerated).forEach(position -> frames.add(frameAt(position)));
+                positions.of(frame, shared).forEach(position -> frames.add(frameAt(position)));
             }
         }
     }

@@ -1,11 +1,15 @@
 package dev.glomers.bench.explain.stacks;
 
+import dev.glomers.bench.process.binary.AddressSpace;
 import dev.glomers.bench.process.binary.Cursor;
 import dev.glomers.bench.process.binary.ElfFile;
+import dev.glomers.bench.process.binary.FrameRegisters;
 import dev.glomers.bench.process.binary.LoadedFile;
 import dev.glomers.bench.process.binary.Memory;
 import dev.glomers.bench.process.binary.UnreadableException;
 import dev.glomers.bench.process.binary.Unwinder;
+import dev.glomers.bench.process.inspection.Architecture;
+import dev.glomers.bench.process.inspection.MemoryMapping;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +28,9 @@ final class V8Positions {
     private static final long HEAP_PAGE_BYTES = 256 << 10;
     private static final int MAX_CODE_HEADER_BYTES = 256;
 
+    /** How much a builtin without a frame may have pushed after its return address. */
+    private static final int MAX_PUSHED_BYTES = 32;
+
     // A source position has a flag, the offset in its script plus 1, and the id of an inlined call plus 1.
     private static final int OFFSET_MASK = (1 << 30) - 1;
     private static final int INLINING_ID_SHIFT = 31;
@@ -33,6 +40,7 @@ final class V8Positions {
     private static final int LITERALS_INDEX = 2;
     private static final int INLINING_POSITIONS_INDEX = 7;
 
+    private final AddressSpace space;
     private final Memory memory;
     private final V8Heap heap;
     private final LoadedFile file;
@@ -45,8 +53,9 @@ final class V8Positions {
     /** @param start the address of the first instruction */
     private record Code(long object, long start) {}
 
-    V8Positions(Memory memory, V8Heap heap, LoadedFile file) {
-        this.memory = memory;
+    V8Positions(AddressSpace space, V8Heap heap, LoadedFile file) {
+        this.space = space;
+        this.memory = space.memory();
         this.heap = heap;
         this.file = file;
         this.bytecodeSizes = file.elf().symbolsBeginningWith(BYTECODE_SIZES).values().stream()
@@ -54,25 +63,55 @@ final class V8Positions {
     }
 
     /** The positions in a frame of this function, with those of inlined functions first. */
-    List<Position> of(Unwinder.NativeFrame frame, long function, boolean isGenerated) {
+    List<Position> of(Unwinder.NativeFrame frame, long function) {
         try {
-            // The interpreter is a part of the executable, but V8 may run a copy of it.
-            Optional<Code> code =
-                    isGenerated ? codes.computeIfAbsent(frame.instruction(), this::codeAt) : Optional.empty();
-            if (code.isPresent()) {
-                return inCode(code.get(), frame.instruction() - code.get().start, function);
-            }
-            long fp = frame.registers().fp();
-            long bytecode = memory.word(fp + heap.constant("off_fp_bytecode_array"));
-            long pointer = memory.word(fp + heap.constant("off_fp_bytecode_offset"));
-            if (heap.is(bytecode, "BytecodeArray") && V8Heap.isSmi(pointer)) {
-                long offset = V8Heap.smi(pointer) + 1L - heap.constant("BytecodeArray.data");
-                return List.of(inBytecode(bytecode, offset, function));
-            }
+            return inGeneratedCode(frame.instruction(), function)
+                    .or(() -> inInterpreter(frame.registers().fp(), function))
+                    .or(() -> inCallerOfBuiltin(frame.registers(), function))
+                    .orElseGet(() -> unknown(function));
         } catch (UnreadableException e) {
-            // The frame still has its function.
+            return unknown(function);
         }
+    }
+
+    private static List<Position> unknown(long function) {
         return List.of(new Position(function, UNKNOWN));
+    }
+
+    private Optional<List<Position>> inGeneratedCode(long instruction, long function) {
+        boolean isCode =
+                space.mappingAt(instruction).filter(MemoryMapping::isExecutable).isPresent();
+        if (!isCode || space.codeAt(instruction).isPresent()) {
+            return Optional.empty();
+        }
+        // The interpreter is a part of the executable, but V8 may run a copy of it, which has no header.
+        return codes.computeIfAbsent(instruction, this::codeAt)
+                .map(code -> inCode(code, instruction - code.start, function));
+    }
+
+    private Optional<List<Position>> inInterpreter(long fp, long function) {
+        long bytecode = memory.word(fp + heap.constant("off_fp_bytecode_array"));
+        long pointer = memory.word(fp + heap.constant("off_fp_bytecode_offset"));
+        if (!heap.is(bytecode, "BytecodeArray") || !V8Heap.isSmi(pointer)) {
+            return Optional.empty();
+        }
+        long offset = V8Heap.smi(pointer) + 1L - heap.constant("BytecodeArray.data");
+        return Optional.of(List.of(inBytecode(bytecode, offset, function)));
+    }
+
+    /**
+     * Baseline code calls a builtin even for an addition. Such a builtin has no frame, so only its return address tells
+     * where the function stands.
+     */
+    private Optional<List<Position>> inCallerOfBuiltin(FrameRegisters registers, long function) {
+        if (registers.architecture() == Architecture.ARM64) {
+            return inGeneratedCode(FrameRegisters.withoutSignature(registers.get("x30")) - 1, function);
+        }
+        Optional<List<Position>> positions = Optional.empty();
+        for (int pushed = 0; pushed <= MAX_PUSHED_BYTES && positions.isEmpty(); pushed += Long.BYTES) {
+            positions = inGeneratedCode(memory.word(registers.sp() + pushed) - 1, function);
+        }
+        return positions;
     }
 
     /** Searches backwards for the header of the object that contains an instruction. */

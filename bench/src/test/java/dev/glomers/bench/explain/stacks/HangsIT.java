@@ -167,7 +167,7 @@ class HangsIT {
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource(names = {"C", "JAVA", "PYTHON", "NODE_JS"})
+    @EnumSource(names = {"C", "JAVA", "PYTHON", "NODE_JS", "BASELINE_NODE_JS"})
     void anEndlessComputationIsNamedWithItsLine(PlantedNode node) throws Exception {
         Run run = run(node, "loop", "--compute-limit 1");
 

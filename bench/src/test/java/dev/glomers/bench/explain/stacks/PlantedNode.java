@@ -24,7 +24,7 @@ enum PlantedNode {
     COMPILED_JAVA("Node.java", "javac -d BUILT SOURCE", "java -Xcomp -XX:TieredStopAtLevel=1 -cp BUILT Node"),
     PYTHON("node.py", "", "python3 SOURCE"),
     NODE_JS("node.js", "", "node SOURCE"),
-    BASELINE_NODE_JS("node.js", "", "node --always-sparkplug SOURCE"),
+    BASELINE_NODE_JS("node.js", "", "node --always-sparkplug --no-opt SOURCE"),
     RUST("node.rs", "rustc -g -o BUILT SOURCE", "BUILT");
 
     private final String source;
