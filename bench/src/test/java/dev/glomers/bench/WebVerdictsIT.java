@@ -118,6 +118,18 @@ class WebVerdictsIT {
     }
 
     @Test
+    void aKilledNodeIsStartedForARetryOnlyIfServerErrorsFailTheTest() throws IOException {
+        Files.writeString(directory.resolve("killed.txt"), RESTART + "13000 kill app\n");
+
+        BenchRun lenient = run("test", "broken-worker", JOBS, "--scenario killed.txt");
+        assertShows(lenient, Bench.VALID);
+        assertFalse(lenient.console().contains("did not recover"), lenient::toString);
+
+        BenchRun strict = run("test", "broken-worker", STRICT_JOBS, "--scenario killed.txt");
+        assertShows(strict, Bench.INVALID, "The system did not recover");
+    }
+
+    @Test
     void aJobThatIsRetriedAfterHalfAMinuteIsNotLost() throws IOException {
         assertShows(test("late", JOBS), Bench.VALID, "The system needed between 24 s and 40 s");
     }
