@@ -37,6 +37,20 @@ record RedisReply(Kind kind, byte[] bytes, List<RedisReply> elements) {
     /** A reply without the elements that follow it. */
     private record Head(Kind kind, byte[] bytes, int elements) {}
 
+    /** The first line of a reply. It may arrive in many pieces, so the search for its end goes on where it stopped. */
+    private static final class FirstLine {
+        private int length;
+
+        byte[] read(ByteBuffer input) {
+            while (length < input.remaining() && input.get(input.position() + length) != '\r') {
+                if (++length > MAX_LINE_BYTES) {
+                    throw malformed();
+                }
+            }
+            return line(input, length);
+        }
+    }
+
     /** Reads an array element by element, so that a long one is not decoded again whenever a part of it arrives. */
     static void read(DatabaseConnection connection, Consumer<RedisReply> next) {
         read(connection, 0, next);
@@ -46,7 +60,8 @@ record RedisReply(Kind kind, byte[] bytes, List<RedisReply> elements) {
         if (depth > MAX_DEPTH) {
             throw malformed();
         }
-        connection.read(RedisReply::decode, head -> {
+        FirstLine first = new FirstLine();
+        connection.read(input -> decode(input, first), head -> {
             connection.countValues(TextValues.maxValuesIn(head.bytes));
             new RedisReply(head.kind, head.bytes, new ArrayList<>()).fill(connection, depth, head.elements, next);
         });
@@ -77,13 +92,13 @@ record RedisReply(Kind kind, byte[] bytes, List<RedisReply> elements) {
                         .findFirst();
     }
 
-    private static Head decode(ByteBuffer input) {
+    private static Head decode(ByteBuffer input, FirstLine first) {
         return switch (input.get()) {
-            case '+' -> new Head(Kind.STATUS, line(input), 0);
-            case '-' -> new Head(Kind.ERROR, line(input), 0);
-            case ':' -> integer(line(input));
-            case '$' -> sized(Kind.STRING, input);
-            case '*' -> sized(Kind.ARRAY, input);
+            case '+' -> new Head(Kind.STATUS, first.read(input), 0);
+            case '-' -> new Head(Kind.ERROR, first.read(input), 0);
+            case ':' -> integer(first.read(input));
+            case '$' -> sized(Kind.STRING, first.read(input), input);
+            case '*' -> sized(Kind.ARRAY, first.read(input), input);
             default -> throw malformed();
         };
     }
@@ -95,8 +110,8 @@ record RedisReply(Kind kind, byte[] bytes, List<RedisReply> elements) {
         return new Head(Kind.INTEGER, digits, 0);
     }
 
-    private static Head sized(Kind kind, ByteBuffer input) {
-        String digits = new String(line(input), StandardCharsets.US_ASCII);
+    private static Head sized(Kind kind, byte[] size, ByteBuffer input) {
+        String digits = new String(size, StandardCharsets.US_ASCII);
         if (digits.equals("-1")) {
             return new Head(Kind.NIL, new byte[0], 0);
         }
@@ -105,16 +120,6 @@ record RedisReply(Kind kind, byte[] bytes, List<RedisReply> elements) {
         }
         int length = Integer.parseInt(digits);
         return kind == Kind.ARRAY ? new Head(kind, new byte[0], length) : new Head(kind, line(input, length), 0);
-    }
-
-    private static byte[] line(ByteBuffer input) {
-        int length = 0;
-        while (length < input.remaining() && input.get(input.position() + length) != '\r') {
-            if (++length > MAX_LINE_BYTES) {
-                throw malformed();
-            }
-        }
-        return line(input, length);
     }
 
     private static byte[] line(ByteBuffer input, int length) {
