@@ -3,6 +3,7 @@ package dev.glomers.bench.input;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.bench.support.json.JsonLayout;
 import dev.glomers.bench.support.json.RecordWriter;
 import java.io.IOException;

@@ -12,6 +12,7 @@ import dev.glomers.bench.process.tracer.JvmStarts.ArchiveWanted;
 import dev.glomers.bench.process.tracer.NetworkNeeded;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.bench.session.Restart.Conditions;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.Network;

@@ -60,7 +60,7 @@ public final class FailureSentences {
         });
     }
 
-    /** For {@link SetFullChecker}. */
+    /** For {@code SetFullChecker}. */
     public static Checker setFull(Checker checker) {
         return ifInvalid(checker, (verdict, history) -> {
             Collection<?> lost = items(verdict, "lost");
@@ -70,7 +70,7 @@ public final class FailureSentences {
         });
     }
 
-    /** For {@link CounterReadsChecker}. */
+    /** For {@code CounterReadsChecker}. */
     public static Checker counterReads(Checker checker) {
         return ifInvalid(checker, (verdict, history) -> {
             Verdict ofBounds = new CounterBoundsChecker(false).check(history);
