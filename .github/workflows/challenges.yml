@@ -16,9 +16,9 @@ on:
         type: string
         default: ""
       engine:
-        description: embedded is the simulator; docker is the real Maelstrom, whose image is built first.
+        description: simulator is built in; docker is the real Maelstrom, whose image is built first.
         type: string
-        default: embedded
+        default: simulator
       results:
         description: The name of the artifact with the reports. Jobs of one workflow need different names.
         type: string

@@ -9,8 +9,8 @@ inputs:
     description: The challenges to run, with blanks between them, such as 1 2 3a. Without it, all that have a node.
     default: ""
   engine:
-    description: embedded is the simulator; docker is the real Maelstrom, whose image is built first.
-    default: embedded
+    description: simulator is built in; docker is the real Maelstrom, whose image is built first.
+    default: simulator
   results:
     description: The directory for the reports, summary.md and junit.xml. It is kept as an artifact of this name.
     default: challenges

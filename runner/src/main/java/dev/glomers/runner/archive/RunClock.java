@@ -46,7 +46,7 @@ public enum RunClock implements Labeled {
     }
 
     public static boolean isOfBench(RunManifest run) {
-        return run.harness().startsWith("bench");
+        return HarnessKind.of(run.harness()) == HarnessKind.SIMULATOR;
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.glomers.runner.engine;
 
+import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.bench.input.PlanFlags;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.TestDraft;
@@ -42,7 +43,12 @@ public final class EmbeddedEngine implements Engine {
 
     @Override
     public String name() {
-        return "embedded";
+        return EngineNames.STORED_SIMULATOR;
+    }
+
+    @Override
+    public boolean isBench() {
+        return true;
     }
 
     @Override

@@ -8,7 +8,6 @@ import dev.glomers.bench.session.stored.TracerReport;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -17,7 +16,7 @@ import java.util.SortedMap;
  * {@link #run}.
  */
 public interface Engine extends AutoCloseable {
-    /** {@code docker}, {@code local} or {@code embedded} */
+    /** The name in the archive: {@code docker}, {@code local} or {@code embedded} */
     String name();
 
     /** {@code maelstrom 0.2.4} or {@code bench 1.0.0} */
@@ -25,8 +24,9 @@ public interface Engine extends AutoCloseable {
         return maelstrom().orElseThrow().name();
     }
 
-    static boolean isBench(String harness) {
-        return harness.toLowerCase(Locale.ROOT).startsWith("bench");
+    /** Whether the harness is the simulator, in this JVM or in Maelstrom's place. */
+    default boolean isBench() {
+        return maelstrom().filter(Maelstrom::isBench).isPresent();
     }
 
     /** The harness, unless it runs in this JVM. */
@@ -56,7 +56,7 @@ public interface Engine extends AutoCloseable {
     }
 
     default boolean isSeeded() {
-        return isBench(harness());
+        return isBench();
     }
 
     /**

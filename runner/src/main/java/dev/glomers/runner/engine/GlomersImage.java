@@ -1,5 +1,6 @@
 package dev.glomers.runner.engine;
 
+import dev.glomers.runner.archive.HarnessKind;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,11 @@ public record GlomersImage(
         return labels.getOrDefault(HARNESS_LABEL, UNKNOWN_HARNESS);
     }
 
+    /** Whether the simulator stands in for Maelstrom. */
+    public boolean hasBench() {
+        return HarnessKind.of(harness()) == HarnessKind.SIMULATOR;
+    }
+
     /** The id as {@code docker images} shows it. */
     public String shortId() {
         String digits = id.replaceFirst("^sha256:", "");
@@ -73,6 +79,6 @@ public record GlomersImage(
 
     /** Whether the harness is another bench than that of these jars. The engine replaces {@code node.jar} by itself. */
     public boolean hasOtherBench(SortedMap<String, String> jars) {
-        return Engine.isBench(harness()) && otherJars(jars).contains("bench-jar");
+        return hasBench() && otherJars(jars).contains("bench-jar");
     }
 }

@@ -1,5 +1,6 @@
 package dev.glomers.runner.engine;
 
+import dev.glomers.runner.archive.HarnessKind;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.nemesis.Fault;
 import java.util.List;
@@ -31,6 +32,7 @@ public final class Maelstrom {
     private static final Pattern ANSWER = Pattern.compile("\"--nemesis \\?\": Must be one of (.+)");
 
     private final String name;
+    private final HarnessKind kind;
     private final MemoryLimits memory;
     private final Supplier<String> asked;
     private Optional<Tracer> tracer = Optional.empty();
@@ -40,12 +42,17 @@ public final class Maelstrom {
     /** @param asked asks the {@link #QUESTION}, and returns what the harness prints */
     Maelstrom(String name, MemoryLimits memory, Supplier<String> asked) {
         this.name = name;
+        this.kind = HarnessKind.of(name);
         this.memory = memory;
         this.asked = asked;
     }
 
     String name() {
         return name;
+    }
+
+    boolean isBench() {
+        return kind == HarnessKind.SIMULATOR;
     }
 
     MemoryLimits memory() {
@@ -94,7 +101,7 @@ public final class Maelstrom {
     /** @param patchSha256 see {@link MaelstromPatch#provenance} */
     SortedMap<String, String> provenance(Optional<String> patchSha256) {
         SortedMap<String, String> facts = memory.provenance();
-        if (!Engine.isBench(name)) {
+        if (!isBench()) {
             facts.putAll(patch.provenance(patchSha256));
         }
         tracer.ifPresent(present -> facts.put("clock", "virtual"));

@@ -41,7 +41,7 @@ public final class Preflight {
                 unsupported.report(
                         SCENARIO,
                         "no scenario: " + harness.name + " can't run one",
-                        "remove it, or choose --engine embedded, the simulator, which runs scenarios");
+                        "remove it, or choose --engine simulator, which runs scenarios");
             }
             boolean isFound = harness.playsScenarios
                     || harness.isBench && WorkloadLoader.names().contains(cell.workload());
@@ -49,13 +49,13 @@ public final class Preflight {
                 unsupported.report(
                         WorkloadLoader.WORKLOAD,
                         "a workload that " + harness.name + " has: " + String.join(", ", Workloads.names()),
-                        "choose --engine embedded, the simulator, which has it");
+                        "choose --engine simulator, which has it");
             }
             if (!harness.isBench && cell.node() instanceof NodeSpec.Services) {
                 unsupported.report(
                         "command",
                         "a single node: " + harness.name + " can't run services",
-                        "choose --engine embedded, the simulator, which runs them");
+                        "choose --engine simulator, which runs them");
             }
             if (!harness.isBench) {
                 cell.options()
@@ -64,7 +64,7 @@ public final class Preflight {
                                 .ifPresent(option -> unsupported.report(
                                         name,
                                         onlyOfMaelstrom(option, harness),
-                                        "remove it, or choose --engine embedded, the simulator, which has it")));
+                                        "remove it, or choose --engine simulator, which has it")));
             }
         }
         return List.copyOf(problems);

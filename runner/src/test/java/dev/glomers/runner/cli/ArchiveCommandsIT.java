@@ -96,8 +96,8 @@ final class ArchiveCommandsIT {
 
         assertEquals(3, lines.size());
         assertTrue(lines.get(1)
-                .matches("  .*" + newer.getFileName() + " +6/7  embedded  bench 1.0.0  896a71c  1 not run"));
-        assertTrue(lines.get(2).matches("  .*" + older.getFileName() + " +1/1  embedded  bench 1.0.0  896a71c"));
+                .matches("  .*" + newer.getFileName() + " +6/7  simulator  bench 1.0.0  896a71c  1 not run"));
+        assertTrue(lines.get(2).matches("  .*" + older.getFileName() + " +1/1  simulator  bench 1.0.0  896a71c"));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.runner.archive.EngineNames;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
@@ -55,7 +56,7 @@ final class DoctorCommandIT {
         JsonNode json = new JsonMapper().readTree(said("doctor", "--json"));
 
         for (JsonNode engine : json.path("engines")) {
-            String name = engine.path("name").stringValue();
+            String name = EngineNames.shown(engine.path("name").stringValue());
             String first = engine.path("works").booleanValue()
                     ? engine.path("summary").stringValue()
                     : engine.path("missing").path(0).stringValue();

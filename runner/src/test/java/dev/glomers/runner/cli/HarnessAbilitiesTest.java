@@ -67,9 +67,9 @@ final class HarnessAbilitiesTest {
     void maelstromIsNotAskedForAFaultThatOnlyTheBenchHas() {
         assertEquals(
                 """
-                x.yaml:5:24: nemesis: found "loss", which the engine does not support; remove it, or choose --engine embedded, the simulator, which has it
+                x.yaml:5:24: nemesis: found "loss", which the engine does not support; remove it, or choose --engine simulator, which has it
                     expected a fault that maelstrom 0.2.4 has: none, partition
-                x.yaml:5:30: nemesis: found "kill, partition,slow", which the engine does not support; remove it, or choose --engine embedded, the simulator, which has it
+                x.yaml:5:30: nemesis: found "kill, partition,slow", which the engine does not support; remove it, or choose --engine simulator, which has it
                     expected a fault that maelstrom 0.2.4 has: none, partition""",
                 problems("matrix:\n  nemesis: [partition, loss, \"kill, partition,slow\", none]\n", "maelstrom 0.2.4"));
     }
@@ -78,7 +78,7 @@ final class HarnessAbilitiesTest {
     void maelstromCanNotBeToldHowLateNodesAreAndTheBenchCan() {
         String yaml = "options: {jitter: 3, stall: 80, stall-interval: 20, clock-drift: 50}\n";
         assertEquals("""
-                x.yaml:4:66: clock-drift: found "50", which the engine does not support; remove it, or choose --engine embedded, the simulator, which has it
+                x.yaml:4:66: clock-drift: found "50", which the engine does not support; remove it, or choose --engine simulator, which has it
                     expected no clock-drift, which maelstrom 0.2.4 does not have""", problems(yaml, "maelstrom 0.2.4").lines().limit(2).collect(Collectors.joining("\n")));
         assertEquals(8, problems(yaml, "maelstrom 0.2.4").lines().count());
         assertEquals("", problems(yaml, "bench 1.0.0"));
@@ -107,7 +107,7 @@ final class HarnessAbilitiesTest {
         assertEquals("", problems("options: {latency: 5, latency-dist: exponential}\n", "maelstrom 0.2.4"));
         assertEquals(
                 "x.yaml:4:37: latency-dist: found \"stragglers\", which the engine does not support; remove it, or choose"
-                        + " --engine embedded, the simulator, which has it\n"
+                        + " --engine simulator, which has it\n"
                         + "    expected a distribution that maelstrom 0.2.4 has: constant, uniform,\n      exponential",
                 problems("options: {latency: 5, latency-dist: stragglers}\n", "maelstrom 0.2.4"));
     }

@@ -75,7 +75,7 @@ record MaelstromNode(String id, List<Sent> journal, Optional<Panic> panic, Strin
                     true);
         }
         if (context.isOurs()) {
-            return new Silence(new Sentences("it starts too slowly", "use fewer nodes, or --engine embedded"), true);
+            return new Silence(new Sentences("it starts too slowly", "use fewer nodes, or --engine simulator"), true);
         }
         Sentences why = new NoOutput(nanos, 0, 0, panic).explain().why();
         return new Silence(

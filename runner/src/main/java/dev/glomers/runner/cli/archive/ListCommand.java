@@ -3,6 +3,7 @@ package dev.glomers.runner.cli.archive;
 import static dev.glomers.runner.support.TextTable.figure;
 import static dev.glomers.runner.support.TextTable.text;
 
+import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
@@ -124,7 +125,7 @@ public final class ListCommand extends ArchiveCommand {
                 summary.end() == null ? state(directory) : ""));
         remarks.removeIf(String::isEmpty);
         String passed = met + "/" + (met + run.count("grade", Grade.MISSED.label()));
-        return new Row(directory, summary, passed, Terminal.printable(summary.engine()), remarks);
+        return new Row(directory, summary, passed, Terminal.printable(EngineNames.shown(summary.engine())), remarks);
     }
 
     private static String state(Path directory) {

@@ -60,7 +60,7 @@ public final class ClockOption {
             Path nodeLauncher,
             TracerProgram tracer,
             Supplier<Optional<String>> problemOfNodes) {
-        boolean isBench = !(engine instanceof EmbeddedEngine) && Engine.isBench(engine.harness());
+        boolean isBench = !(engine instanceof EmbeddedEngine) && engine.isBench();
         if (isBench && clock != Clock.virtual) {
             return new Choice(RunClock.UNKNOWN, "");
         }

@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.machine;
 
+import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.bench.process.tracer.LinuxContainer;
 import dev.glomers.bench.process.tracer.NamespaceSupport;
 import dev.glomers.bench.process.tracer.TracerProgram;
@@ -55,7 +56,7 @@ public final class DoctorCommand extends ArchiveCommand {
         terminal().println("Engines");
         for (EngineChoice.Status engine : report.engines()) {
             List<String> lines = engine.works() ? List.of(engine.summary()) : engine.missing();
-            print(new Check(engine.name().name(), engine.works(), lines.get(0)));
+            print(new Check(EngineNames.shown(engine.name()), engine.works(), lines.get(0)));
             lines.stream().skip(1).forEach(more -> terminal().println(INDENT + more));
         }
         if (!report.daemon().isEmpty()) {
@@ -111,7 +112,7 @@ public final class DoctorCommand extends ArchiveCommand {
         }
         return new MachineReport(
                 1,
-                List.of(engineChoice.docker(), engineChoice.local(), engineChoice.embedded()),
+                List.of(engineChoice.docker(), engineChoice.local(), engineChoice.simulator()),
                 daemon,
                 System.getProperty("java.vm.name") + " " + Runtime.version(),
                 LocalMachine.cores(),

@@ -1,5 +1,8 @@
 package dev.glomers.runner.cli.machine;
 
+import dev.glomers.runner.archive.HarnessKind;
+import dev.glomers.runner.archive.EngineNames;
+import picocli.CommandLine.ITypeConverter;
 import dev.glomers.bench.cli.common.HelpHeading;
 import dev.glomers.bench.cli.common.Version;
 import dev.glomers.bench.input.workload.WorkloadLoader;
@@ -49,7 +52,7 @@ import picocli.CommandLine.Spec;
 public final class EngineChoice {
     static final String DEFAULT_IMAGE = LinuxContainer.IMAGE;
     /** Commands and experiments decide alone, so that the same command does the same on each machine. */
-    public static final String RULE = "The default, `auto`, means `embedded`, unless `--image` implies `docker` or"
+    public static final String RULE = "The default, `auto`, means `simulator`, unless `--image` implies `docker` or"
             + " `--maelstrom` implies `local`.";
 
     /** What {@code image build --languages} installs. */
@@ -63,13 +66,27 @@ public final class EngineChoice {
         auto,
         docker,
         local,
-        embedded
+        simulator;
+
+        /** The name in JSON. */
+        String stored() {
+            return this == simulator ? EngineNames.STORED_SIMULATOR : name();
+        }
+    }
+
+    /** Also accepts the name that the simulator has in archives. */
+    static final class NameConverter implements ITypeConverter<Name> {
+        @Override
+        public Name convert(String text) {
+            return Name.valueOf(EngineNames.shown(text));
+        }
     }
 
     @Option(
             names = "--engine",
             paramLabel = "NAME",
-            description = "Choose what runs the tests: `embedded` is the simulator, `docker` is Maelstrom in a"
+            converter = NameConverter.class,
+            description = "Choose what runs the tests: `simulator` is built in, `docker` is Maelstrom in a"
                     + " container, and `local` is a Maelstrom on this machine. "
                     + RULE)
     private Name name = Name.auto;
@@ -112,7 +129,7 @@ public final class EngineChoice {
             implements AutoCloseable {
         /** {@code the simulator (bench 1.1.0), in virtual time. For the real Maelstrom, use --engine docker.} */
         public String describe() {
-            String name = engine.name().equals("embedded") ? "the simulator" : engine.name();
+            String name = engine instanceof EmbeddedEngine ? "the simulator" : engine.name();
             return name + " (" + engine.harness() + ")" + clock.text() + "." + other;
         }
 
@@ -123,9 +140,9 @@ public final class EngineChoice {
     }
 
     /** Whether an engine can run here; if not, a sentence for each thing that is missing. */
-    record Status(Name name, boolean works, String summary, List<String> missing) {
+    record Status(String name, boolean works, String summary, List<String> missing) {
         private Status(Name name, String summary, List<String> missing) {
-            this(name, missing.isEmpty(), missing.isEmpty() ? summary : "", missing);
+            this(name.stored(), missing.isEmpty(), missing.isEmpty() ? summary : "", missing);
         }
 
         private void require() {
@@ -168,19 +185,19 @@ public final class EngineChoice {
         if (name != Name.auto) {
             return name;
         }
-        return maelstrom != null ? Name.local : image != null ? Name.docker : Name.embedded;
+        return maelstrom != null ? Name.local : image != null ? Name.docker : Name.simulator;
     }
 
     private String other(Experiment experiment, Engine engine) {
         if (!(engine instanceof EmbeddedEngine)) {
-            return " For the simulator, use --engine embedded.";
+            return " For the simulator, use --engine simulator.";
         }
         String here = maelstromDirectory()
                 .map(directory -> LocalMaelstrom.in(directory, home).harness())
                 .orElse("");
         boolean isSupported = Preflight.problems(experiment, abilities("maelstrom", false, List::of))
                 .isEmpty();
-        return isSupported && !Engine.isBench(here)
+        return isSupported && HarnessKind.of(here) != HarnessKind.SIMULATOR
                 ? " For the real Maelstrom, use --engine " + (here.isEmpty() ? "docker." : "local.")
                 : "";
     }
@@ -218,7 +235,7 @@ public final class EngineChoice {
 
     /** @param isHere whether the harness runs in this JVM, where it can read scenario files */
     public static Preflight.Harness abilities(String harness, boolean isHere, Supplier<List<String>> faults) {
-        boolean isBench = Engine.isBench(harness);
+        boolean isBench = HarnessKind.of(harness) == HarnessKind.SIMULATOR;
         return new Preflight.Harness(harness, isBench, isBench && isHere, faults);
     }
 
@@ -258,7 +275,7 @@ public final class EngineChoice {
     /** The command that builds an image, or the Glomers image that it is based on. */
     private String build(GlomersImage found) {
         return ImageCommand.imageBuild(found.base().orElse(imageName()))
-                + (Engine.isBench(found.harness()) ? " --target bench" : "");
+                + (found.hasBench() ? " --target bench" : "");
     }
 
     /**
@@ -288,7 +305,7 @@ public final class EngineChoice {
         });
         if (!cells.isEmpty() && missing.values().stream().mapToInt(List::size).sum() == cells.size()) {
             throw UserError.ofMachine(
-                    String.join("\n", sentences) + "\n    or run it on this machine, with --engine embedded");
+                    String.join("\n", sentences) + "\n    or run it on this machine, with --engine simulator");
         }
         return sentences.stream().map(text -> "Warning: " + text).toList();
     }
@@ -324,7 +341,7 @@ public final class EngineChoice {
 
     /** The name of the image, if the tests need Docker and only the image is missing. */
     Optional<String> missingImage(List<Cell> cells) {
-        boolean isForNodes = chosen() == Name.embedded
+        boolean isForNodes = chosen() == Name.simulator
                 && !clock.isReal()
                 && LinuxContainer.isNeeded()
                 && cells.stream().anyMatch(cell -> cell.node().hasProcesses());
@@ -349,9 +366,9 @@ public final class EngineChoice {
                                 + " --maelstrom DIR")));
     }
 
-    Status embedded() {
+    Status simulator() {
         String summary = "bench " + Version.number() + ", workloads: " + String.join(", ", WorkloadLoader.names());
-        return new Status(Name.embedded, summary, List.of());
+        return new Status(Name.simulator, summary, List.of());
     }
 
     private Optional<Path> maelstromDirectory() {

@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.machine;
 
+import dev.glomers.runner.archive.HarnessKind;
 import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.runner.cli.common.Amounts;
 import dev.glomers.runner.cli.common.Terminal;
@@ -33,8 +34,8 @@ public final class MachineChecks {
     private static final long MIN_DISK = 1L << 30;
     private static final double MAX_BUSY_SHARE = 0.3;
     private static final double MAX_LATENESS_MILLIS = 5;
-    private static final String EMBEDDED = "run an example node on --engine embedded, in virtual time";
-    private static final String LARGER_DAEMON = "give the daemon's machine more, or " + EMBEDDED;
+    private static final String USE_SIMULATOR = "run an example node on --engine simulator, in virtual time";
+    private static final String LARGER_DAEMON = "give the daemon's machine more, or " + USE_SIMULATOR;
 
     private static final int SHOWN = 3;
     /** Their checkers draw the cycles that they find. */
@@ -73,7 +74,7 @@ public final class MachineChecks {
     static List<Check> machine(MemoryLimits memoryLimits, Path results, int cells, boolean areCellsHere) {
         List<Check> checks = new ArrayList<>();
         checks.add(memory(memoryLimits, LocalMachine.freeMemory()));
-        checks.add(cores(LocalMachine.cores(), EMBEDDED));
+        checks.add(cores(LocalMachine.cores(), USE_SIMULATOR));
         LocalMachine.freeDisk(results).ifPresent(free -> checks.add(disk(free, results, cells)));
         checks.addAll(pace(areCellsHere));
         return checks;
@@ -109,7 +110,7 @@ public final class MachineChecks {
         String found = Mebibytes.show(memoryLimits.machine())
                 + (free.isPresent() ? ", " + Mebibytes.show(free.getAsLong()) + " free" : "");
         boolean isEnough = memoryLimits.machine() >= MIN_MEMORY && free.orElse(Long.MAX_VALUE) >= MIN_FREE_MEMORY;
-        String fix = memoryLimits.isDaemons() && free.isEmpty() ? LARGER_DAEMON : "end other programs, or " + EMBEDDED;
+        String fix = memoryLimits.isDaemons() && free.isEmpty() ? LARGER_DAEMON : "end other programs, or " + USE_SIMULATOR;
         return new Check(
                 "memory",
                 isEnough,
@@ -138,7 +139,7 @@ public final class MachineChecks {
                 "load",
                 busy <= MAX_BUSY_SHARE * cores,
                 MachineLoad.ofCores(busy, cores) + " busy with other things",
-                ", which disturbs cells on the real clock: wait until they are done, or " + EMBEDDED,
+                ", which disturbs cells on the real clock: wait until they are done, or " + USE_SIMULATOR,
                 areCellsHere);
     }
 
@@ -147,7 +148,7 @@ public final class MachineChecks {
                 "clock",
                 lateMillis <= MAX_LATENESS_MILLIS,
                 String.format(Locale.ROOT, "timers are up to %.1f ms late", lateMillis),
-                "; the machine is busy or its host pauses it, which increases latencies: wait, or " + EMBEDDED,
+                "; the machine is busy or its host pauses it, which increases latencies: wait, or " + USE_SIMULATOR,
                 areCellsHere);
     }
 
@@ -197,7 +198,7 @@ public final class MachineChecks {
     }
 
     private static boolean isMaelstrom(String harness) {
-        return harness.toLowerCase(Locale.ROOT).startsWith("maelstrom");
+        return HarnessKind.of(harness) == HarnessKind.MAELSTROM;
     }
 
     private static Optional<String> heap(MemoryLimits memoryLimits, List<Cell> cells) {

@@ -1,5 +1,7 @@
 package dev.glomers.runner.report.command;
 
+import dev.glomers.runner.archive.EngineNames;
+import dev.glomers.runner.archive.RunClock;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.RunInputs;
@@ -66,8 +68,8 @@ record DockerRunCommand(
         if (hasBuiltNodes()) {
             rest.addAll(List.of("-e", "GLOMERS_BUILDS=skip"));
         }
-        rest.addAll(List.of(image(), "run", experiment(), "--engine", engine(manifest)));
-        if (!isEmbedded() && manifest.harness().startsWith("bench")) {
+        rest.addAll(List.of(image(), "run", experiment(), "--engine", EngineNames.shown(engine(manifest))));
+        if (!isEmbedded() && RunClock.isOfBench(manifest)) {
             // The image that has the bench in Maelstrom's place does not set MAELSTROM_HOME.
             rest.addAll(List.of("--maelstrom", "/opt/maelstrom"));
         }

@@ -41,7 +41,7 @@ final class MachineChecksTest {
         assertFalse(memoryLimits.good());
         assertEquals(
                 "memory: 2 GiB, 1.5 GiB free; Maelstrom with 25 nodes needs about 3 GiB: end other"
-                        + " programs, or run an example node on --engine embedded, in virtual time",
+                        + " programs, or run an example node on --engine simulator, in virtual time",
                 memoryLimits.warning());
         assertFalse(MachineChecks.memory(MemoryLimits.shareOf(16384), OptionalLong.of(900))
                 .good());
@@ -73,9 +73,9 @@ final class MachineChecksTest {
         assertEquals(
                 List.of(
                         "memory: 2 GiB; Maelstrom with 25 nodes needs about 3 GiB: give the daemon's machine more, or"
-                                + " run an example node on --engine embedded, in virtual time",
+                                + " run an example node on --engine simulator, in virtual time",
                         "cores: 1, which the harness and the nodes share, so latencies include the harness's work:"
-                                + " give the daemon's machine more, or run an example node on --engine embedded, in"
+                                + " give the daemon's machine more, or run an example node on --engine simulator, in"
                                 + " virtual time",
                         "limits: the daemon can't limit swap, processes, so a node may starve the harness and other"
                                 + " programs; docker info says what the kernel lacks"),

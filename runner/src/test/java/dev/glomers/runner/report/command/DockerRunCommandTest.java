@@ -76,7 +76,7 @@ final class DockerRunCommandTest {
     @Test
     void aCellOfTheBenchWithAShippedExperimentNeedsNoFiles() {
         assertEquals(
-                START + "glomers run echo --engine embedded --cell 1a --seed 7",
+                START + "glomers run echo --engine simulator --cell 1a --seed 7",
                 only(ways("embedded", SHIPPED, Map.of(), "run echo")).glomers());
     }
 
@@ -121,7 +121,7 @@ final class DockerRunCommandTest {
 
         assertEquals(
                 START
-                        + "-v \"$PWD\"/echo.yaml:/echo.yaml:ro glomers run /echo.yaml --engine embedded --cell 1a --seed 7",
+                        + "-v \"$PWD\"/echo.yaml:/echo.yaml:ro glomers run /echo.yaml --engine simulator --cell 1a --seed 7",
                 only(ways("embedded", inputs, Map.of(), "run /echo.yaml")).glomers());
     }
 }

@@ -1,0 +1,13 @@
+package dev.glomers.runner.archive;
+
+/** The engine that users know as {@code simulator} has the name {@code embedded} in JSON, CSV and SQL. */
+public final class EngineNames {
+    public static final String STORED_SIMULATOR = "embedded";
+
+    private EngineNames() {}
+
+    /** The name of a stored engine for messages, pages and commands. */
+    public static String shown(String stored) {
+        return stored.equals(STORED_SIMULATOR) ? "simulator" : stored;
+    }
+}
