@@ -1,6 +1,5 @@
 package dev.glomers.runner.engine;
 
-import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.bench.input.PlanFlags;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.TestDraft;
@@ -11,6 +10,7 @@ import dev.glomers.bench.process.os.OrphanedProcesses;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.session.Session;
 import dev.glomers.bench.session.output.StoreDetail;
+import dev.glomers.runner.archive.EngineNames;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

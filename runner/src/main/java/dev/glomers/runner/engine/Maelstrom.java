@@ -1,8 +1,8 @@
 package dev.glomers.runner.engine;
 
-import dev.glomers.runner.archive.HarnessKind;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.runner.archive.HarnessKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;

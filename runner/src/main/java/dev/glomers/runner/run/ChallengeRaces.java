@@ -56,8 +56,7 @@ public final class ChallengeRaces {
         boolean isChallenge =
                 !cell.name().isEmpty() && Character.isDigit(cell.name().charAt(0));
         boolean isDecided = cell.options().containsKey(TestOption.PREEMPT.label());
-        boolean isPossible =
-                cell.node().hasProcesses() && Engine.isBench(engine.harness()) && CellTask.isVirtual(cell, engine);
+        boolean isPossible = cell.node().hasProcesses() && engine.isBench() && CellTask.isVirtual(cell, engine);
         return isChallenge && isPossible && !isDecided;
     }
 

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.runner.archive.EngineNames;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.cli.machine.DoctorCommand.MachineReport;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,9 +3,9 @@ package dev.glomers.runner.cli.archive;
 import static dev.glomers.runner.support.TextTable.figure;
 import static dev.glomers.runner.support.TextTable.text;
 
-import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.HuntManifest;
 import dev.glomers.runner.archive.HuntRecord;

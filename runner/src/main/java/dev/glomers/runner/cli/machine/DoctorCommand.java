@@ -1,9 +1,9 @@
 package dev.glomers.runner.cli.machine;
 
-import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.bench.process.tracer.LinuxContainer;
 import dev.glomers.bench.process.tracer.NamespaceSupport;
 import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.archive.Removal;
 import dev.glomers.runner.cli.common.Amounts;
 import dev.glomers.runner.cli.common.ArchiveAsJson;

@@ -1,8 +1,5 @@
 package dev.glomers.runner.cli.machine;
 
-import dev.glomers.runner.archive.HarnessKind;
-import dev.glomers.runner.archive.EngineNames;
-import picocli.CommandLine.ITypeConverter;
 import dev.glomers.bench.cli.common.HelpHeading;
 import dev.glomers.bench.cli.common.Version;
 import dev.glomers.bench.input.workload.WorkloadLoader;
@@ -13,6 +10,8 @@ import dev.glomers.bench.process.tracer.NodeInputs;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.EngineNames;
+import dev.glomers.runner.archive.HarnessKind;
 import dev.glomers.runner.cli.common.Amounts;
 import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.cli.common.Home;
@@ -42,6 +41,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -274,8 +274,7 @@ public final class EngineChoice {
 
     /** The command that builds an image, or the Glomers image that it is based on. */
     private String build(GlomersImage found) {
-        return ImageCommand.imageBuild(found.base().orElse(imageName()))
-                + (found.hasBench() ? " --target bench" : "");
+        return ImageCommand.imageBuild(found.base().orElse(imageName())) + (found.hasBench() ? " --target bench" : "");
     }
 
     /**

@@ -1,7 +1,7 @@
 package dev.glomers.runner.cli.machine;
 
-import dev.glomers.runner.archive.HarnessKind;
 import dev.glomers.bench.process.load.MachineLoad;
+import dev.glomers.runner.archive.HarnessKind;
 import dev.glomers.runner.cli.common.Amounts;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.engine.Docker;
@@ -110,7 +110,8 @@ public final class MachineChecks {
         String found = Mebibytes.show(memoryLimits.machine())
                 + (free.isPresent() ? ", " + Mebibytes.show(free.getAsLong()) + " free" : "");
         boolean isEnough = memoryLimits.machine() >= MIN_MEMORY && free.orElse(Long.MAX_VALUE) >= MIN_FREE_MEMORY;
-        String fix = memoryLimits.isDaemons() && free.isEmpty() ? LARGER_DAEMON : "end other programs, or " + USE_SIMULATOR;
+        String fix =
+                memoryLimits.isDaemons() && free.isEmpty() ? LARGER_DAEMON : "end other programs, or " + USE_SIMULATOR;
         return new Check(
                 "memory",
                 isEnough,

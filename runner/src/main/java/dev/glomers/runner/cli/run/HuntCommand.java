@@ -127,7 +127,7 @@ public final class HuntCommand extends SearchCommand {
             Experiment experiment, EngineChoice.Chosen chosen, HuntRun.Limits limits, List<KnownEntry> entries) {
         Engine engine = chosen.engine();
         List<Cell> cells = experiment.cells();
-        boolean isOnBench = Engine.isBench(engine.harness());
+        boolean isOnBench = engine.isBench();
         if (limits.isCpuBudget() && !isOnBench) {
             throw new UserError(
                     "--budget: found CPU time, which Glomers counts only on the simulator; expected wall time, such as 5m");

@@ -320,7 +320,7 @@ public final class RunCommand extends ArchiveCommand {
             terminal.println("    " + Terminal.printable(missing.why()));
         } else {
             terminal.println(id + "about " + Timing.show(Timing.estimate(cell, engine)));
-            terminal.println("    " + (Engine.isBench(engine.harness()) ? "bench " : "maelstrom ")
+            terminal.println("    " + (engine.isBench() ? "bench " : "maelstrom ")
                     + Terminal.command(engine.argv(CellTask.of(cell, seed))));
         }
     }

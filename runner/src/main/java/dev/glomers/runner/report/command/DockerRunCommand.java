@@ -1,9 +1,9 @@
 package dev.glomers.runner.report.command;
 
-import dev.glomers.runner.archive.EngineNames;
-import dev.glomers.runner.archive.RunClock;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.EngineNames;
+import dev.glomers.runner.archive.RunClock;
 import dev.glomers.runner.archive.RunInputs;
 import dev.glomers.runner.archive.RunManifest;
 import java.nio.file.Path;

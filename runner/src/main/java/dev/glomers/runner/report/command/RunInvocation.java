@@ -1,6 +1,7 @@
 package dev.glomers.runner.report.command;
 
 import dev.glomers.bench.process.program.Launchers;
+import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.archive.RunManifest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ record RunInvocation(RunManifest manifest, Path directory) {
 
     /** With the same experiment, image, clock, nodes and archive. */
     String glomers(String what, String engine, String cell, List<String> seed) {
-        List<String> command = new ArrayList<>(List.of(what, experiment(), "--engine", engine));
+        List<String> command = new ArrayList<>(List.of(what, experiment(), "--engine", EngineNames.shown(engine)));
         if (engine.equals("docker") && !image().equals(RerunCommands.IMAGE)) {
             command.addAll(List.of("--image", image()));
         }

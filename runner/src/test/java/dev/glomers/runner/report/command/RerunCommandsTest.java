@@ -144,16 +144,17 @@ final class RerunCommandsTest {
     @Test
     void theExperimentAndTheNodesAreThoseOfTheRun() {
         assertEquals(
-                "./glomers run experiments/broadcast.yaml --engine embedded --cell strategy=star --seed 4711",
+                "./glomers run experiments/broadcast.yaml --engine simulator --cell strategy=star --seed 4711",
                 again("run", "experiments/broadcast.yaml"));
         assertEquals(
-                "./glomers run broadcast --engine embedded --cell strategy=star --seed 4711 --node './my node' --node=5=./kafka",
+                "./glomers run broadcast --engine simulator --cell strategy=star --seed 4711 --node './my node' --node=5=./kafka",
                 again("run", "--node", "./my node", "broadcast", "--node=5=./kafka", "--only", "5a"));
         assertEquals(
-                "./glomers run my/broadcast.yaml --engine embedded --cell strategy=star --seed 4711 --quick",
+                "./glomers run my/broadcast.yaml --engine simulator --cell strategy=star --seed 4711 --quick",
                 again("run", "--label", "broadcast", "--quick", "my/broadcast.yaml"));
         assertEquals(
-                "./glomers run broadcast --engine embedded --cell strategy=star --seed 4711", again("merge", "shards"));
+                "./glomers run broadcast --engine simulator --cell strategy=star --seed 4711",
+                again("merge", "shards"));
     }
 
     /** The command that grades the cell of a run that this command line started. */
@@ -172,7 +173,9 @@ final class RerunCommandsTest {
         for (String engine : List.of("embedded", "docker", "local")) {
             RunManifest run = manifest(engine, new TreeMap<>(), "run", "broadcast");
             String first = RerunCommands.of(cell, run, RUN).get(0).glomers();
-            assertTrue(first.startsWith("./glomers run broadcast --engine " + engine), first);
+            assertTrue(
+                    first.startsWith("./glomers run broadcast --engine " + engine.replace("embedded", "simulator")),
+                    first);
         }
 
         RunInputs inImage =
@@ -213,7 +216,7 @@ final class RerunCommandsTest {
 
         String enter = "cd '" + start.toString().replace("'", "'\\''") + "' && " + checkout;
         assertEquals(
-                enter + "/glomers run sub/broadcast.yaml --engine embedded --cell strategy=star --seed 4711"
+                enter + "/glomers run sub/broadcast.yaml --engine simulator --cell strategy=star --seed 4711"
                         + " --node '3d=my node' --fail-disturbed --quick --results out",
                 way.glomers());
         assertEquals(enter + "/glomers test echo --node '/x y' --seed 1", way.harness());
