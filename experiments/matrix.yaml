@@ -2,7 +2,8 @@
 # Three values show the shape of a curve, and three seeds for each combination tell an effect from noise. That makes 162 cells.
 question: What do node count, latency and partitions do to the cost and the speed of our programs?
 
-options: {rate: 25, time-limit: 15, nemesis-interval: 3}
+# The rate and the clients are totals, so more nodes bring no more load, and slow responses leave enough clients for the rate.
+options: {rate: 25, concurrency: 30, time-limit: 15, nemesis-interval: 3}
 matrix:
   node-count: [3, 5, 7]
   latency: [10, 50, 100]
@@ -19,7 +20,8 @@ cases:
     workload: g-counter
     node: {program: g-counter, args: {strategy: crdt}}
 
+  # Maelstrom gives each key of lin-kv two clients per node. So 3, 5 and 7 nodes have 5, 3 and 2 keys at a time, and
+  # 7 nodes use 28 of the clients.
   - name: lin-kv
     workload: lin-kv
     node: {program: lin-kv, args: {strategy: raft}}
-    options: {concurrency: 2n}

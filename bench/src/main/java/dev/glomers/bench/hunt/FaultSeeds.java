@@ -25,6 +25,9 @@ import java.util.stream.LongStream;
  * without ops, which takes a millisecond, shows what each fault hits.
  */
 public final class FaultSeeds {
+    /** The options that decide, together with the seed, whether the faults hit a node. */
+    public static final List<TestOption> OPTIONS = List.of(TestOption.NODE_COUNT, TestOption.TIME_LIMIT, TestOption.NEMESIS, TestOption.NEMESIS_INTERVAL, TestOption.NEMESIS_WARMUP, TestOption.NEMESIS_TIMING);
+
     private FaultSeeds() {}
 
     /**

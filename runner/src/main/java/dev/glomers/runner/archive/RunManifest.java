@@ -61,6 +61,11 @@ public record RunManifest(
     /** The fact that names the directory in which the run was started. */
     public static final String FOLDER = "folder";
 
+    /** The fact that is present if the settings of a matrix share their seeds. Up to version 1.3, they did not. */
+    public static final String PAIRED = "paired-seeds";
+
+    private static final Pattern SETTING_IN_ID = Pattern.compile("(^|,)(?!(repeat|seed|node)=)[^,=]+=");
+
     public RunManifest {
         DirectoryName.check("experiment", experiment);
         DirectoryName.check("run id", runId);
@@ -122,6 +127,11 @@ public record RunManifest(
 
     public RunManifest withExperimentWarnings(List<String> warnings) {
         return with(clock, warnings);
+    }
+
+    /** Whether the cell with this id is a setting of a matrix, and yet had a seed of its own. */
+    public boolean leftUnpaired(String cellId) {
+        return !provenance.containsKey(PAIRED) && SETTING_IN_ID.matcher(cellId).find();
     }
 
     RunManifest withRunId(String freeRunId) {

@@ -35,6 +35,7 @@ import java.util.stream.Stream;
  *
  * @param experiment the absolute path of the file that describes the cell
  * @param unjudged the limits that {@link #underConditions} has taken out of the expectations
+ * @param pairing present if the cell shares its seed with the other settings of a matrix
  */
 public record Cell(
         Path experiment,
@@ -50,7 +51,8 @@ public record Cell(
         List<PublishedRecord> records,
         SortedMap<String, Location> origins,
         List<Tunable> tunables,
-        UnjudgedLimits unjudged) {
+        UnjudgedLimits unjudged,
+ Optional<Pairing> pairing) {
     /** The time limit of a {@link #quick} test. */
     public static final int QUICK_SECONDS = 5;
 
@@ -94,7 +96,7 @@ public record Cell(
                 records,
                 origins,
                 tunables,
-                UnjudgedLimits.NONE);
+                UnjudgedLimits.NONE, Optional.empty());
     }
 
     /**
@@ -160,7 +162,16 @@ public record Cell(
                 records,
                 origins,
                 tunables,
-                unjudged);
+                unjudged, pairing);
+    }
+
+    Cell withPairing(Optional<Pairing> newPairing) {
+        return new Cell(experiment, id, name, workload, node, options, parameters, seed, timeout, expectations, records, origins, tunables, unjudged, newPairing);
+    }
+
+    /** The cell with a seed of its own, as all cells had up to version 1.3. */
+    public Cell unpaired() {
+        return withPairing(Optional.empty());
     }
 
     public Cell with(NodeSpec other) {
@@ -202,7 +213,7 @@ public record Cell(
                 left.changes().isEmpty() ? records : List.of(),
                 origins,
                 tunables,
-                left);
+                left, pairing);
     }
 
     /** The cell with other values of some options. It keeps its id. */

@@ -35,6 +35,9 @@ final class CellMaker {
     /** They take about a second. */
     private static final long MAX_COMPARISONS = 20_000_000;
 
+    /** The share of the clients that a cell may leave out, because they do not fill a group. */
+    private static final double MAX_SPARE_CLIENTS = 0.1;
+
     private static final String NO_FAULTS = "none";
     private static final String WORKLOADS =
             "one of " + String.join(", ", WorkloadLoader.names()) + "; or a YAML file with one of your own";
@@ -162,11 +165,25 @@ final class CellMaker {
         if (combinations.isEmpty()) {
             its.place().refuseAsConsequence("every combination excluded", "at least one cell", "exclude less");
         }
+        List<Cell> ofCase = new ArrayList<>();
         for (SortedMap<String, Yaml.Scalar> combination : combinations) {
             for (Map<String, String> run : its.runs()) {
-                cell(its, combination, run).ifPresent(cells::add);
+                cell(its, combination, run).ifPresent(ofCase::add);
             }
         }
+        Optional<Pairing> pairing = hasSeveralSettings(combinations) ? Optional.of(Pairing.of(ofCase)) : Optional.empty();
+        ofCase.forEach(cell -> cells.add(cell.withPairing(pairing)));
+    }
+
+    /** The experiment's {@code nodes} do not count, since they share their seeds in any case. */
+    private static boolean hasSeveralSettings(List<SortedMap<String, Yaml.Scalar>> combinations) {
+        Set<SortedMap<String, String>> settings = new LinkedHashSet<>();
+        for (SortedMap<String, Yaml.Scalar> combination : combinations) {
+            SortedMap<String, String> setting = texts(combination);
+            setting.remove(Parameters.NODE);
+            settings.add(setting);
+        }
+        return settings.size() > 1;
     }
 
     /** The values of one cell by what they set. */
@@ -215,7 +232,7 @@ final class CellMaker {
             return Optional.empty();
         }
         String workloadName = workload.get().name();
-        checkClients(workloadName, values);
+        fitClients(workloadName, values, combination.containsKey(TestOption.NODE_COUNT.label()));
         SortedMap<String, String> varying = texts(combination);
         varying.putAll(run);
         Optional<Long> seed = Optional.ofNullable(run.get("seed")).map(Long::valueOf);
@@ -350,8 +367,11 @@ final class CellMaker {
         value.refuse(found, mistake.expected(), mistake.fix());
     }
 
-    /** With too few clients, Maelstrom crashes after its start, and the bench refuses the test. */
-    private static void checkClients(String workload, Values values) {
+    /**
+     * Checks that the clients make up whole groups. Otherwise Maelstrom crashes after its start, and the bench refuses the
+     * test. Hardly any number of clients fits several node counts, so such a matrix may leave out a few.
+     */
+    private static void fitClients(String workload, Values values, boolean variesNodeCount) {
         String clients = values.text(TestOption.CONCURRENCY);
         String nodes = values.text(TestOption.NODE_COUNT);
         if (TestOption.CONCURRENCY.mistake(clients).isPresent()
@@ -361,8 +381,15 @@ final class CellMaker {
         int nodeCount = Integer.parseInt(nodes);
         int number = Integer.parseInt(clients.replace("n", ""));
         long count = clients.endsWith("n") ? (long) number * nodeCount : number;
-        if (count % Workloads.clientGroup(workload, nodeCount) != 0) {
-            Yaml.Scalar given = values.options.get(TestOption.CONCURRENCY.label());
+        long spare = count % Workloads.clientGroup(workload, nodeCount);
+        if (spare == 0) {
+            return;
+        }
+        Yaml.Scalar given = values.options.get(TestOption.CONCURRENCY.label());
+        if (given != null && variesNodeCount && spare <= MAX_SPARE_CLIENTS * count) {
+            Yaml.Scalar fitted = new Yaml.Scalar(given.place(), Long.toString(count - spare), given.kind());
+            values.options.put(TestOption.CONCURRENCY.label(), fitted);
+        } else {
             Objects.requireNonNull(given == null ? values.parameters.get(Parameters.WORKLOAD) : given)
                     .refuse(
                             "a concurrency of " + clients + " for " + workload,

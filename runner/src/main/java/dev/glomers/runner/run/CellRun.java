@@ -111,7 +111,9 @@ record CellRun(
      * @throws InterruptedException if the run was stopped; the cell has left nothing
      * @throws ArchiveException if the archive can't be written, or the disk is full
      */
-    void run(Cell cell, HarnessTurns.Turn turn) throws InterruptedException {
+    void run(Cell planned, HarnessTurns.Turn turn) throws InterruptedException {
+        // A resumed run goes on as it began.
+        Cell cell = writer.manifest().leftUnpaired(planned.id()) ? planned.unpaired() : planned;
         Path directory = Archive.cellFolder(writer.directory(), cell.id());
         PreparedTest task = CellTask.of(cell, runSeed);
         try (turn) {

@@ -1,5 +1,7 @@
 package dev.glomers.runner.run;
 
+import java.util.Map;
+import dev.glomers.runner.experiment.Pairing;
 import dev.glomers.bench.hunt.FaultSeeds;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.nemesis.FaultEffects;
@@ -16,15 +18,18 @@ import java.util.stream.LongStream;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /**
- * Chooses the seeds of the tests of a cell. The first seed of a cell follows from the run's seed and the cell's parameters, unless the
- * experiment has one, and each further seed from the one before, whatever the engine. The cell runs with the first one
- * whose faults hit a node.
+ * Chooses the seeds of the tests of a cell. Unless the experiment has one, the first seed follows from the run's seed and
+ * the cell's id or its {@link Pairing}, and each further seed from the one before, whatever the engine. The cell runs with
+ * the first one whose faults hit a node, in all settings that share it.
  */
 public final class CellTask {
     /** Makes seeds positive, and small enough for all readers of JSON. */
     private static final int UNUSED_SEED_BITS = 12;
     /** Spreadsheets round numbers with more than 15 digits. */
     private static final long SEED_LIMIT = 1_000_000_000_000_000L;
+
+    /** How often the settings of a matrix look for a later seed, before each goes its own way. */
+    private static final int MAX_ROUNDS = 50;
 
     private CellTask() {}
 
@@ -36,13 +41,30 @@ public final class CellTask {
     public static long seedOf(Cell cell, long runSeed) {
         return cell.seed().orElseGet(() -> {
             long first = seed(runSeed, seedName(cell));
-            return seedThatHits(cell, first).orElse(first);
+            long shared = cell.pairing().map(pairing -> seedThatHitsAll(cell, pairing, first)).orElse(first);
+            // The command line may have changed the cell's faults.
+            return seedThatHits(cell, Pairing.faultOptionsOf(cell), shared).orElse(shared);
         });
+    }
+
+    /** Each setting in turn skips the seeds that miss there, until all accept one. A setting that no seed hits has no say. */
+    private static long seedThatHitsAll(Cell cell, Pairing pairing, long first) {
+        long seed = first;
+        for (int round = 0; round < MAX_ROUNDS; round++) {
+            long proposed = seed;
+            for (Map<TestOption, String> options : pairing.faultOptions()) {
+                seed = seedThatHits(cell, options, seed).orElse(seed);
+            }
+            if (seed == proposed) {
+                break;
+            }
+        }
+        return seed;
     }
 
     /** The test of a cell with the next seed, if there is one with which the faults of the cell hit a node. */
     static Optional<PreparedTest> next(Cell cell, PreparedTest last) {
-        OptionalLong seed = seedThatHits(cell, seed(last.plan().seed(), seedName(cell)));
+        OptionalLong seed = seedThatHits(cell, Pairing.faultOptionsOf(cell), seed(last.plan().seed(), seedName(cell)));
         return seed.isPresent() ? Optional.of(cell.test(seed.getAsLong())) : Optional.empty();
     }
 
@@ -54,9 +76,9 @@ public final class CellTask {
         return TestOption.names(cell.option(TestOption.NEMESIS));
     }
 
-    private static OptionalLong seedThatHits(Cell cell, long first) {
+    private static OptionalLong seedThatHits(Cell cell, Map<TestOption, String> options, long first) {
         LongStream seeds = LongStream.iterate(first, last -> seed(last, seedName(cell)));
-        return FaultSeeds.first((int) cell.number(TestOption.NODE_COUNT), cell::option, seeds);
+        return FaultSeeds.first(Pairing.nodes(options), option -> options.getOrDefault(option, option.defaultValue()), seeds);
     }
 
     /** Whether an engine runs the cell in virtual time. True for a cell without a node, which does not run at all. */
@@ -72,6 +94,7 @@ public final class CellTask {
 
     /** Does not depend on the node, so that all nodes of an experiment get the same requests. */
     private static String seedName(Cell cell) {
+ if (cell.pairing().isPresent()) { return cell.pairing().get().seedName(cell); }
         return cell.parameters().containsKey(Experiment.NODE)
                 ? cell.name() + cell.options() + cell.parameters().getOrDefault("repeat", "")
                 : cell.id();

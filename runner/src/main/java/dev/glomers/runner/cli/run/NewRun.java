@@ -37,6 +37,9 @@ record NewRun(
         boolean isDirty = "true".equals(provenance.get("git-dirty"));
         provenance.putAll(
                 home.inputFiles().of(experiment, chosen.engine(), isDirty).facts());
+        if (cells().stream().anyMatch(cell -> cell.pairing().isPresent())) {
+            provenance.put(RunManifest.PAIRED, "true");
+        }
         if (!label.isEmpty()) {
             provenance.put("label", label);
         }
