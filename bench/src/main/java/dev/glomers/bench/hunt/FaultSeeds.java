@@ -26,7 +26,13 @@ import java.util.stream.LongStream;
  */
 public final class FaultSeeds {
     /** The options that decide, together with the seed, whether the faults hit a node. */
-    public static final List<TestOption> OPTIONS = List.of(TestOption.NODE_COUNT, TestOption.TIME_LIMIT, TestOption.NEMESIS, TestOption.NEMESIS_INTERVAL, TestOption.NEMESIS_WARMUP, TestOption.NEMESIS_TIMING);
+    public static final List<TestOption> OPTIONS = List.of(
+            TestOption.NODE_COUNT,
+            TestOption.TIME_LIMIT,
+            TestOption.NEMESIS,
+            TestOption.NEMESIS_INTERVAL,
+            TestOption.NEMESIS_WARMUP,
+            TestOption.NEMESIS_TIMING);
 
     private FaultSeeds() {}
 

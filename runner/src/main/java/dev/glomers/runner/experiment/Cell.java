@@ -52,7 +52,7 @@ public record Cell(
         SortedMap<String, Location> origins,
         List<Tunable> tunables,
         UnjudgedLimits unjudged,
- Optional<Pairing> pairing) {
+        Optional<Pairing> pairing) {
     /** The time limit of a {@link #quick} test. */
     public static final int QUICK_SECONDS = 5;
 
@@ -96,7 +96,8 @@ public record Cell(
                 records,
                 origins,
                 tunables,
-                UnjudgedLimits.NONE, Optional.empty());
+                UnjudgedLimits.NONE,
+                Optional.empty());
     }
 
     /**
@@ -162,11 +163,27 @@ public record Cell(
                 records,
                 origins,
                 tunables,
-                unjudged, pairing);
+                unjudged,
+                pairing);
     }
 
     Cell withPairing(Optional<Pairing> newPairing) {
-        return new Cell(experiment, id, name, workload, node, options, parameters, seed, timeout, expectations, records, origins, tunables, unjudged, newPairing);
+        return new Cell(
+                experiment,
+                id,
+                name,
+                workload,
+                node,
+                options,
+                parameters,
+                seed,
+                timeout,
+                expectations,
+                records,
+                origins,
+                tunables,
+                unjudged,
+                newPairing);
     }
 
     /** The cell with a seed of its own, as all cells had up to version 1.3. */
@@ -213,7 +230,8 @@ public record Cell(
                 left.changes().isEmpty() ? records : List.of(),
                 origins,
                 tunables,
-                left, pairing);
+                left,
+                pairing);
     }
 
     /** The cell with other values of some options. It keeps its id. */

@@ -171,7 +171,8 @@ final class CellMaker {
                 cell(its, combination, run).ifPresent(ofCase::add);
             }
         }
-        Optional<Pairing> pairing = hasSeveralSettings(combinations) ? Optional.of(Pairing.of(ofCase)) : Optional.empty();
+        Optional<Pairing> pairing =
+                hasSeveralSettings(combinations) ? Optional.of(Pairing.of(ofCase)) : Optional.empty();
         ofCase.forEach(cell -> cells.add(cell.withPairing(pairing)));
     }
 

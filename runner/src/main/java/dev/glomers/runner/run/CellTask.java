@@ -1,7 +1,5 @@
 package dev.glomers.runner.run;
 
-import java.util.Map;
-import dev.glomers.runner.experiment.Pairing;
 import dev.glomers.bench.hunt.FaultSeeds;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.nemesis.FaultEffects;
@@ -10,8 +8,10 @@ import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.experiment.Pairing;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
@@ -41,7 +41,9 @@ public final class CellTask {
     public static long seedOf(Cell cell, long runSeed) {
         return cell.seed().orElseGet(() -> {
             long first = seed(runSeed, seedName(cell));
-            long shared = cell.pairing().map(pairing -> seedThatHitsAll(cell, pairing, first)).orElse(first);
+            long shared = cell.pairing()
+                    .map(pairing -> seedThatHitsAll(cell, pairing, first))
+                    .orElse(first);
             // The command line may have changed the cell's faults.
             return seedThatHits(cell, Pairing.faultOptionsOf(cell), shared).orElse(shared);
         });
@@ -64,7 +66,8 @@ public final class CellTask {
 
     /** The test of a cell with the next seed, if there is one with which the faults of the cell hit a node. */
     static Optional<PreparedTest> next(Cell cell, PreparedTest last) {
-        OptionalLong seed = seedThatHits(cell, Pairing.faultOptionsOf(cell), seed(last.plan().seed(), seedName(cell)));
+        OptionalLong seed = seedThatHits(
+                cell, Pairing.faultOptionsOf(cell), seed(last.plan().seed(), seedName(cell)));
         return seed.isPresent() ? Optional.of(cell.test(seed.getAsLong())) : Optional.empty();
     }
 
@@ -78,7 +81,8 @@ public final class CellTask {
 
     private static OptionalLong seedThatHits(Cell cell, Map<TestOption, String> options, long first) {
         LongStream seeds = LongStream.iterate(first, last -> seed(last, seedName(cell)));
-        return FaultSeeds.first(Pairing.nodes(options), option -> options.getOrDefault(option, option.defaultValue()), seeds);
+        return FaultSeeds.first(
+                Pairing.nodes(options), option -> options.getOrDefault(option, option.defaultValue()), seeds);
     }
 
     /** Whether an engine runs the cell in virtual time. True for a cell without a node, which does not run at all. */
@@ -94,7 +98,9 @@ public final class CellTask {
 
     /** Does not depend on the node, so that all nodes of an experiment get the same requests. */
     private static String seedName(Cell cell) {
- if (cell.pairing().isPresent()) { return cell.pairing().get().seedName(cell); }
+        if (cell.pairing().isPresent()) {
+            return cell.pairing().get().seedName(cell);
+        }
         return cell.parameters().containsKey(Experiment.NODE)
                 ? cell.name() + cell.options() + cell.parameters().getOrDefault("repeat", "")
                 : cell.id();

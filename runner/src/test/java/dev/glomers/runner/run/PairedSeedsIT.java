@@ -40,11 +40,14 @@ final class PairedSeedsIT {
     }
 
     private static List<Cell> cells(String text) {
-        return assertInstanceOf(ReadResult.Accepted.class, read(text)).experiment().cells();
+        return assertInstanceOf(ReadResult.Accepted.class, read(text))
+                .experiment()
+                .cells();
     }
 
     private static Collection<List<Cell>> by(String parameter, List<Cell> cells) {
-        return CellGroup.by(cells, cell -> cell.parameters().getOrDefault(parameter, "")).values();
+        return CellGroup.by(cells, cell -> cell.parameters().getOrDefault(parameter, ""))
+                .values();
     }
 
     private static List<Object> distinct(List<Cell> cells, Function<Cell, Object> property) {
@@ -53,11 +56,15 @@ final class PairedSeedsIT {
 
     /** Every second op of the nemesis: from 0 on the invocations with the shapes, and from 1 on those with the victims. */
     private static List<String> faults(Cell cell, int first) {
-        List<Op> ops = Session.run(CellTask.of(cell, 8).plan(), Optional.empty()).historyOrEmpty().nemesisOps();
-        long endNanos = Duration.ofSeconds((long) cell.number(TestOption.TIME_LIMIT)).toNanos();
+        List<Op> ops = Session.run(CellTask.of(cell, 8).plan(), Optional.empty())
+                .historyOrEmpty()
+                .nemesisOps();
+        long endNanos =
+                Duration.ofSeconds((long) cell.number(TestOption.TIME_LIMIT)).toNanos();
         List<String> faults = new ArrayList<>();
         for (int i = first; i < ops.size() && ops.get(i).timeNanos() < endNanos; i += 2) {
-            faults.add(ops.get(i - first).timeNanos() + " " + ops.get(i).f() + " " + ops.get(i).value());
+            faults.add(ops.get(i - first).timeNanos() + " " + ops.get(i).f() + " "
+                    + ops.get(i).value());
         }
         return faults;
     }
@@ -95,14 +102,20 @@ final class PairedSeedsIT {
             for (Cell cell : repeat) {
                 int nodes = (int) cell.number(TestOption.NODE_COUNT);
                 assertEquals(seed, CellTask.seedOf(cell, 0), cell.id());
-                assertTrue(FaultSeeds.first(nodes, cell::option, LongStream.of(seed)).isPresent(), cell.id());
+                assertTrue(
+                        FaultSeeds.first(nodes, cell::option, LongStream.of(seed))
+                                .isPresent(),
+                        cell.id());
             }
         }
     }
 
     @Test
     void unpairedCellsHaveSeedsOfTheirOwn() {
-        assertEquals(24, distinct(cells(ECHO), cell -> CellTask.seedOf(cell.unpaired(), 0)).size());
+        assertEquals(
+                24,
+                distinct(cells(ECHO), cell -> CellTask.seedOf(cell.unpaired(), 0))
+                        .size());
     }
 
     @Test
@@ -114,7 +127,8 @@ final class PairedSeedsIT {
                 matrix: {node-count: [3, 5, %s]}
                 """;
 
-        assertEquals(List.of("30", "28"), distinct(cells(text.formatted(7)), cell -> cell.option(TestOption.CONCURRENCY)));
+        assertEquals(
+                List.of("30", "28"), distinct(cells(text.formatted(7)), cell -> cell.option(TestOption.CONCURRENCY)));
         assertInstanceOf(ReadResult.Rejected.class, read(text.formatted(9)));
     }
 }

@@ -54,7 +54,7 @@ public record Parameter(String name, List<String> values, boolean numeric) {
         return order;
     }
 
-    private static boolean isNumber(String value) {
+    static boolean isNumber(String value) {
         return NUMBER.matcher(value).matches();
     }
 

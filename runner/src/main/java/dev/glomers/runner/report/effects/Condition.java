@@ -27,7 +27,7 @@ public record Condition(TestOption option, List<String> values) {
     }
 
     /** The conditions that vary between these cells. */
-    static List<Condition> varyingIn(List<CellRecord> cells) {
+    public static List<Condition> varyingIn(List<CellRecord> cells) {
         List<Condition> conditions = new ArrayList<>();
         for (TestOption option : TestOption.values()) {
             List<String> values = new ArrayList<>(

@@ -25,7 +25,6 @@ import java.util.function.Function;
  * @param offset is added to each measurement, because 0 has no logarithm
  */
 record PairedSettings(Metric metric, double offset, List<Pair> pairs) {
-    private static final String SEED = "seed";
     /** Removes the rounding errors of logarithms, so that a constant measurement keeps its value. */
     private static final MathContext PRECISION = new MathContext(10);
 
@@ -132,10 +131,7 @@ record PairedSettings(Metric metric, double offset, List<Pair> pairs) {
     }
 
     private Optional<Estimate> estimate(List<Weighted> terms) {
-        boolean shareSeeds = terms.stream()
-                .flatMap(term -> term.repetitions().stream())
-                .allMatch(cell -> cell.parameters().containsKey(SEED));
-        if (shareSeeds) {
+        if (shareSeeds(terms)) {
             return estimateBySeed(terms);
         }
         // Random faults are the largest source of noise, so each nemesis has its own variance.
@@ -147,12 +143,30 @@ record PairedSettings(Metric metric, double offset, List<Pair> pairs) {
                 .toList());
     }
 
+    /** Whether the seed tells the repeats of each setting apart, and occurs in several settings. */
+    private static boolean shareSeeds(List<Weighted> terms) {
+        List<CellRecord> all =
+                terms.stream().flatMap(term -> term.repetitions().stream()).toList();
+        return seedCount(all) < all.size()
+                && terms.stream()
+                        .allMatch(term -> seedCount(term.repetitions())
+                                == term.repetitions().size());
+    }
+
+    private static long seedCount(List<CellRecord> cells) {
+        return cells.stream()
+                .map(CellRecord::seed)
+                .filter(Objects::nonNull)
+                .distinct()
+                .count();
+    }
+
     /** Cells with the same seed have the same faults, so they are not independent. */
     private Optional<Estimate> estimateBySeed(List<Weighted> terms) {
         List<Contrast.BlockedTerm> blocked = new ArrayList<>();
         for (Weighted term : terms) {
             SortedMap<String, Double> bySeed = new TreeMap<>();
-            term.repetitions().forEach(cell -> bySeed.put(cell.parameters().getOrDefault(SEED, ""), scaled(cell)));
+            term.repetitions().forEach(cell -> bySeed.put(String.valueOf(cell.seed()), scaled(cell)));
             blocked.add(new Contrast.BlockedTerm(term.weight(), bySeed));
         }
         return Contrast.ofBlocks(blocked);

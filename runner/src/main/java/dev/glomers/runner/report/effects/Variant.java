@@ -42,14 +42,13 @@ public record Variant(String label, List<CellRecord> cells, List<Condition> cond
         return parameters;
     }
 
-    /**
-     * The cells whose metrics count. A node that gives wrong answers, or runs on a busy machine, says nothing about
-     * costs.
-     */
+    /** Whether a cell's metrics count. A node that gives wrong answers, or runs on a busy machine, says nothing about costs. */
+    public static boolean isMeasured(CellRecord cell) {
+        return cell.status() == CellStatus.VALID && cell.grade() != Grade.DISTURBED;
+    }
+
     public List<CellRecord> measured() {
-        return cells.stream()
-                .filter(cell -> cell.status() == CellStatus.VALID && cell.grade() != Grade.DISTURBED)
-                .toList();
+        return cells.stream().filter(Variant::isMeasured).toList();
     }
 
     /** Those of the {@link #measured} cells in which a condition has this value. */

@@ -60,6 +60,7 @@ final class SyntheticMatrix {
                         isPartitioned ? "partition" : "none",
                         repetition,
                         Integer.toString(number)));
+                cell.seeded(correlation > 0 ? number : cells.size());
                 truth.accept(setting, cell);
                 cells.add(cell);
             }
