@@ -2,7 +2,9 @@ package dev.glomers.bench.sim;
 
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.node.Timer;
+import dev.glomers.wire.ErrorCode;
 import dev.glomers.wire.Message;
+import dev.glomers.wire.RpcError;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -60,6 +62,9 @@ public final class Network {
     private final Set<String> mayReplyLate = new TreeSet<>();
     /** The number of messages between servers, for latencies that depend on it. */
     private final Map<String, Integer> sentByKind = new TreeMap<>();
+
+    /** When a partition last dropped a message. */
+    private long lastDropNanos = Long.MIN_VALUE;
 
     private Consumer<LateReply> lateReplies = reply -> {};
     private Consumer<UnmatchedResponse> misfitReplies = reply -> {};
@@ -313,7 +318,12 @@ public final class Network {
                         packet.dest(),
                         request.type,
                         request.waitedNanos,
-                        nowNanos - request.sentNanos - request.waitedNanos));
+                        nowNanos - request.sentNanos - request.waitedNanos,
+                        lastDropNanos >= request.sentNanos || isTimeout(packet.message())));
+    }
+
+    private static boolean isTimeout(Message reply) {
+        return reply.type().equals("error") && RpcError.of(reply.body()).is(ErrorCode.TIMEOUT);
     }
 
     /** Sets a listener for replies that arrive after their client has given up, if the client still exists. */
@@ -362,6 +372,7 @@ public final class Network {
         boolean isDropped = isPartitioned(src, receiver);
         if (isDropped) {
             stats.addDropped();
+            lastDropNanos = loop.nowNanos();
         }
         return isDropped;
     }
@@ -404,8 +415,12 @@ public final class Network {
     /**
      * A reply to a client that had given up after this wait, and how much later it came. The type is that of the
      * request.
+     *
+     * @param isExcused whether a partition has dropped messages since the request, or the reply only reports a timeout,
+     *     which the client has assumed anyway
      */
-    public record LateReply(String node, String client, String type, long waitedNanos, long lateNanos) {
+    public record LateReply(
+            String node, String client, String type, long waitedNanos, long lateNanos, boolean isExcused) {
         /** What the node did: {@code it answered c3's echo 1.2 s too late: c3 had given up after 5 s}. */
         public String describe() {
             return "it answered " + client + "'s " + type + " " + Seconds.shown(lateNanos) + " too late: " + client

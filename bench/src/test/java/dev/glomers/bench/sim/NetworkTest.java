@@ -264,6 +264,24 @@ class NetworkTest {
     }
 
     @Test
+    void aLateReplyIsExcusedIfItIsATimeoutOrFollowsAPartition() throws Exception {
+        List<Boolean> excused = new ArrayList<>();
+        network.onLateReply(answer -> excused.add(answer.isExcused()));
+        blockade.drop("n1", "n0");
+        send("n1", "dropped");
+        runUntil(7_000);
+        network.giveUp("c1", 7, "echo", 0, 5_000 * MILLI);
+        network.giveUp("c1", 8, "echo", 1_000 * MILLI, 5_000 * MILLI);
+        network.send(answer(7));
+        network.send(answer(8));
+        network.send(packet(
+                "n0",
+                "c1",
+                "{\"src\":\"n0\",\"dest\":\"c1\",\"body\":{\"type\":\"error\",\"code\":0,\"in_reply_to\":8}}"));
+        assertEquals(List.of(true, false, true), excused);
+    }
+
+    @Test
     void aPausedNodeMayReplyToClientsThatHaveLeft() throws Exception {
         List<String> late = new ArrayList<>();
         network.onLateReply(answer -> late.add(answer.describe()));

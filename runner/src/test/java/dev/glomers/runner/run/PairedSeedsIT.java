@@ -10,6 +10,7 @@ import dev.glomers.bench.session.Session;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.ExperimentFiles;
 import dev.glomers.runner.experiment.ExperimentReader;
 import dev.glomers.runner.experiment.ExperimentReader.ReadResult;
 import dev.glomers.runner.experiment.FurtherRepeats;
@@ -36,7 +37,8 @@ final class PairedSeedsIT {
             """;
 
     private static ReadResult read(String text) {
-        return new ExperimentReader(Path.of("../experiments")).read(Path.of("/trial.yaml"), "question: Fair?\n" + text);
+        return new ExperimentReader(new ExperimentFiles(Path.of("experiments")))
+                .read(Path.of("/trial.yaml"), "question: Fair?\n" + text);
     }
 
     private static List<Cell> cells(String text) {

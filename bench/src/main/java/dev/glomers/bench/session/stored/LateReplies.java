@@ -49,7 +49,8 @@ record LateReplies(Scene scene) {
                                         answer.client(),
                                         last.invocation.f(),
                                         waitedNanos,
-                                        Math.round(at * 1e9) - last.completion.timeNanos())
+                                        Math.round(at * 1e9) - last.completion.timeNanos(),
+                                        false)
                                 .describe()
                         + ", and left"
                 : "it answered " + answer.client() + " too late: clients had given up " + likely.size()
