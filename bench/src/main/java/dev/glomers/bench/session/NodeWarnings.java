@@ -32,6 +32,9 @@ final class NodeWarnings implements Consumer<Warning>, NodeProblem.Listener {
     private final List<Warning> all = new ArrayList<>();
     private final List<Runnable> heldBack = new ArrayList<>();
     private final Map<String, Lateness> late = new TreeMap<>();
+    /** Also counts the late replies that deserve no warning. */
+    private final Map<String, Long> lateReplies = new TreeMap<>();
+
     private final Set<String> misfits = new TreeSet<>();
     /** The first problem of each kind for each node, with the time at which it occurred. */
     private final Map<NodeProblem, Long> problems = new LinkedHashMap<>();
@@ -115,6 +118,10 @@ final class NodeWarnings implements Consumer<Warning>, NodeProblem.Listener {
     }
 
     void late(LateReply reply) {
+        lateReplies.merge(reply.node(), 1L, Long::sum);
+        if (reply.isExcused()) {
+            return;
+        }
         Lateness before = late.getOrDefault(reply.node(), new Lateness(0, 0));
         long replies = before.replies + 1;
         late.put(reply.node(), new Lateness(replies, Math.max(before.maxNanos, reply.lateNanos())));
@@ -184,7 +191,7 @@ final class NodeWarnings implements Consumer<Warning>, NodeProblem.Listener {
     }
 
     long lateReplies(String node) {
-        return late.getOrDefault(node, new Lateness(0, 0)).replies;
+        return lateReplies.getOrDefault(node, 0L);
     }
 
     /** One sentence about all late replies, if there were any. */

@@ -82,8 +82,8 @@ class ReleasedArchivesTest {
         // The path of a log now begins in the current folder.
         String text =
                 printed.out().replace(folder + "/", "").replaceAll("its log is results/.*?/cells/.*?/", "its log is ");
-        // Old releases did not print the effects of conditions, which end with a paragraph of notes.
-        return withoutWidths(text.replaceAll("(?m)(^What the conditions change.*\\n(- .*\\n)+\\n)+.+\\n\\n", ""));
+        // Old releases did not print the effects of conditions.
+        return withoutWidths(text.replaceAll("(?m)^The largest clear effects.*\\n(- .*\\n)+\\n", ""));
     }
 
     private static String read(Path file) throws IOException {

@@ -126,9 +126,14 @@ public final class RunCommand extends ArchiveCommand {
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description =
-                    "Set the run's seed. Each cell's own seed follows from this seed and the cell's id." + DEFAULT)
+            description = "Set the run's seed, from which the seeds of its cells follow." + DEFAULT)
     private long seed = 0;
+
+    @Option(
+            names = "--unpaired",
+            description = "Give each cell of a matrix a seed of its own, as versions up to 1.3 did. Default: a repeat"
+                    + " has the same seed in every setting.")
+    private boolean isUnpaired;
 
     @Option(
             names = "--repeats",
@@ -246,6 +251,7 @@ public final class RunCommand extends ArchiveCommand {
         UserError.require(revision != null || build.isEmpty(), "--build", "no --revision beside it", "both, or none");
         return all.only(cells.stream()
                 .map(cell -> isQuick ? cell.quick() : cell)
+                .map(cell -> isUnpaired ? cell.unpaired() : cell)
                 .map(cell -> revision == null ? cell : at(revision, cell))
                 .toList());
     }

@@ -79,8 +79,7 @@ public final class WatchCommand extends ArchiveCommand {
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description =
-                    "Set the run's seed. Each cell's own seed follows from this seed and the cell's id." + DEFAULT)
+            description = "Set the run's seed, from which the seeds of its cells follow." + DEFAULT)
     private long seed = 0;
 
     @Override

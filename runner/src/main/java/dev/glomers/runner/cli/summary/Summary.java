@@ -29,7 +29,7 @@ import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Limit;
 import dev.glomers.runner.report.NodeTable;
 import dev.glomers.runner.report.Reports;
-import dev.glomers.runner.report.analysis.EffectSummary;
+import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.command.NextStep;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.run.Timing;
@@ -70,7 +70,7 @@ public record Summary(Terminal terminal, Run run) {
             printMargins();
         }
         terminal.println();
-        EffectSummary.of(run).lines().forEach(terminal::text);
+        CaseSummary.lines(run).forEach(terminal::text);
         if (nodes.isPresent()) {
             printRemarksOfNodes();
         } else {

@@ -56,7 +56,8 @@ public record RerunCommands(String engine, String note, String glomers, String h
         }
         RunInvocation start = new RunInvocation(manifest, directory);
         List<String> seed = manifest.seed() == 0 ? List.of() : List.of("--seed", Long.toString(manifest.seed()));
-        Function<String, String> glomers = engine -> start.glomers("run", engine, cell.id(), seed);
+        Function<String, String> glomers =
+                engine -> start.glomers("run", engine, cell.id(), withPairing(seed, cell, manifest));
         HarnessCommand harness = HarnessCommand.of(cell, start);
         List<RerunCommands> ways = new ArrayList<>();
         ways.add(new RerunCommands(
@@ -80,6 +81,15 @@ public record RerunCommands(String engine, String note, String glomers, String h
         String original = originalWay(manifest);
         ways.sort(Comparator.comparing(way -> !way.engine.equals(original)));
         return ways;
+    }
+
+    /** The flags for the run's seed, and the one that derives the cell's seed as that run did. */
+    private static List<String> withPairing(List<String> seed, CellRecord cell, RunManifest manifest) {
+        List<String> flags = new ArrayList<>(seed);
+        if (manifest.leftUnpaired(cell.id())) {
+            flags.add("--unpaired");
+        }
+        return flags;
     }
 
     private static String originalWay(RunManifest manifest) {
@@ -112,7 +122,7 @@ public record RerunCommands(String engine, String note, String glomers, String h
                 start.manifest(),
                 inputs.get(),
                 start.image(),
-                start.options(engine, cell.id(), seed),
+                start.options(engine, cell.id(), withPairing(seed, cell, start.manifest())),
                 start.variables(engine));
         return Optional.of(new RerunCommands(DOCKER_RUN, command.note(isUsersNode), command.line(), ""));
     }

@@ -144,16 +144,16 @@ final class RerunCommandsTest {
     @Test
     void theExperimentAndTheNodesAreThoseOfTheRun() {
         assertEquals(
-                "./glomers run experiments/broadcast.yaml --engine simulator --cell strategy=star --seed 4711",
+                "./glomers run experiments/broadcast.yaml --engine simulator --cell strategy=star --seed 4711 --unpaired",
                 again("run", "experiments/broadcast.yaml"));
         assertEquals(
-                "./glomers run broadcast --engine simulator --cell strategy=star --seed 4711 --node './my node' --node=5=./kafka",
+                "./glomers run broadcast --engine simulator --cell strategy=star --seed 4711 --unpaired --node './my node' --node=5=./kafka",
                 again("run", "--node", "./my node", "broadcast", "--node=5=./kafka", "--only", "5a"));
         assertEquals(
-                "./glomers run my/broadcast.yaml --engine simulator --cell strategy=star --seed 4711 --quick",
+                "./glomers run my/broadcast.yaml --engine simulator --cell strategy=star --seed 4711 --unpaired --quick",
                 again("run", "--label", "broadcast", "--quick", "my/broadcast.yaml"));
         assertEquals(
-                "./glomers run broadcast --engine simulator --cell strategy=star --seed 4711",
+                "./glomers run broadcast --engine simulator --cell strategy=star --seed 4711 --unpaired",
                 again("merge", "shards"));
     }
 
@@ -216,7 +216,7 @@ final class RerunCommandsTest {
 
         String enter = "cd '" + start.toString().replace("'", "'\\''") + "' && " + checkout;
         assertEquals(
-                enter + "/glomers run sub/broadcast.yaml --engine simulator --cell strategy=star --seed 4711"
+                enter + "/glomers run sub/broadcast.yaml --engine simulator --cell strategy=star --seed 4711 --unpaired"
                         + " --node '3d=my node' --fail-disturbed --quick --results out",
                 way.glomers());
         assertEquals(enter + "/glomers test echo --node '/x y' --seed 1", way.harness());
