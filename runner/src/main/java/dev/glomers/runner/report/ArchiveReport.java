@@ -11,6 +11,7 @@ import dev.glomers.runner.archive.HuntManifest;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.OutputFile;
 import dev.glomers.runner.archive.RunSummary;
 import dev.glomers.runner.archive.RunTable;
 import dev.glomers.runner.report.analysis.RunSteps;
@@ -82,6 +83,10 @@ public record ArchiveReport(
     public static Path write(Archive archive) {
         archive.runs().forEach(ArchiveReport::reportIfKilled);
         Path file = archive.folder().resolve(FILE);
+        // A directory named results may have pages of the user.
+        for (int number = 2; !OutputFile.INDEX.mayWrite(file); number++) {
+            file = file.resolveSibling("index-" + number + ".html");
+        }
         AtomicFile.write(file, html(archive, false));
         return file;
     }

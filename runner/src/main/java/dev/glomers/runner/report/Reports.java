@@ -4,6 +4,7 @@ import dev.glomers.runner.archive.AtomicFile;
 import dev.glomers.runner.archive.CellDirectory;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.OutputFile;
 import dev.glomers.runner.archive.Removal;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.report.analysis.EffectSummary;
@@ -78,14 +79,14 @@ public final class Reports {
     }
 
     public static void writeJUnitXml(Run run, Path file) {
-        AtomicFile.write(file, JUnitXml.of(run));
+        OutputFile.write(file, JUnitXml.of(run));
     }
 
     /** Writes Markdown for a comment on a pull request. */
     public static void writeSummary(Run run, Path file) {
         Variation variation = Variation.of(run);
         Page page = Page.of(variation, EffectSummary.of(variation), List.of(), List.of());
-        AtomicFile.write(file, Markdown.render("summary.jte", page));
+        OutputFile.write(file, Markdown.render("summary.jte", page));
     }
 
     /** The figures that are not empty, in the order of the page. */

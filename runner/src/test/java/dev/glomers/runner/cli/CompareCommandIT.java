@@ -155,7 +155,7 @@ final class CompareCommandIT {
                 "--output",
                 results.resolve("nowhere/c.md").toString());
         assertEquals(2, printed.exitCode());
-        assertTrue(printed.err().contains("whose directory does not exist"), printed.err());
+        assertTrue(printed.err().contains("found no directory"), printed.err());
     }
 
     @Test

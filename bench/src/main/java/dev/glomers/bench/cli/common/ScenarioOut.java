@@ -23,20 +23,23 @@ public final class ScenarioOut {
      * @throws InvalidTestException otherwise
      */
     public static Path checked(Path file) {
-        if (!Files.exists(file)) {
-            checkPicture(ScenarioRun.pictureOf(file, ".html"), "space and time</title>");
-            checkPicture(ScenarioRun.pictureOf(file, ".svg"), "<svg class=\"drawn\"");
-        }
+        checkScenario(file);
+        checkPicture(ScenarioRun.pictureOf(file, ".html"), "space and time</title>");
+        checkPicture(ScenarioRun.pictureOf(file, ".svg"), "<svg class=\"drawn\"");
+        return file;
+    }
+
+    private static void checkScenario(Path file) {
         // /dev/stdout may lead to a log that has other text.
         if (!Files.isRegularFile(file)
                 || file.startsWith("/dev")
                 || file.toFile().length() == 0) {
-            return file;
+            return;
         }
         try {
             ScenarioFile.read(file.toString(), Path.of(""));
             if (RegressionFile.read(file).isEmpty()) {
-                return file;
+                return;
             }
         } catch (InvalidTestException | ScenarioException | IOException e) {
             throw refusal(file, "is not a scenario");
@@ -44,9 +47,9 @@ public final class ScenarioOut {
         throw refusal(file, "is a regression test");
     }
 
-    /** A scenario is drawn beside its file. A picture with the mark was left by a scenario that has been deleted. */
+    /** A scenario is drawn beside its file. A picture with the mark is that of an earlier scenario. */
     private static void checkPicture(Path picture, String mark) {
-        if (!Files.isRegularFile(picture)) {
+        if (!Files.isRegularFile(picture) || picture.toFile().length() == 0) {
             return;
         }
         try (InputStream in = Files.newInputStream(picture)) {

@@ -48,6 +48,10 @@ public record Store(Path directory) {
     }
 
     private static void link(Path link, Path target) throws IOException {
+        if (Files.exists(link) && !Files.isSymbolicLink(link)) {
+            // It is the user's, and the store does not need the link.
+            return;
+        }
         Path aside = link.resolveSibling(link.getFileName() + "." + target.getFileName() + ".tmp");
         Files.deleteIfExists(aside);
         Files.createSymbolicLink(aside, target);

@@ -3,9 +3,9 @@ package dev.glomers.runner.cli.archive;
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Archive;
-import dev.glomers.runner.archive.AtomicFile;
 import dev.glomers.runner.archive.Baselines;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.OutputFile;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.cli.common.ArchiveCommand;
 import dev.glomers.runner.cli.common.ArchiveOption;
@@ -18,7 +18,6 @@ import dev.glomers.runner.report.compare.FidelityReport;
 import dev.glomers.runner.report.compare.Judgement;
 import dev.glomers.runner.report.compare.MoreSeeds;
 import dev.glomers.runner.support.UserError;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -121,9 +120,8 @@ public final class CompareCommand extends ArchiveCommand {
 
     @Override
     protected ExitCode run() throws InterruptedException {
-        if (output != null && !Files.isDirectory(output.toAbsolutePath().resolveSibling(""))) {
-            throw new UserError(
-                    "--output: found " + output + ", whose directory does not exist\n    create the directory first");
+        if (output != null) {
+            OutputFile.COMPARISON.check("--output", output);
         }
         if (fidelity) {
             compareHarnesses();
@@ -159,7 +157,7 @@ public final class CompareCommand extends ArchiveCommand {
     }
 
     private void write(Path file, String comparison) {
-        AtomicFile.write(file, comparison);
+        OutputFile.write(file, comparison);
         out().println("Comparison: " + file);
     }
 

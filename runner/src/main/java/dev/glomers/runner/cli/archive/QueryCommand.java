@@ -5,6 +5,7 @@ import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellTable;
 import dev.glomers.runner.archive.CsvText;
+import dev.glomers.runner.archive.OutputFile;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.query.ArchiveIndex;
@@ -15,7 +16,9 @@ import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.support.TextTable;
 import dev.glomers.runner.support.UserError;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,16 +85,30 @@ public final class QueryCommand extends ArchiveCommand {
             out().flush();
             return ExitCode.MET;
         }
-        try (PrintWriter file = new PrintWriter(Files.newBufferedWriter(output))) {
-            String written = write(file);
-            if (file.checkError()) {
-                throw new IOException("disk full?");
-            }
-            out().println("Wrote " + written + " to " + output);
+        OutputFile.QUERY.check("--output", output);
+        try {
+            out().println("Wrote " + writeFile(output) + " to " + output);
             return ExitCode.MET;
         } catch (IOException e) {
             throw new UserError("--output: found " + output + ", which can't be written ("
                     + e.getClass().getSimpleName() + ")\n    expected a file in an existing directory");
+        }
+    }
+
+    /** Goes through a temporary file, so that a mistake in the SQL leaves an earlier result as it is. */
+    private String writeFile(Path file) throws IOException {
+        Path scratch = Files.createTempFile("glomers-query", null);
+        try (PrintWriter result = new PrintWriter(Files.newBufferedWriter(scratch))) {
+            String written = write(result);
+            if (result.checkError()) {
+                throw new IOException("disk full?");
+            }
+            try (OutputStream to = new FileOutputStream(file.toFile(), OutputFile.isShared(file))) {
+                Files.copy(scratch, to);
+            }
+            return written;
+        } finally {
+            Files.delete(scratch);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.glomers.runner.cli.archive;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.HuntRecord;
+import dev.glomers.runner.archive.OutputFile;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.cli.common.ArchiveCommand;
 import dev.glomers.runner.cli.common.ExitCode;
@@ -89,19 +90,18 @@ public final class ReportCommand extends ArchiveCommand {
 
         /** Checks before the run that the files can be written after it. */
         public void check() {
-            check("--junit", junit);
-            check("--summary", summary);
-        }
-
-        private static void check(String option, @Nullable Path file) {
-            if (file == null) {
-                return;
+            if (junit != null) {
+                OutputFile.JUNIT.check("--junit", junit);
             }
-            Path directory = file.toAbsolutePath().resolveSibling("");
-            String found = Files.isDirectory(file)
-                    ? "a directory"
-                    : Files.isDirectory(directory) ? "" : "no directory " + directory;
-            UserError.require(found.isEmpty(), option + " " + file, found, "a file in an existing directory");
+            if (summary != null) {
+                OutputFile.SUMMARY.check("--summary", summary);
+            }
+            if (junit != null && summary != null && !OutputFile.isShared(summary)) {
+                boolean isSame = junit.toAbsolutePath()
+                        .normalize()
+                        .equals(summary.toAbsolutePath().normalize());
+                UserError.require(!isSame, "--summary " + summary, "the file of --junit", "another file");
+            }
         }
 
         public void write(Run run) {
