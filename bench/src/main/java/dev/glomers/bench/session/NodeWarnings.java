@@ -182,6 +182,14 @@ final class NodeWarnings implements Consumer<Warning>, NodeProblem.Listener {
         return warnings;
     }
 
+    /** The warnings about nodes that died. */
+    List<Warning> deaths() {
+        return groups().stream()
+                .filter(group -> group.get(0).type() == NodeProblem.Type.DIED)
+                .map(group -> NodeProblem.warning(group))
+                .toList();
+    }
+
     /** The other warnings of a test that ended early for this cause. */
     List<Warning> beside(Warning cause) {
         return all().stream()
