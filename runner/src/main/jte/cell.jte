@@ -120,6 +120,22 @@ $unsafe{Chart.shapes()}
 </section>
 @endif
 
+@if(!page.detail().impacts().isEmpty())
+<section id="faults">
+<h2>Faults</h2>
+<div class="scroll" tabindex="0" role="region" aria-label="faults">
+<table class="plain">
+<thead><tr><th scope="col">fault</th><th scope="col">time</th><th scope="col">connected majority</th><th scope="col">without service</th></tr></thead>
+<tbody>
+@for(var impact : page.detail().impacts())
+<tr><th scope="row">${impact.kind()}</th><td>${UnitFormat.threeDigits(impact.from())}–${UnitFormat.threeDigits(impact.to())} s</td><td>${impact.majorityInWords()}</td><td>${impact.downtime() == 0 ? Numbers.NOTHING : UnitFormat.threeDigits(impact.downtime()) + " s"}${impact.isShared() ? ", with other faults" : ""}</td></tr>
+@endfor
+</tbody>
+</table>
+</div>
+</section>
+@endif
+
 <section id="parameters">
 <h2>Parameters</h2>
 <dl class="facts">

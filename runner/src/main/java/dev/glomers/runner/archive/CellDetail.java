@@ -8,13 +8,27 @@ import org.jspecify.annotations.Nullable;
  * the store. The last words are log lines of nodes that crashed, were muted or did not reply.
  */
 public record CellDetail(
-        List<OpCounts> byFunction, List<Traffic> network, List<LastWords> lastWords, TimeSeries course) {
-    public static final CellDetail NONE = new CellDetail(List.of(), List.of(), List.of(), TimeSeries.NONE);
+        List<OpCounts> byFunction,
+        List<Traffic> network,
+        List<LastWords> lastWords,
+        TimeSeries course,
+        List<FaultImpact> impacts) {
+    public static final CellDetail NONE = new CellDetail(List.of(), List.of(), List.of(), TimeSeries.NONE, List.of());
 
     public CellDetail {
         byFunction = List.copyOf(byFunction);
         network = List.copyOf(network);
         lastWords = List.copyOf(lastWords);
+        impacts = List.copyOf(impacts);
+    }
+
+    public CellDetail withImpacts(List<FaultImpact> found) {
+        return new CellDetail(byFunction, network, lastWords, course, found);
+    }
+
+    /** Whether the test had faults whose impact is unknown, as in the archives of versions that did not record it. */
+    public boolean lacksImpacts() {
+        return impacts.isEmpty() && !course.faults().isEmpty();
     }
 
     /**

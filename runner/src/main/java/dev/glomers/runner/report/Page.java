@@ -93,7 +93,7 @@ public record Page(
 
     /** Whether nothing is wrong. Nodes that were not handed in are not wrong. */
     public boolean isGood() {
-        return answer.marks().keySet().stream().allMatch(mark -> mark == StatusMark.GOOD || mark == StatusMark.MISSING);
+        return answer.marks().keySet().stream().allMatch(mark -> mark.isAsExpected() || mark == StatusMark.MISSING);
     }
 
     public String linked(CellRecord cell) {

@@ -7,6 +7,7 @@ import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.text.Cut;
 import dev.glomers.runner.archive.CellDetail;
 import dev.glomers.runner.archive.CellDetail.TimeSeries;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -42,7 +43,8 @@ final class DetailReader {
                         .filter(words -> !words.lines().isEmpty())
                         .limit(MAX_NODES)
                         .toList(),
-                test.history().map(TimeSeriesBuilder::of).orElse(TimeSeries.NONE));
+                test.history().map(TimeSeriesBuilder::of).orElse(TimeSeries.NONE),
+                test.scene().map(FaultImpacts::of).orElse(List.of()));
     }
 
     private static CellDetail.OpCounts counts(String f, Map<?, ?> of) {

@@ -10,6 +10,10 @@ record Period(long fromNanos, long toNanos) {
         return fromNanos <= other.toNanos && other.fromNanos <= toNanos;
     }
 
+    boolean overlaps(Period other) {
+        return fromNanos < other.toNanos && other.fromNanos < toNanos;
+    }
+
     /** The shortest period that contains both. */
     Period joinedWith(Period other) {
         return new Period(Math.min(fromNanos, other.fromNanos), Math.max(toNanos, other.toNanos));

@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 record ServiceLevel(double throughput, List<Period> outages, Period measured) {
     /** While some nodes serve and others do not, shorter times without a served request occur by chance. */
-    private static final long MIN_OUTAGE_NANOS = Duration.ofSeconds(1).toNanos();
+    static final long MIN_OUTAGE_NANOS = Duration.ofSeconds(1).toNanos();
 
     /** A wait that ends with a response is an outage only from this multiple of the median latency on. */
     private static final int MIN_STALL_IN_LATENCIES = 5;

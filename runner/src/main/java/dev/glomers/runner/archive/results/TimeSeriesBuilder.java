@@ -114,7 +114,7 @@ record TimeSeriesBuilder(History history, double seconds, double windowSeconds) 
     }
 
     /** Seconds, rounded to milliseconds. */
-    private static double roundedSeconds(long nanos) {
+    static double roundedSeconds(long nanos) {
         return Math.rint(UnitFormat.millisOf(nanos)) / 1000;
     }
 

@@ -1,6 +1,7 @@
 package dev.glomers.runner.cli.archive;
 
 import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.CellDetail;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.OutputFile;
@@ -61,14 +62,19 @@ public final class ReportCommand extends ArchiveCommand {
         return ExitCode.MET;
     }
 
-    /** Adds {@code detail.json} to old runs that have none, if their stores still exist. */
+    /** Adds {@code detail.json} to old runs that have none or an incomplete one, if their stores still exist. */
     static void addMissingDetails(Run run) {
         for (CellRecord cell : run.cells()) {
             Path files = Archive.cellFolder(run.directory(), cell.id());
             Optional<Path> store = Optional.of(files.resolve("store")).filter(Files::isDirectory);
-            if (store.isPresent() && Archive.detail(run.directory(), cell.id()).isEmpty()) {
+            Optional<CellDetail> known = store.flatMap(any -> Archive.detail(run.directory(), cell.id()));
+            if (store.isPresent() && known.map(CellDetail::lacksImpacts).orElse(true)) {
                 StoreReader reader = new StoreReader(store, files.resolve("console.txt"));
-                Archive.addDetail(run.directory(), cell.id(), reader.left().detail());
+                CellDetail read = reader.left().detail();
+                Archive.addDetail(
+                        run.directory(),
+                        cell.id(),
+                        known.map(it -> it.withImpacts(read.impacts())).orElse(read));
             }
         }
     }

@@ -1,6 +1,7 @@
 package dev.glomers.runner.report.format;
 
 import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.EvidenceExpectation;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Labeled;
@@ -12,6 +13,7 @@ import java.util.Map;
 /** The status and the grade of a cell as a sign. */
 public enum StatusMark implements Labeled {
     GOOD("✓", "as expected"),
+    EXPECTED("⊗", "failed, as the experiment expects"),
     OVER("▲", "valid, but beyond a limit"),
     DISTURBED("≈", "valid; beyond a limit, but the machine was too busy to judge it"),
     BAD("✗", "invalid"),
@@ -40,7 +42,7 @@ public enum StatusMark implements Labeled {
 
     public static StatusMark of(CellRecord cell) {
         if (cell.grade() == Grade.MET) {
-            return GOOD;
+            return cell.status() == CellStatus.VALID ? GOOD : EXPECTED;
         }
         return switch (cell.status()) {
             case VALID ->
@@ -67,14 +69,19 @@ public enum StatusMark implements Labeled {
         return marks;
     }
 
-    /**
-     * The common mark of several cells: {@link #BAD} if one of them is, else the first one that is not {@link #GOOD}.
-     */
+    /** The common mark of several cells: {@link #BAD} if one of them is, else the first one that is not as expected. */
     public static StatusMark ofAll(List<CellRecord> cells) {
         List<StatusMark> marks = cells.stream().map(StatusMark::of).toList();
         return marks.contains(BAD)
                 ? BAD
-                : marks.stream().filter(mark -> mark != GOOD).findFirst().orElse(GOOD);
+                : marks.stream()
+                        .filter(mark -> !mark.isAsExpected())
+                        .findFirst()
+                        .orElse(marks.contains(EXPECTED) ? EXPECTED : GOOD);
+    }
+
+    public boolean isAsExpected() {
+        return this == GOOD || this == EXPECTED;
     }
 
     /** Whether there was nothing to test. */

@@ -1,0 +1,31 @@
+package dev.glomers.runner.archive;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One fault of a test, and what happened to the service. All times are in seconds.
+ *
+ * @param shape null unless the fault is a partition
+ * @param hasMajority whether this fault left some running node that could exchange messages with a majority of the
+ *     nodes, itself included; null if the fault neither cuts links nor stops nodes, or if the nodes are unknown
+ * @param downtime the time without service during the fault and the recovery from it
+ * @param isShared whether another fault overlapped with this one and with that time
+ */
+public record FaultImpact(
+        String fault,
+        double from,
+        double to,
+        @Nullable PartitionShape shape,
+        @Nullable Boolean hasMajority,
+        double downtime,
+        boolean isShared) {
+    /** Whether a connected majority remained, for a table; a dash where the question does not arise. */
+    public String majorityInWords() {
+        return hasMajority == null ? "–" : hasMajority ? "yes" : "no";
+    }
+
+    /** {@code kill}, or {@code partition: ring}. */
+    public String kind() {
+        return shape == null ? fault : "partition: " + shape.words();
+    }
+}

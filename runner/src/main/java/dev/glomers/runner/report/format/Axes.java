@@ -1,0 +1,119 @@
+package dev.glomers.runner.report.format;
+
+import static java.util.Comparator.comparingDouble;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toMap;
+
+import dev.glomers.bench.plan.TestOption;
+import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.CellRecord;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds the parameters that distinguish the settings of some cells. */
+public final class Axes {
+    /** Where two parameters say the same, such as a node and its command, the one that stands here is the axis. */
+    private static final List<String> PREFERRED = List.of("node", "nemesis", "node-count", "strategy", "program");
+
+    private static final Map<String, TestOption> OPTIONS =
+            Stream.of(TestOption.values()).collect(toMap(TestOption::label, option -> option));
+
+    private Axes() {}
+
+    /** The names of the parameters that vary, without repeats, and without those that follow from another one. */
+    public static List<String> of(List<CellRecord> cells) {
+        Set<String> names = new LinkedHashSet<>(PREFERRED);
+        cells.forEach(cell -> names.addAll(cell.parameters().keySet()));
+        names.removeAll(CellGroup.REPETITION);
+        List<String> axes = new ArrayList<>();
+        for (String name : names) {
+            if (varies(cells, name) && axes.stream().noneMatch(axis -> determines(cells, axis, name))) {
+                axes.add(name);
+            }
+        }
+        return axes;
+    }
+
+    private static boolean determines(List<CellRecord> cells, String axis, String other) {
+        return split(cells, List.of(axis)).stream().noneMatch(same -> varies(same, other));
+    }
+
+    /** The axes that choose what is tested, such as the program and its arguments, and are not options of the test. */
+    public static List<String> ofPrograms(List<CellRecord> cells) {
+        return of(cells).stream().filter(name -> !OPTIONS.containsKey(name)).toList();
+    }
+
+    public static boolean varies(List<CellRecord> cells, String name) {
+        return cells.stream().anyMatch(cell -> !value(cell, name).equals(value(cells.get(0), name)));
+    }
+
+    /** The cell's value, or else the option's default, or else {@code none}. A time is a number in its option's unit. */
+    public static String value(CellRecord cell, String name) {
+        String given = cell.parameters().getOrDefault(name, "");
+        String value = Optional.ofNullable(OPTIONS.get(name))
+                .map(option -> given.isEmpty() ? option.defaultValue() : option.withoutUnit(given))
+                .orElse(given);
+        return value.isEmpty() ? "none" : value;
+    }
+
+    /** The values in planned order, or in ascending order if they are numbers. */
+    public static List<String> values(List<CellRecord> cells, String name) {
+        List<String> values =
+                cells.stream().map(cell -> value(cell, name)).distinct().toList();
+        return areNumbers(values)
+                ? values.stream().sorted(comparingDouble(Double::parseDouble)).toList()
+                : values;
+    }
+
+    public static boolean areNumbers(List<String> values) {
+        return values.stream().allMatch(value -> value.matches("-?\\d{1,15}(\\.\\d{1,9})?"));
+    }
+
+    /** Groups the cells that agree in these axes, in planned order. */
+    public static List<List<CellRecord>> split(List<CellRecord> cells, List<String> axes) {
+        return List.copyOf(CellGroup.by(
+                        cells,
+                        cell -> axes.stream().map(name -> value(cell, name)).toList())
+                .values());
+    }
+
+    /** The cell's values of these axes: {@code star, 5 nodes, no faults}. */
+    public static String label(CellRecord cell, List<String> axes) {
+        return axes.stream().map(name -> words(name, value(cell, name))).collect(joining(", "));
+    }
+
+    /** The same after the name of the case. A cell with neither gets the name of its workload. */
+    public static String labelWithCase(CellRecord cell, List<String> axes) {
+        String label = Stream.of(cell.name(), label(cell, axes))
+                .filter(it -> !it.isEmpty())
+                .collect(joining(", "));
+        return label.isEmpty() ? cell.parameters().getOrDefault("workload", cell.id()) : label;
+    }
+
+    /** One value or a list of values, with as much of the parameter's name as it needs: {@code 3, 5 nodes}. */
+    public static String words(String name, String values) {
+        return SafeText.visible(
+                switch (name) {
+                    case "node", "program", "command", "strategy" -> values.equals("none") ? "default " + name : values;
+                    case "nemesis" -> values.replace("none", "no faults");
+                    case "node-count" -> values + (values.equals("1") ? " node" : " nodes");
+                    case "latency" -> values + " ms latency";
+                    case "rate" -> values + " requests/s";
+                    case "time-limit" -> "tests of " + values + " s";
+                    case "nemesis-interval" -> "faults change about every " + values + " s";
+                    case "concurrency" -> clients(values);
+                    default -> name + " " + values;
+                });
+    }
+
+    private static String clients(String values) {
+        boolean isPerNode = values.matches("\\d+n");
+        String count = isPerNode ? values.replace("n", "") : values;
+        return count + (count.equals("1") ? " client" : " clients") + (isPerNode ? " per node" : "");
+    }
+}
