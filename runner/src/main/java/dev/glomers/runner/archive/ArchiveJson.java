@@ -133,6 +133,9 @@ final class ArchiveJson {
         if (content.has("failure")) {
             content.putIfAbsent("signatures", MAPPER.createArrayNode());
         }
+        if (content.has("course")) {
+            content.putIfAbsent("impacts", MAPPER.createArrayNode());
+        }
         if (content.has("budgetMs")) {
             content.putIfAbsent("isCpuBudget", MAPPER.valueToTree(false));
             if (content.path("outcome") instanceof ObjectNode outcome) {

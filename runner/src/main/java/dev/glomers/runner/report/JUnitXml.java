@@ -50,7 +50,7 @@ record JUnitXml(Run run, Markup xml) {
     /** The name of the element for a cell's result; empty if it passed. */
     private static String result(CellRecord cell) {
         return switch (cell.grade() == Grade.DISTURBED ? StatusMark.DISTURBED : StatusMark.of(cell)) {
-            case GOOD -> "";
+            case GOOD, EXPECTED -> "";
             case OVER, BAD, UNSURE -> "failure";
             case BROKEN, UNBUILT -> "error";
             case DISTURBED, MISSING, ABSENT -> "skipped";

@@ -88,12 +88,15 @@ class ReleasedArchivesTest {
 
     private static String read(Path file) throws IOException {
         // The ✗ of a valid cell that misses a limit now has its own word.
-        return withoutWidths(Files.readString(file)).replace("✗ valid ", "✗ missed ");
+        return withoutWidths(Files.readString(file))
+                .replace("✗ valid ", "✗ missed ")
+                .replace("✓ invalid ", "⊗ invalid ");
     }
 
-    /** Removes the lines that only say where to look next, which differs between releases. */
+    /** Removes the lines that say where to look next, and the reason of an expected failure, which releases differ in. */
     private static String withoutHints(String screen) {
-        return screen.replaceAll("(?m)^(Next: | read results/).*\\n", "");
+        return screen.replaceAll(
+                "(?m)^(Next: | read results/|wrong-as-expected: The test is invalid, as expected).*\\n", "");
     }
 
     private static String withoutWidths(String text) {

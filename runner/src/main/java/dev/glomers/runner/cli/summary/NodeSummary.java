@@ -139,6 +139,7 @@ record NodeSummary(Terminal terminal, Run run, NodeTable nodes) {
     private static Style style(StatusMark statusMark) {
         return switch (statusMark) {
             case GOOD -> Style.GOOD;
+            case EXPECTED -> Style.DOUBTFUL;
             case BAD, OVER, BROKEN, UNBUILT -> Style.BAD;
             case UNSURE, DISTURBED -> Style.DOUBTFUL;
             case MISSING, ABSENT -> Style.FAINT;

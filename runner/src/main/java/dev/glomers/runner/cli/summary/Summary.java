@@ -27,11 +27,13 @@ import dev.glomers.runner.cli.common.Terminal.Style;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Limit;
+import dev.glomers.runner.report.FailedTests;
 import dev.glomers.runner.report.NodeTable;
 import dev.glomers.runner.report.Reports;
 import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.command.NextStep;
 import dev.glomers.runner.report.format.Numbers;
+import dev.glomers.runner.report.format.StatusMark;
 import dev.glomers.runner.run.Timing;
 import dev.glomers.runner.support.TextTable.Column;
 import dev.glomers.runner.support.UserError;
@@ -76,6 +78,10 @@ public record Summary(Terminal terminal, Run run) {
         } else {
             printRemarksOfGroups(groups);
         }
+        FailedTests.of(run.cells()).stream()
+                .filter(FailedTests::isExpected)
+                .forEach(failed ->
+                        terminal.text(Terminal.printable(failed.label() + ": " + failed.words()), Style.DOUBTFUL));
         printLoad();
         basis(run).ifPresent(terminal::text);
         printVerdict(run.cells());
@@ -145,7 +151,7 @@ public record Summary(Terminal terminal, Run run) {
 
     private static String mark(CellRecord cell) {
         String sign = switch (cell.grade()) {
-            case MET -> "✓ ";
+            case MET -> StatusMark.of(cell).sign() + " ";
             case MISSED -> "✗ ";
             case DISTURBED -> "≈ ";
             case NONE -> "  ";
@@ -158,13 +164,17 @@ public record Summary(Terminal terminal, Run run) {
     }
 
     private static Style style(CellRecord cell) {
-        return CellGroup.passes(cell) ? Style.GOOD : cell.grade() == Grade.MISSED ? Style.BAD : Style.DOUBTFUL;
+        return StatusMark.of(cell) == StatusMark.GOOD
+                ? Style.GOOD
+                : cell.grade() == Grade.MISSED ? Style.BAD : Style.DOUBTFUL;
     }
 
     private void printGroups(List<CellGroup> groups) {
         List<Column<CellGroup>> columns = new ArrayList<>(List.of(
                 figure("passed", group -> group.passRate().ofTotal()),
-                text("rate, 95 % interval", group -> group.passRate().percentWithInterval())));
+                text(
+                        "rate, 95 % interval",
+                        group -> FailedTests.asExpected(group).orElseGet(group.passRate()::percentWithInterval))));
         columns.addAll(SummaryTable.names("group", groups, CellGroup::name, CellGroup::id, CellGroup::parameters));
         columns.addAll(List.of(
                 spread("ok", Metric.OK_FRACTION),
@@ -175,7 +185,8 @@ public record Summary(Terminal terminal, Run run) {
                 spread("lost", Metric.LOST_COUNT)));
         new SummaryTable<>(columns, List.of()).print(terminal, groups, group -> {
             PassRate rate = group.passRate();
-            return Optional.of(rate.isEmpty() ? Style.DOUBTFUL : rate.hasFailures() ? Style.BAD : Style.GOOD);
+            boolean isDoubtful = rate.isEmpty() || FailedTests.asExpected(group).isPresent();
+            return Optional.of(isDoubtful ? Style.DOUBTFUL : rate.hasFailures() ? Style.BAD : Style.GOOD);
         });
         terminal.println(
                 terminal.styled("  Metrics are medians, followed by the first and the third quartile.", Style.FAINT));

@@ -41,7 +41,10 @@ public record VerdictGrid(
         /** The cell's main metric, or its status. */
         public String text() {
             Double messages = cell.metric(Metric.MSGS_PER_OP);
-            return messages != null && cell.status().isVerdict() && mark() != StatusMark.BAD
+            return messages != null
+                            && cell.status().isVerdict()
+                            && mark() != StatusMark.BAD
+                            && mark() != StatusMark.EXPECTED
                     ? Numbers.figureOf(cell, Metric.MSGS_PER_OP)
                     : cell.status().label();
         }
