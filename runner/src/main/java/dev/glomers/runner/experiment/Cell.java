@@ -131,6 +131,10 @@ public record Cell(
         return new Origin(experiment.normalize(), id, false, List.of(), build);
     }
 
+    public boolean hasScenario() {
+        return options.containsKey(CaseScenario.KEY);
+    }
+
     public PlannedCell planned() {
         return new PlannedCell(id, name, parameters, records);
     }

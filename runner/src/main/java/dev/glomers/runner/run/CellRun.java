@@ -152,6 +152,7 @@ record CellRun(
             List<String> remarks = new ArrayList<>();
             if (options.raceTested().contains(cell.id())
                     && best.ended().grading().hasPassed()
+                    && best.cell().status() == CellStatus.VALID
                     && hasThreads(basis)) {
                 Races races = lookForRaces(best, directory);
                 best = races.result();

@@ -3,10 +3,13 @@ package dev.glomers.runner.run;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.program.Launchers;
+import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.Experiment;
+import dev.glomers.runner.experiment.NodeSpec;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,47 +19,46 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The short, dense test with preemptions that follows a challenge when users test their own nodes, where races are the most
- * common bug. Preemptions are slow and change latencies, so the cell's own test has none.
+ * The dense test with preemptions that follows a challenge whose node is a user's program, where races are the most common
+ * bug. Preemptions are slow and change latencies, so the cell's own test has none.
  */
 public final class ChallengeRaces {
     /** The directory of a cell in which the plan of a test stays that has failed, but not because of a race. */
     static final String DIRECTORY = "dense-test";
 
-    /** Most of the CPU time goes into the survey of the sites, which a second test or one of 8 s would repeat. */
-    private static final int SECONDS = 6;
+    /** The length for a quiet challenge, whose solutions may get slow with many more values than it sends. */
+    private static final int MIN_SECONDS = 6;
 
     /** At a lower rate, requests seldom overlap even if one of them is paused. */
     private static final int RATE_PER_NODE = 100;
 
     /** In a large cluster, the messages between the nodes overlap too. */
-    private static final int MAX_RATE = 300;
+    private static final int RATE_OF_CLUSTER = 300;
 
     private ChallengeRaces() {}
 
-    /** Returns the ids of one challenge for each node and workload: the first with several nodes, or else the first. */
+    /**
+     * Returns the ids of up to two challenges for each program and workload: the first with one node, and the first with
+     * several. A program may solve only the former, and runs more code in the latter.
+     */
     public static Set<String> chooseCells(List<Cell> cells, Engine engine) {
         Map<List<Object>, Cell> chosen = new LinkedHashMap<>();
         for (Cell cell : cells) {
             if (isCandidate(cell, engine)) {
-                chosen.merge(
-                        List.of(cell.node(), cell.workload()),
-                        cell,
-                        (first, later) -> nodeCount(first) == 1 && nodeCount(later) > 1 ? later : first);
+                String student = cell.parameters().getOrDefault(Experiment.NODE, "");
+                chosen.putIfAbsent(List.of(student, cell.node(), cell.workload(), nodeCount(cell) > 1), cell);
             }
         }
-        // An echo has no state, and the other workloads also cover the reading and writing of messages.
-        return chosen.values().stream()
-                .filter(cell -> !cell.workload().equals("echo") || chosen.size() == 1)
-                .map(Cell::id)
-                .collect(Collectors.toUnmodifiableSet());
+        return chosen.values().stream().map(Cell::id).collect(Collectors.toUnmodifiableSet());
     }
 
     private static boolean isCandidate(Cell cell, Engine engine) {
-        boolean isChallenge =
-                !cell.name().isEmpty() && Character.isDigit(cell.name().charAt(0));
-        boolean isDecided = cell.options().containsKey(TestOption.PREEMPT.label());
-        boolean isPossible = cell.node().hasProcesses() && engine.isBench() && CellTask.isVirtual(cell, engine);
+        boolean isChallenge = !cell.name().isEmpty()
+                && Character.isDigit(cell.name().charAt(0))
+                && Workloads.names().contains(cell.workload());
+        boolean isDecided = cell.options().containsKey(TestOption.PREEMPT.label()) || cell.hasScenario();
+        boolean isPossible =
+                cell.node() instanceof NodeSpec.Command && engine.isBench() && CellTask.isVirtual(cell, engine);
         return isChallenge && isPossible && !isDecided;
     }
 
@@ -65,7 +67,13 @@ public final class ChallengeRaces {
     }
 
     private static int rate(Cell cell) {
-        return Math.min(MAX_RATE, RATE_PER_NODE * nodeCount(cell));
+        return Math.max((int) cell.number(TestOption.RATE), Math.min(RATE_OF_CLUSTER, RATE_PER_NODE * nodeCount(cell)));
+    }
+
+    /** Long enough for as many requests as the challenge has, since each may be the one that meets a race on Maelstrom. */
+    private static int seconds(Cell cell) {
+        double requests = cell.number(TestOption.RATE) * cell.number(TestOption.TIME_LIMIT);
+        return Math.max(MIN_SECONDS, (int) Math.ceil(requests / rate(cell)));
     }
 
     /** The cell as such a test. It keeps its number of nodes, since a solution may rely on that. */
@@ -73,7 +81,7 @@ public final class ChallengeRaces {
         return cell.withoutLimits()
                 .withOptions(Map.of(
                         TestOption.PREEMPT, Boolean.toString(preempts),
-                        TestOption.TIME_LIMIT, Integer.toString(SECONDS),
+                        TestOption.TIME_LIMIT, Integer.toString(seconds(cell)),
                         TestOption.RATE, Integer.toString(rate(cell)),
                         TestOption.CONCURRENCY, "4n",
                         TestOption.NEMESIS, "none"));
@@ -110,6 +118,6 @@ public final class ChallengeRaces {
     }
 
     private static String load(Cell cell) {
-        return Plural.of(rate(cell), "request") + " per second for " + SECONDS + " s";
+        return Plural.of(rate(cell), "request") + " per second for " + seconds(cell) + " s";
     }
 }

@@ -13,12 +13,15 @@ import dev.glomers.runner.cli.common.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A run of the challenges with a user's node also looks for races, in tests of their own. */
 @Tag("long")
@@ -36,15 +39,47 @@ class ChallengeRacesIT {
         assumeTrue(TracerProgram.ourProblem().isEmpty(), "no virtual time");
     }
 
-    private Printed run(String source, String challenge) throws IOException, InterruptedException {
+    private String build(String source) throws IOException, InterruptedException {
         String node = directory.resolve("node").toString();
         Process build = new ProcessBuilder(
                         "go", "build", "-o", node, NODES.resolve(source).toString())
                 .inheritIO()
                 .start();
         assertEquals(0, build.waitFor());
-        String results = directory.resolve("results").toString();
-        return Printed.by(List.of("run", SUITE.toString(), "--node", node, "--only", challenge, "--results", results));
+        return node;
+    }
+
+    private Printed run(String source, String challenge) throws IOException, InterruptedException {
+        return run(SUITE, "--node", build(source), "--only", challenge);
+    }
+
+    private Printed run(Path experiment, String... flags) {
+        List<String> line = new ArrayList<>(List.of("run", experiment.toString()));
+        line.addAll(List.of("--results", directory.resolve("results").toString()));
+        line.addAll(List.of("--summary", directory.resolve("summary.md").toString()));
+        line.addAll(List.of(flags));
+        return Printed.by(line);
+    }
+
+    @Test
+    void aClassIsTestedForRacesAsOneStudentIs() throws Exception {
+        String text =
+                "question: Who passes?\ncases: %s\nnodes: {student: %s}\n".formatted(SUITE, build("unguarded-map.go"));
+
+        Printed printed = run(Files.writeString(directory.resolve("class.yaml"), text), "--only", "3b");
+
+        assertEquals(ExitCode.MISSED.code(), printed.exitCode(), printed::toString);
+        assertTrue(printed.out().contains("concurrent map"), printed::toString);
+    }
+
+    @Tag("release")
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "1", "2", "3", "4"})
+    void aLogWithoutAMutexFailsWithEverySeed(String seed) throws Exception {
+        Printed printed = run(SUITE, "--node", build("unguarded-log.go"), "--only", "5a", "--seed", seed);
+
+        assertEquals(ExitCode.MISSED.code(), printed.exitCode(), printed::toString);
+        assertTrue(onlyCell().explanation().contains("test for races"), printed::toString);
     }
 
     private CellRecord onlyCell() throws IOException {
@@ -78,6 +113,7 @@ class ChallengeRacesIT {
         assertEquals(ExitCode.MET.code(), printed.exitCode(), printed::toString);
         String warning = onlyCell().warnings().get(0).text();
         assertTrue(warning.contains("failed: crashed"), warning);
+        assertTrue(Files.readString(directory.resolve("summary.md")).contains("crashed"));
         String plan = warning.substring(warning.lastIndexOf(' ') + 1);
         Printed replay = Printed.by(
                 List.of("replay", plan, "--results", directory.resolve("again").toString()));
