@@ -16,16 +16,19 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** How the cells of an experiment ended when they last ran with the same node. */
-public final class LastResults {
+/**
+ * How the cells of an experiment ended when they last ran with the same node.
+ *
+ * @param failed the ids of those that did not pass
+ * @param hasAny whether any of the cells has run
+ */
+public record LastResults(Set<String> failed, boolean hasAny) {
     /** Older runs don't matter to somebody who repeats what failed. */
     private static final int MAX_RUNS = 20;
 
     private static final List<String> NODE = List.of("command", "program", "node");
 
-    private LastResults() {}
-
-    public static Set<String> failed(Archive archive, String experiment, List<Cell> cells) {
+    public static LastResults of(Archive archive, String experiment, List<Cell> cells) {
         Map<String, Cell> wanted = new LinkedHashMap<>();
         cells.forEach(cell -> wanted.put(cell.id(), cell));
         Set<String> failed = new TreeSet<>();
@@ -47,7 +50,7 @@ public final class LastResults {
                 }
             }
         }
-        return failed;
+        return new LastResults(failed, wanted.size() < cells.size());
     }
 
     private static boolean hasSameNode(CellRecord last, @Nullable Cell cell) {

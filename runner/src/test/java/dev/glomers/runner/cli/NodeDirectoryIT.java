@@ -18,6 +18,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code --node DIRECTORY}. */
 final class NodeDirectoryIT {
@@ -120,6 +122,51 @@ final class NodeDirectoryIT {
         assertEquals(ExitCode.BAD_INPUT.code(), tie.exitCode(), tie.text());
         assertTrue(tie.text().contains("--node 1=" + newer + "\n"), tie.text());
         assertEquals(0, plan("--only", "1", "--node", "1=" + newer).exitCode());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"broadcast.py, {]}, SyntaxError", "broadcast.py, {}, KeyError", "second/main.py, {]}, SyntaxError"})
+    void aBrokenProgramFailsTheRunWithItsError(String name, String replies, String error) throws IOException {
+        node("echo.py", ECHO);
+        node(name, replies);
+
+        Said said = run(List.of("--quick"), "--only", "1,3a");
+
+        assertEquals(ExitCode.MISSED.code(), said.exitCode(), said.text());
+        assertTrue(said.text().contains(error), said.text());
+        assertEquals(0, run(List.of("--quick"), "--only", "1").exitCode());
+    }
+
+    @Test
+    void aSolutionThatLostItsPermissionToExecuteIsNotSkipped() throws IOException {
+        node("echo.py", ECHO);
+        assertTrue(node("broadcast.py", BROADCAST).toFile().setExecutable(false, false));
+
+        Said said = plan();
+
+        assertEquals(ExitCode.BAD_INPUT.code(), said.exitCode(), said.text());
+        assertTrue(said.text().contains("a solution that cannot run"), said.text());
+    }
+
+    @Test
+    void aLibraryIsNoBrokenProgramAndTheSummaryNamesWhatHasNoProgram() throws IOException {
+        Path echo = node("echo.py", ECHO);
+        Files.writeString(echo, Files.readString(echo).replace("import json", "import wire, json"));
+        executable("wire.py", "#!/usr/bin/env python3\nFIELDS = 'init_ok', 'in_reply_to', 'msg_id', 'node_id'\n");
+        Path summary = folder.resolve("summary.md");
+
+        Said said = run(List.of("--quick"), "--summary", summary.toString());
+
+        assertEquals(0, said.exitCode(), said.text());
+        assertTrue(Files.readString(summary).contains("no program for 2, 3a"));
+    }
+
+    @Test
+    void repeatingWhatFailedNeedsAnEarlierRun() throws IOException {
+        node("echo.py", ECHO);
+        assertEquals(
+                ExitCode.BAD_INPUT.code(),
+                run(List.of("--failed"), "--only", "1").exitCode());
     }
 
     @Test

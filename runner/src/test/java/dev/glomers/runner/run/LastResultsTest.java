@@ -51,8 +51,8 @@ final class LastResultsTest {
                         || cell.expectations().stream().anyMatch(each -> !each.met()))
                 .forEach(cell -> expected.add(cell.id()));
         assertEquals(4, expected.size());
-        assertEquals(expected, LastResults.failed(archive, "broadcast", cells(run)));
-        assertEquals(Set.of(), LastResults.failed(archive, "other", cells(run)));
+        assertEquals(expected, LastResults.of(archive, "broadcast", cells(run)).failed());
+        assertEquals(Set.of(), LastResults.of(archive, "other", cells(run)).failed());
     }
 
     @Test
@@ -79,6 +79,6 @@ final class LastResultsTest {
                             List.of());
                 })
                 .toList();
-        assertEquals(Set.of(), LastResults.failed(archive, "broadcast", others));
+        assertEquals(Set.of(), LastResults.of(archive, "broadcast", others).failed());
     }
 }

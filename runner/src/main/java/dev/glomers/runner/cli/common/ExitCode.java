@@ -74,6 +74,19 @@ public enum ExitCode {
         if (grades.contains(Grade.MISSED)) {
             return MISSED;
         }
-        return grades.contains(Grade.DISTURBED) ? NOT_JUDGED : MET;
+        // A student may leave out a challenge, but a run in which nothing was tested has not passed.
+        boolean isTested = run.manifest().shard() != null
+                || run.cells().stream().anyMatch(cell -> cell.status().isStarted());
+        boolean isComplete = isTested && run.cells().stream().noneMatch(ExitCode::lacksResult);
+        return isComplete && !grades.contains(Grade.DISTURBED) ? MET : NOT_JUDGED;
+    }
+
+    /** Even a cell that accepts any verdict must have run to its end. */
+    private static boolean lacksResult(CellRecord cell) {
+        return cell.grade() == Grade.NONE
+                && switch (cell.status()) {
+                    case NOT_RUN, NOT_BUILT, UNREADABLE, TIMED_OUT, OUT_OF_MEMORY -> true;
+                    case VALID, INVALID, UNKNOWN, HUNG, CRASHED, NOT_HANDED_IN -> false;
+                };
     }
 }

@@ -221,8 +221,7 @@ public final class RunCommand extends ArchiveCommand {
                 return run(cells, chosen.engine(), extended, untilEnd);
             }
             RunWriter writer = begin(planned.manifest(archive.open()));
-            Set<String> raceTested =
-                    node.isGiven() ? ChallengeRaces.chooseCells(experiment.cells(), chosen.engine()) : Set.of();
+            Set<String> raceTested = ChallengeRaces.chooseCells(experiment.cells(), chosen.engine());
             return shards.exitCode(run(cells, chosen.engine(), writer, options.withRaceTests(raceTested)));
         }
     }
@@ -264,8 +263,15 @@ public final class RunCommand extends ArchiveCommand {
             cells = new FurtherRepeats(all.cells()).fill(cells, cells, repeats);
         }
         if (onlyFailed) {
-            Set<String> failed = LastResults.failed(archive.open(), all.name(), cells);
-            cells = cells.stream().filter(cell -> failed.contains(cell.id())).toList();
+            LastResults last = LastResults.of(archive.open(), all.name(), cells);
+            UserError.require(
+                    last.hasAny(),
+                    "--failed",
+                    "no earlier run of these cells with this node in " + archive.folder(),
+                    "a run without --failed first");
+            cells = cells.stream()
+                    .filter(cell -> last.failed().contains(cell.id()))
+                    .toList();
         }
         return cells;
     }

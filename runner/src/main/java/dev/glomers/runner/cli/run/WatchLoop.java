@@ -150,7 +150,8 @@ final class WatchLoop {
     private void test(NewRun planned) {
         RunManifest manifest = planned.manifest(archive);
         if (newest == null) {
-            failed.addAll(LastResults.failed(archive, manifest.experiment(), planned.cells()));
+            failed.addAll(LastResults.of(archive, manifest.experiment(), planned.cells())
+                    .failed());
         }
         List<Cell> cells = planned.cells().stream()
                 .sorted(Comparator.comparing(cell -> !failed.contains(cell.id())))

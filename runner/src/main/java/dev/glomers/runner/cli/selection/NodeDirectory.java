@@ -55,7 +55,14 @@ public record NodeDirectory(String text, Path directory, Probes probes, Consumer
         List<Challenge> asked = challenges.stream()
                 .filter(challenge -> challenge.cells().stream().anyMatch(wanted::contains))
                 .toList();
-        Map<Challenge, List<Path>> chosen = choose(new Assignment(directory, files.nodes(), challenges, probes), asked);
+        Assignment assignment = new Assignment(directory, files, challenges, probes);
+        Map<Challenge, List<Path>> chosen = choose(assignment, asked);
+        List<String> unusable = assignment.unusableSolutions(chosen).stream()
+                .map(file -> relative(file) + ": " + files.unusable().get(file))
+                .toList();
+        if (!unusable.isEmpty()) {
+            throw error("a solution that cannot run; repair it, or leave out its challenges with --only", unusable);
+        }
         probes.timedOut().stream()
                 .filter(files.nodes()::contains)
                 .forEach(program -> out.accept("A probe of " + relative(program) + " did not end within "

@@ -114,8 +114,14 @@ public final class NodeOption {
         List<Cell> cells = experiment.cells().stream()
                 .filter(cell -> !isOfDirectory.test(cell) || found.containsKey(cell.id()))
                 .toList();
+        // The question heads the report and the files for CI, whose readers do not see that.
+        List<Cell> skipped =
+                picked.stream().filter(cell -> !cells.contains(cell)).toList();
+        String challenges = String.join(
+                ", ", Challenge.of(skipped).stream().map(Challenge::label).toList());
+        String question = experiment.question() + (skipped.isEmpty() ? "" : " (no program for " + challenges + ")");
         return OwnNodes.in(
-                experiment.only(cells),
+                experiment.with(experiment.name(), question, cells),
                 cell -> isOfDirectory.test(cell)
                         ? Optional.ofNullable(found.get(cell.id()))
                                 .map(program -> new OwnNodes.Replacement("", program))

@@ -21,11 +21,12 @@ import java.util.Set;
  * <p>A path fits best if it has the challenge's id ({@code 3d}, {@code broadcast-d}), then if it has words of the
  * challenge's title ({@code kafka_single_node}), and then if it has the challenge's number or workload ({@code 04/main},
  * {@code counter}). A program that is named for one challenge is not used for another one, and it is tested even if it
- * does not respond, so that the user sees why.
+ * does not respond, so that the user sees why. So is a program that responds to no workload at all: skipping it would
+ * let a commit that breaks a solution pass.
  *
  * @param all the challenges of the experiment, including those that do not run
  */
-public record Assignment(Path directory, List<Path> programs, List<Challenge> all, Probes probes) {
+public record Assignment(Path directory, NodeFiles files, List<Challenge> all, Probes probes) {
     /** Returns the best programs for each challenge: none, one, or several that nothing tells apart. */
     public Map<Challenge, List<Path>> choose(List<Challenge> wanted) throws InterruptedException {
         // A program whose name fits beats all others, so the others only have to be asked if there is none.
@@ -38,13 +39,48 @@ public record Assignment(Path directory, List<Path> programs, List<Challenge> al
         probes.ask(questions(open, false));
         Map<Challenge, List<Path>> chosen = new LinkedHashMap<>();
         wanted.forEach(challenge -> chosen.put(challenge, bestOfItOrItsParts(challenge)));
+        for (Path program : files.nodes()) {
+            boolean isUnused = chosen.values().stream().noneMatch(programs -> programs.contains(program));
+            List<Challenge> likely = likelyChallenges(program, chosen);
+            if (isUnused && !likely.isEmpty() && probes.isBroken(program)) {
+                likely.forEach(challenge -> chosen.put(challenge, List.of(program)));
+            }
+        }
         return chosen;
+    }
+
+    /** The files that cannot be started, although they seem to be the solution of a challenge that has no program. */
+    public List<Path> unusableSolutions(Map<Challenge, List<Path>> chosen) {
+        return files.unusable().keySet().stream()
+                .filter(file -> likelyChallenges(file, chosen).stream()
+                        .anyMatch(challenge -> List.of().equals(chosen.get(challenge))))
+                .toList();
+    }
+
+    /**
+     * The challenges that a program would probably get if it worked: those that no other name fits better, or, if its name
+     * says nothing, the first one without a program.
+     */
+    private List<Challenge> likelyChallenges(Path program, Map<Challenge, List<Path>> chosen) {
+        if (files.libraries().contains(program)) {
+            return List.of();
+        }
+        boolean isNamed = all.stream().anyMatch(challenge -> isNamedFor(program, challenge));
+        List<Challenge> likely = new ArrayList<>();
+        chosen.forEach((challenge, others) -> {
+            boolean fitsBest = isNamedFor(program, challenge)
+                    && others.stream().allMatch(other -> fit(other, challenge).compareTo(fit(program, challenge)) <= 0);
+            if (isNamed ? fitsBest : others.isEmpty() && likely.isEmpty()) {
+                likely.add(challenge);
+            }
+        });
+        return likely;
     }
 
     private Set<Question> questions(List<Challenge> challenges, boolean areNamed) {
         Set<Question> questions = new LinkedHashSet<>();
         for (Challenge challenge : challenges) {
-            for (Path program : programs) {
+            for (Path program : files.nodes()) {
                 boolean isNamed = isNamedFor(program, challenge)
                         || partsOf(challenge).stream().anyMatch(part -> isNamedFor(program, part));
                 if (areNamed ? isNamed : fit(program, challenge) == Fit.NONE) {
@@ -81,7 +117,7 @@ public record Assignment(Path directory, List<Path> programs, List<Challenge> al
     private List<Path> best(Challenge challenge) {
         Comparator<Path> order = Comparator.<Path, Fit>comparing(program -> fit(program, challenge))
                 .thenComparing(program -> answer(program, challenge));
-        List<Path> able = programs.stream()
+        List<Path> able = files.nodes().stream()
                 .filter(program -> canTake(program, challenge))
                 .sorted(order.reversed())
                 .toList();

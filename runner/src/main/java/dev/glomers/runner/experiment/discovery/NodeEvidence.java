@@ -48,7 +48,13 @@ record NodeEvidence(List<Path> files) {
                     + "|java\\.shell");
 
     private static final Pattern REPLY_TYPE = Pattern.compile("[a-z]_ok\\b");
-    private static final Pattern IMPORT = Pattern.compile("\\b(?:import|from|require|require_relative|load|use)\\b");
+    private static final Pattern IMPORT =
+            Pattern.compile("(?m)^.*\\b(?:import|from|require|require_relative|load|use)\\b.*");
+
+    /** Stricter, so that a comment, or a name such as in {@code from collections import Counter}, makes no library. */
+    private static final Pattern IMPORT_STATEMENT = Pattern.compile(
+            "(?m)^[ \\t]*(?:import [\\w., ]+$|(?:from|use) \\S+)|\\b(?:require|require_relative|load|from)[ (]+['\"][^'\"\\n]+");
+
     private static final int CHUNK_BYTES = 1 << 20;
     private static final int OVERLAP = 16;
 
@@ -75,12 +81,27 @@ record NodeEvidence(List<Path> files) {
      * Whether the script imports a library named maelstrom, or one of the directory that names the protocol's fields.
      */
     private boolean importsProtocol(String script) {
-        Set<String> imported = script.lines()
-                .filter(line -> IMPORT.matcher(line).find())
-                .flatMap(line -> ProgramName.words(line).stream())
-                .collect(Collectors.toSet());
+        Set<String> imported = wordsOfImports(script, IMPORT);
         return imported.contains("maelstrom")
                 || files.stream().anyMatch(file -> isImported(file, imported) && namesProtocol(file));
+    }
+
+    /** The other files of the directory that a script imports. A binary has none. */
+    List<Path> librariesOf(Path program) {
+        if (new ProgramFile(program).interpreter().isEmpty()) {
+            return List.of();
+        }
+        Set<String> imported = wordsOfImports(beginning(program), IMPORT_STATEMENT);
+        return files.stream()
+                .filter(file -> !file.equals(program) && isImported(file, imported))
+                .toList();
+    }
+
+    private static Set<String> wordsOfImports(String script, Pattern imports) {
+        return imports.matcher(script)
+                .results()
+                .flatMap(found -> ProgramName.words(found.group()).stream())
+                .collect(Collectors.toSet());
     }
 
     private static boolean isImported(Path file, Set<String> imported) {

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The files in a directory that are safe to start as Maelstrom nodes. Finding them only reads files. Symbolic links are
@@ -23,8 +24,10 @@ import java.util.TreeMap;
  * @param nodes the executables whose content shows that they are nodes
  * @param unusable the files that look like nodes but can't run, each with the reason
  * @param passedOver the other executables, which are never started
+ * @param libraries the files that a node imports. One of them may look like a node, and need not work by itself
  */
-public record NodeFiles(List<Path> nodes, SortedMap<Path, String> unusable, List<Path> passedOver) {
+public record NodeFiles(
+        List<Path> nodes, SortedMap<Path, String> unusable, List<Path> passedOver, Set<Path> libraries) {
     private static final int MAX_DEPTH = 7;
     private static final int MAX_FILES = 50_000;
 
@@ -58,7 +61,7 @@ public record NodeFiles(List<Path> nodes, SortedMap<Path, String> unusable, List
     public static NodeFiles in(Path directory) throws TooManyFilesException {
         List<Path> files = list(directory);
         NodeEvidence evidence = new NodeEvidence(files);
-        NodeFiles found = new NodeFiles(new ArrayList<>(), new TreeMap<>(), new ArrayList<>());
+        NodeFiles found = new NodeFiles(new ArrayList<>(), new TreeMap<>(), new ArrayList<>(), new TreeSet<>());
         for (Path file : files) {
             ProgramFile program = new ProgramFile(file);
             boolean isExecutable = Files.isExecutable(file);
@@ -68,6 +71,7 @@ public record NodeFiles(List<Path> nodes, SortedMap<Path, String> unusable, List
                 }
                 continue;
             }
+            found.libraries.addAll(evidence.librariesOf(file));
             Optional<String> problem = program.problem().or(program::foreign);
             problem.ifPresentOrElse(why -> found.unusable.put(file, why), () -> found.nodes.add(file));
         }

@@ -5,6 +5,7 @@ import dev.glomers.bench.process.TestThreads;
 import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.simulation.Simulation;
+import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
@@ -87,6 +88,25 @@ public final class Probes {
         } finally {
             pool.shutdownNow();
         }
+    }
+
+    /** Whether the program answers none of Maelstrom's workloads, so that it is no solution of another one either. */
+    boolean isBroken(Path program) throws InterruptedException {
+        List<Question> all = Workloads.names().stream()
+                .map(workload -> new Question(program, workload))
+                .toList();
+        for (Question question : all) {
+            if (answersNone(all)
+                    && !answers.containsKey(question)
+                    && !timedOut().contains(program)) {
+                ask(List.of(question));
+            }
+        }
+        return answersNone(all);
+    }
+
+    private boolean answersNone(List<Question> questions) {
+        return questions.stream().allMatch(question -> answer(question) == Answer.NONE);
     }
 
     private static Answer better(Answer one, Answer other) {
