@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <sys/mman.h>
 
+int64_t host_wall_clock(void) { return 0; }
+
 int main(void) {
     enum { DEVICE = 1, ROOT = 2, FIRST_PIPE = 100, PIPES = MAX_FILES + 5000 };
     int flags = MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED_NOREPLACE;

@@ -53,6 +53,11 @@ expect 'the same for a controlled node' 'output 1700000003' \
   "$(printf '%s\n' '3000000000 a' '9000000000 b' |
     run -n -H n7 -m n7 sh -c 'read -r _; echo >/tmp/a; read -r _; stat -c %Y /tmp/a' | grep ^output)"
 expect 'file times after a restart' 1700000012 "$(node n5 'stat -c %Y /tmp/a' -t 100000000000)"
+for date in 3000000000 $(($(date +%s) - 3600)); do
+  expect "the clock and file times with the date $date" $((date + 5)) \
+    "$(node "d$date" 'sleep 2; echo >/tmp/a; sleep 3; date +%s' -e "$date")"
+  expect 'those times after a restart' $((date + 2)) "$(node "d$date" 'stat -c %Y /tmp/a' -e "$date" -t 100000000000)"
+done
 expect 'files of the host keep their times' "$(stat -c %Y /bin/sh)" "$(node n1 'stat -c %Y /bin/sh')"
 expect 'a file of the user keeps its real time on the host' '1700000000 yes' \
   "$(node n1 'echo >shared; stat -c %Y shared') $( (($(stat -c %Y shared) > $(date +%s) - 3600)) && echo yes)"

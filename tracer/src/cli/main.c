@@ -44,11 +44,13 @@
 #include <unistd.h>
 
 #define ANY_CPU UINT64_MAX
+#define DEFAULT_DATE (1700000000 * SECOND)
 
 enum { MAX_OWN_DIRECTORIES = 8 };
 
 static const char usage[] =
-    "usage: virtual-time [-s SEED] [-t NANOS] [-p N] [-b CPU] [-r REPORT] [-n [-a ADDRESS [-w|-l] [-i POLICY] [-u FILE]]]\n"
+    "usage: virtual-time [-s SEED] [-t NANOS] [-e SECONDS] [-p N] [-b CPU] [-r REPORT]\n"
+    "                    [-n [-a ADDRESS [-w|-l] [-i POLICY] [-u FILE]]]\n"
     "                    [-U UID:GID] [-f HOSTS] [-c SECONDS] [-H NAME [-B N] [-m DIRECTORY] [-o DIRECTORY]... [-k PATH]...\n"
     "                    [-g DIRECTORY]... [-I ROOT [-A IDS] [-S TABLE] [-V VOLUME]...] [-j MODE] [-J OPTION]...]\n"
     "                    [-d DIRECTORY [-D FILE] [-E MODEL] [-F FAULT]...]\n"
@@ -57,6 +59,7 @@ static const char usage[] =
     "       virtual-time -C RECORD RECORD [RECORD RECORD]...\n"
     "  -s  which run of the command this is: the same seed gives the same run\n"
     "  -t  when the clock begins, in nanoseconds\n"
+    "  -e  what the wall clock shows at the time 0, in seconds since 1970\n"
     "  -p  runs everything on one CPU: the nth of those that it may use, from 0\n"
     "  -b  the number of the CPU on which a node starts, before it gets the first line\n"
     "  -r  a file for what happened, as JSON\n"
@@ -116,18 +119,19 @@ struct options {
     const char *disk_directory, *own_directories[MAX_OWN_DIRECTORIES];
     int own_directory_count;
     bool compares, cuts_power, is_node, has_address, needs_test_network, needs_loopback;
-    nanos start;
+    nanos start, date;
     uint64_t startup_cpu;
 };
 
 // Applies the other options at once. Exits if the command line is wrong.
 static struct options parse_options(int argc, char **argv) {
-    struct options options = {.policy = "refuse", .startup_cpu = ANY_CPU};
+    struct options options = {.policy = "refuse", .date = DEFAULT_DATE, .startup_cpu = ANY_CPU};
     for (int option;
-         (option = getopt(argc, argv, "+s:t:p:b:r:na:wli:u:U:f:d:D:E:F:c:H:B:m:o:k:g:I:A:S:V:j:J:R:M:L:CNv")) > 0;) {
+         (option = getopt(argc, argv, "+s:t:e:p:b:r:na:wli:u:U:f:d:D:E:F:c:H:B:m:o:k:g:I:A:S:V:j:J:R:M:L:CNv")) > 0;) {
         switch (option) {
         case 's': seed = parse_number(optarg); break;
         case 't': options.start = parse_number(optarg); break;
+        case 'e': options.date = parse_number(optarg) * SECOND; break;
         case 'p': pin_to_cpu(parse_number(optarg)); break;
         case 'b': options.startup_cpu = parse_number(optarg); break;
         case 'r': options.report_path = optarg; break;
@@ -222,7 +226,7 @@ int main(int argc, char **argv) {
     struct options options = parse_options(argc, argv);
     if (options.compares) return compare_records(options.command, (argc - optind) / 2);
     if (options.is_node) start_reaper();
-    create_shared_memory(seed, options.start);
+    create_shared_memory(seed, options.start, options.date);
     if (options.used_files_path) list_used_files_in(options.used_files_path);
     if (options.record_path) start_recording(options.record_path);
     if (options.has_address) set_isolation_policy(options.policy);

@@ -9,4 +9,5 @@
 extern int shared_memory_fd;
 
 // Maps the shared memory, and sets the clock to shortly after `start`. Call it before anything uses `shared`.
-void create_shared_memory(uint64_t seed_of_clock, nanos start);
+// `date` is what the wall clock shows at virtual time 0.
+void create_shared_memory(uint64_t seed_of_clock, nanos start, nanos date);

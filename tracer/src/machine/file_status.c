@@ -82,13 +82,26 @@ void stamp_file(const char *path) {
     close(fd);
 }
 
-// The controller or an earlier life of the node has written the files whose real time is less than a day ago.
+int64_t host_wall_clock(void) { return host_time(CLOCK_REALTIME); }
+
+// Returns the real time at which a directory was created, or else a time before the start of any test.
+static nanos creation_time(const char *path) {
+    struct statx s;
+    if (statx(AT_FDCWD, path, 0, STATX_BTIME, &s) || !(s.stx_mask & STATX_BTIME))
+        return (nanos) host_wall_clock() - SECOND * 24 * 3600;
+    return (nanos) s.stx_btime.tv_sec * SECOND;
+}
+
+// The controller or an earlier life of the node has written the files that have got a real time since the own directory
+// was created.
 static int stamp_if_recent(const char *path, const struct stat *s, int type, struct FTW *position) {
+    static nanos since;
+    if (!position->level) since = creation_time(path);
     int fd = open(path, O_PATH | O_NOFOLLOW | O_CLOEXEC);
     if (fd < 0) return FTW_CONTINUE;
-    int64_t age_seconds = host_time(CLOCK_REALTIME) / (int64_t) SECOND - s->st_mtime;
+    nanos mtime = to_nanos(s->st_mtim);
     bool is_own = is_own_file(fd);
-    if (is_own && age_seconds >= 0 && age_seconds < 24 * 3600) set_mtime(fd, wall_clock());
+    if (is_own && mtime >= since && mtime <= (nanos) host_wall_clock()) set_mtime(fd, wall_clock());
     close(fd);
     return is_own ? FTW_CONTINUE : FTW_SKIP_SUBTREE;
 }
@@ -165,9 +178,7 @@ static int open_examined_file(struct thread *t, int path_index, const struct fil
 static struct known_file *record_change(int fd, const struct file_status *status, struct known_file *file) {
     if (fd >= 0) file = identify(file, fd, "");
     file->real_mtime = status->mtime;
-    // A time in the real future was set on purpose.
-    bool is_chosen = status->mtime > host_time(CLOCK_REALTIME);
-    file->mtime = is_chosen ? status->mtime : (int64_t) wall_clock();
+    file->mtime = (int64_t) wall_clock();
     return file;
 }
 

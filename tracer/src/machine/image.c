@@ -226,7 +226,8 @@ static struct {
 
 static int stamp_change(const char *path, const struct stat *s, int type, struct FTW *position) {
     char in_image[2 * PATH_MAX];
-    if (to_nanos(s->st_mtim) < to_nanos(stamping.since)) return 0;
+    nanos mtime = to_nanos(s->st_mtim);
+    if (mtime < to_nanos(stamping.since) || mtime > (nanos) host_wall_clock()) return 0;
     snprintf(in_image, sizeof in_image, "%s/%s", stamping.target, path + stamping.upper_length);
     stamp_file(in_image);
     return 0;

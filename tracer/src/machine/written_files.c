@@ -81,7 +81,7 @@ bool open_watched_file(struct thread *t, int path_index, const char *name) {
 static enum file_change record_if_shared(const struct watched_file *file) {
     struct stat s;
     if (!file->is_shared) return FILE_UNCHANGED;
-    bool is_recorded = !fstat(file->fd, &s) && s.st_nlink && (int64_t) to_nanos(s.st_mtim) < shared->sealed.real_start;
+    bool is_recorded = !fstat(file->fd, &s) && s.st_nlink && !is_time_of_real_write((int64_t) to_nanos(s.st_mtim));
     return is_recorded ? FILE_UNCHANGED : record_if_changed(file->fd);
 }
 

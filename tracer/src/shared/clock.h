@@ -21,7 +21,7 @@
 // Returns what the clock shows at virtual time 0.
 static inline nanos clock_origin(int clock) {  // when the command was started
     bool is_real = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
-    return is_real ? 1700000000 * SECOND + (nanos) shared->clock_offset : 1000 * SECOND;
+    return is_real ? shared->date + (nanos) shared->clock_offset : 1000 * SECOND;
 }
 
 // Returns whether the kernel knows this clock id. Negative ids are the CPU clocks of processes and threads.

@@ -80,14 +80,16 @@ static bool is_kernel_file(const struct file_status *status) {
            || status->device == shared->sealed.sys_device;
 }
 
+bool is_time_of_real_write(int64_t mtime) { return mtime >= shared->sealed.real_start && mtime <= host_wall_clock(); }
+
 bool has_unseen_change(const struct file_status *status, const struct known_file *file) {
-    return !is_kernel_file(status) && status->mtime >= shared->sealed.real_start && status->mtime != file->real_mtime;
+    return !is_kernel_file(status) && status->mtime != file->real_mtime && is_time_of_real_write(status->mtime);
 }
 
 // An unchanged file of the host keeps its modification time, because Python and the JVM validate their caches with it.
 static int64_t virtual_mtime(const struct file_status *status, const struct known_file *file) {
     bool is_channel = S_ISFIFO(status->mode) || S_ISSOCK(status->mode);
-    if (is_kernel_file(status) || is_channel) return 1700000000 * (int64_t) SECOND;
+    if (is_kernel_file(status) || is_channel) return (int64_t) shared->date;
     return status->mtime == file->real_mtime ? file->mtime : status->mtime;
 }
 

@@ -44,7 +44,7 @@ struct sealed_machine {
     bool simulates_accounts;            // machine/accounts.h says to whom files then appear to belong.
     bool watches_files;                 // The tracer watches files that programs may write.
     bool lists_used_files;              // The shim must leave all calls with paths to the tracer.
-    int64_t real_start;                 // A file with this real time or a later one has changed during the run.
+    int64_t real_start;                 // The run began at this real time.
     uint64_t proc_device, sys_device;   // The files on these devices have no meaningful times.
     uint64_t shm_device;                // This is the device of the node's own /dev/shm, or 0.
     uint64_t volume_device;             // The device of the shared volumes, or 0. Only the tracer knows their files.
@@ -78,6 +78,13 @@ uint64_t virtual_inode(const struct known_file *file);
 
 // Extracts the fields from the result of a stat call. `is_statx` says which structure it is.
 struct file_status parse_status(const void *result, bool is_statx);
+
+// Returns the real time. The tracer and the shim each define this function.
+int64_t host_wall_clock(void);
+
+// Returns whether the kernel has given a file this time during the run. Virtual times, and those that programs choose,
+// lie in the real past or the real future. Both must be treated alike, because one becomes the other.
+bool is_time_of_real_write(int64_t mtime);
 
 // Returns whether the file has changed during the run, and the tracer has not yet given that change a virtual time.
 bool has_unseen_change(const struct file_status *status, const struct known_file *file);

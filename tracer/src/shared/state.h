@@ -172,6 +172,7 @@ struct shared_memory {
     uint64_t turns;                 // This counts the turns that have begun.
     uint64_t fd_epoch;              // This grows whenever a file descriptor may have become ready.
     uint64_t polled_epoch;          // In this epoch, no blocked thread had a ready file descriptor.
+    nanos date;                     // The wall clock shows this at virtual time 0.
     int64_t clock_offset;           // A fault has moved the wall clock by this many nanoseconds.
     nanos next_timer;               // No timer is due before this time. Only the tracer can fire one.
     nanos horizon;                  // The shim may never advance the clock past this time.

@@ -30,6 +30,12 @@ static bool is_known_missing(const char *path) {
     return *path == *known;
 }
 
+int64_t host_wall_clock(void) {
+    struct timespec now = {0};
+    raw_syscall(&(struct syscall){SYS_clock_gettime, {CLOCK_REALTIME, (uint64_t) &now}});
+    return (int64_t) to_nanos(now);
+}
+
 // Virtualizes the result of a successful syscall of the stat family. Returns false if the tracer has to repeat it.
 static bool finish_status(const struct syscall *call) {
     void *result = (void *) call->args[status_arg_index((long) call->number)];
