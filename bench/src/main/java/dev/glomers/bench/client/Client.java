@@ -4,6 +4,7 @@ import dev.glomers.bench.sim.ClientSockets;
 import dev.glomers.bench.sim.Connector;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.support.Seed;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,11 @@ public final class Client {
     /** The client's id on the simulated network, such as {@code c7}. */
     public String id() {
         return id;
+    }
+
+    /** What the wall clocks of nodes show when the test begins. */
+    public Instant startDate() {
+        return test.date;
     }
 
     public EventLoop loop() {

@@ -3,6 +3,7 @@ package dev.glomers.bench.client;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.support.Seed;
+import java.time.Instant;
 import java.util.function.Consumer;
 
 /** Creates the clients of a test. They get the ids {@code c0}, {@code c1} and so on, whatever they speak. */
@@ -11,18 +12,22 @@ public final class Clients {
     final Network network;
     final ServiceNodes services;
     final Seed seed;
+    final Instant date;
     final Consumer<String> log;
     private int nextNumber;
 
     /**
      * @param seed that of the test
+     * @param date what the wall clocks of nodes show when the test begins
      * @param log takes the lines for the log of the test
      */
-    public Clients(EventLoop loop, Network network, ServiceNodes services, Seed seed, Consumer<String> log) {
+    public Clients(
+            EventLoop loop, Network network, ServiceNodes services, Seed seed, Instant date, Consumer<String> log) {
         this.loop = loop;
         this.network = network;
         this.services = services;
         this.seed = seed.fork("database clients");
+        this.date = date;
         this.log = log;
     }
 

@@ -251,6 +251,10 @@ public final class PlanFlags {
                 addOption(words, option, value);
             }
         });
+        if (!hasOpsAndFaults && plan.usesDate() && !plan.values().containsKey(TestOption.DATE)) {
+            // A scenario without a date has that of earlier releases.
+            addOption(words, TestOption.DATE, plan.value(TestOption.DATE));
+        }
         return List.copyOf(words);
     }
 }

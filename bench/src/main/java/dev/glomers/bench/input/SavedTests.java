@@ -93,7 +93,7 @@ public final class SavedTests {
         } catch (IllegalArgumentException e) {
             throw new InvalidTestException(String.valueOf(e.getMessage()));
         }
-        return TestFlags.parse(flags).read(workingDirectory, overrides);
+        return TestFlags.parse(flags).read(workingDirectory, overrides.forSavedTest());
     }
 
     static PreparedTest ofScenario(Path file, Path workingDirectory, TestDraft overrides) {
@@ -111,7 +111,7 @@ public final class SavedTests {
             throw new InvalidTestException(file + ", in the line \"test\": " + e.getMessage());
         }
         scenario.seed().ifPresent(draft::seed);
-        return draft.overrideWith(overrides)
+        return draft.overrideWith(overrides.forSavedTest())
                 .describe(workingDirectory)
                 .withScenario(scenario)
                 .withNotes(flags.notes());

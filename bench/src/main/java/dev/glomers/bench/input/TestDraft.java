@@ -5,6 +5,7 @@ import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Origin;
 import dev.glomers.bench.plan.PlanBuilder;
 import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.plan.StartDate;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
@@ -41,6 +42,7 @@ public final class TestDraft {
     private @Nullable Long seed;
     private @Nullable SeedChoice defaultSeed;
     private @Nullable String clock;
+    private boolean isSaved;
 
     /** Sets a workload's name, a YAML file, or a class in a jar. Null leaves the choice open, here and below. */
     public TestDraft workload(@Nullable String nameOrFile) {
@@ -101,6 +103,13 @@ public final class TestDraft {
         return this;
     }
 
+    /** Returns these settings for the flags of a saved test, which keeps the date of earlier releases if it names none. */
+    public TestDraft forSavedTest() {
+        TestDraft copy = new TestDraft().overrideWith(this);
+        copy.isSaved = true;
+        return copy;
+    }
+
     /** Replaces these settings with those that the others have. Another node does not inherit these arguments. */
     TestDraft overrideWith(TestDraft others) {
         if (others.node != null || !others.arguments.isEmpty()) {
@@ -115,6 +124,7 @@ public final class TestDraft {
         seed = others.seed != null ? others.seed : seed;
         defaultSeed = others.defaultSeed != null ? others.defaultSeed : defaultSeed;
         clock = others.clock != null ? others.clock : clock;
+        isSaved |= others.isSaved;
         return values(others.values);
     }
 
@@ -146,8 +156,12 @@ public final class TestDraft {
                         ? withServices(builder, services, found)
                         : builder.equalNodes(launch(node, directory, notes), ids()));
         String concurrency = values.getOrDefault(TestOption.CONCURRENCY, TestOption.CONCURRENCY.defaultValue());
-        return finish(system.withSeed(chooseSeed(system.nodes().size())), concurrency, values, AUTO_CLOCK)
+        PreparedTest test = finish(system.withSeed(chooseSeed(system.nodes().size())), concurrency, values, AUTO_CLOCK)
                 .withNotes(notes);
+        if (values.containsKey(TestOption.DATE)) {
+            return test;
+        }
+        return test.withPlan(isSaved ? StartDate.unrecordedIn(test.plan()) : StartDate.chooseFor(test.plan()));
     }
 
     /** Overrides a saved test with these settings. */
@@ -191,6 +205,9 @@ public final class TestDraft {
                 .concurrency(clients(concurrency, system.clients().nodes().size(), system.workload()))
                 .options(options)
                 .build();
+        if (StartDate.AUTO.equals(options.get(TestOption.DATE))) {
+            plan = StartDate.chooseFor(plan);
+        }
         String note = "With --rate 0, clients make only the final reads. Write --rate 10 for ten ops a second.";
         return PreparedTest.of(plan)
                 .withClock(clock != null ? clock : defaultClock)

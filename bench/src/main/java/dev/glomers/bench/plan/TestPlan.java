@@ -11,6 +11,7 @@ import dev.glomers.bench.workload.WorkloadOptions;
 import dev.glomers.checkers.Availability;
 import dev.glomers.checkers.history.ClientAssignment;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -271,6 +272,15 @@ public record TestPlan(
 
     public Machine machine() {
         return settings.environment().machine();
+    }
+
+    public Instant date() {
+        return settings.environment().date();
+    }
+
+    /** Whether any node sees the {@link #date}. Java protocols have no wall clock, and the real clock has the real date. */
+    public boolean usesDate() {
+        return hasProcesses() && clock == Clock.VIRTUAL;
     }
 
     public NetworkMode network() {

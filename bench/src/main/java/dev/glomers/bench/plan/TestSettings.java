@@ -5,6 +5,7 @@ import dev.glomers.bench.sim.Machine;
 import dev.glomers.bench.workload.Topology;
 import dev.glomers.bench.workload.WorkloadOptions.Keys;
 import dev.glomers.checkers.Availability;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -31,7 +32,7 @@ public record TestSettings(Load load, Environment environment, Checking checking
      * @param user runs the processes whose launch names no user; if it is empty, they run as the current user
      * @param splitsTcp whether nodes receive TCP data in other pieces than it was sent in
      * @param preempts whether the threads of processes are preempted at random
-     * @param bootsFirst whether the test includes the first boot of its system, even if the cache has the files of one
+     * @param date what the wall clocks of processes show when a test in virtual time begins
      * @param hasPlainRuntimes whether JVMs and Python get none of the settings that make their starts cheaper
      */
     public record Environment(
@@ -41,7 +42,7 @@ public record TestSettings(Load load, Environment environment, Checking checking
             Optional<String> user,
             boolean splitsTcp,
             boolean preempts,
-            boolean bootsFirst,
+            Instant date,
             boolean hasPlainRuntimes) {
         public Environment(
                 Latency latency,
@@ -50,7 +51,7 @@ public record TestSettings(Load load, Environment environment, Checking checking
                 Optional<String> user,
                 boolean splitsTcp,
                 boolean preempts) {
-            this(latency, machine, network, user, splitsTcp, preempts, false, false);
+            this(latency, machine, network, user, splitsTcp, preempts, StartDate.USUAL, false);
         }
     }
 
@@ -104,7 +105,7 @@ public record TestSettings(Load load, Environment environment, Checking checking
                 environment.user,
                 environment.splitsTcp,
                 environment.preempts,
-                environment.bootsFirst,
+                environment.date,
                 environment.hasPlainRuntimes));
     }
 }

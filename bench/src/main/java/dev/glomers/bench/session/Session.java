@@ -1,6 +1,5 @@
 package dev.glomers.bench.session;
 
-import dev.glomers.bench.plan.FirstBootRules;
 import dev.glomers.bench.plan.NetworkMode;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
@@ -70,9 +69,6 @@ public final class Session {
 
     private Map<String, TestNode> created = new LinkedHashMap<>();
 
-    /** When the first node was started. */
-    private long bootNanos;
-
     /**
      * Runs a test and checks its history. A node that crashes or hangs is a result, not an exception.
      *
@@ -118,7 +114,6 @@ public final class Session {
         this.loop = setup.loop.orElseGet(
                 () -> plan.clock() == Clock.VIRTUAL ? new VirtualEventLoop() : new RealTimeEventLoop());
         this.startNanos = loop.nowNanos();
-        this.bootNanos = startNanos;
         this.warnings = new NodeWarnings(recorder, this::elapsedNanos);
         this.schedule = new Schedule(plan, loop, scenario, setup.deliveries, setup.driver);
         this.workload = plan.workload().create(plan.forWorkload(new Seed(plan.seed()).fork("workload")));
@@ -288,11 +283,6 @@ public final class Session {
             if (nodes.areTraced() && JvmArchives.arePossible(plan, isolation.access())) {
                 new JvmArchives(plan, isolation.access()).offerTo(nodes);
             }
-            if (FirstBootRules.mayBeSkipped(plan, schedule.faults())
-                    && new FirstBoot(plan, isolation.access()).skip(recorder, nodes, loop)) {
-                findings.markFirstBootSkipped();
-            }
-            bootNanos = loop.nowNanos();
             runAndStop(run);
         } finally {
             core.ifPresent(OneCore::close);
@@ -345,7 +335,7 @@ public final class Session {
 
     private void measure(WorkloadRun run, History history) {
         findings.setMeasurements(
-                run.cluster().evidence(history, schedule.originNanos() - bootNanos),
+                run.cluster().evidence(history, schedule.originNanos() - startNanos),
                 run.network().stats().copy());
     }
 

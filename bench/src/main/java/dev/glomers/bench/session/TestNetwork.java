@@ -61,6 +61,11 @@ record TestNetwork(TestPlan plan, EventLoop loop, Schedule schedule) {
         Map<String, List<String>> nodes = new LinkedHashMap<>();
         plan.nodeRoles().forEach(role -> nodes.put(role.name(), plan.nodesOf(role)));
         return new Clients(
-                loop, network, new ServiceNodes(nodes, plan.clients().nodes()), new Seed(plan.seed()), recorder::info);
+                loop,
+                network,
+                new ServiceNodes(nodes, plan.clients().nodes()),
+                new Seed(plan.seed()),
+                plan.date(),
+                recorder::info);
     }
 }

@@ -2,6 +2,7 @@ package dev.glomers.bench.simulation;
 
 import dev.glomers.bench.hunt.Hunt;
 import dev.glomers.bench.input.PlanFlags;
+import dev.glomers.bench.input.ScenarioDate;
 import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.input.workload.WorkloadLoader.UnusableWorkloadException;
 import dev.glomers.bench.nemesis.Fault;
@@ -13,6 +14,7 @@ import dev.glomers.bench.plan.NetworkMode;
 import dev.glomers.bench.plan.PlanBuilder;
 import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.plan.StartDate;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestSettings;
@@ -34,6 +36,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -74,8 +77,8 @@ public final class Simulation {
 
     private static Simulation ofRoles(NamedWorkload workload, List<Role> roles) {
         TestSettings settings = TestSettings.DEFAULT.withRate(DEFAULT_RATE).withTimeLimitSeconds(DEFAULT_SECONDS);
-        return new Simulation(
-                TestPlan.builder(workload).roles(roles).settings(settings).build());
+        return new Simulation(StartDate.chooseFor(
+                TestPlan.builder(workload).roles(roles).settings(settings).build()));
     }
 
     private static Simulation ofEqualNodes(NamedWorkload workload, Launch launch) {
@@ -279,7 +282,12 @@ public final class Simulation {
         return set("splitTcp", TestOption.SPLIT_TCP, true);
     }
 
-    /** Includes the first boot of services in images, in place of its cached files. See docs/reference/compose.md. */
+    /** Sets the date, to the second, at which the wall clocks of processes begin. See docs/reference/machine.md. */
+    public Simulation date(Instant start) {
+        return set("date", TestOption.DATE, start.minusNanos(start.getNano()));
+    }
+
+    /** Has no effect, because each test includes the first boot of its services. */
     public Simulation firstBoot() {
         return set("firstBoot", TestOption.FIRST_BOOT, true);
     }
@@ -498,9 +506,10 @@ public final class Simulation {
         }
     }
 
-    /** Replays these operations and faults. Also uses the scenario's seed, if it has one. */
+    /** Replays these operations and faults. Also uses the scenario's seed and date, if it has them. */
     public Simulation scenario(Scenario decided) {
         scenario = Optional.of(decided);
+        plan = ScenarioDate.applyTo(plan, decided);
         return seed(decided.seed().orElse(plan.seed()));
     }
 

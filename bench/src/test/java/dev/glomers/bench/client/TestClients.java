@@ -1,5 +1,6 @@
 package dev.glomers.bench.client;
 
+import dev.glomers.bench.plan.StartDate;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.support.Seed;
@@ -17,6 +18,11 @@ public final class TestClients {
 
     public static Clients on(EventLoop loop, Network network, Consumer<String> log) {
         return new Clients(
-                loop, network, new ServiceNodes(Map.of("db", List.of("db")), List.of("db")), new Seed(1), log);
+                loop,
+                network,
+                new ServiceNodes(Map.of("db", List.of("db")), List.of("db")),
+                new Seed(1),
+                StartDate.USUAL,
+                log);
     }
 }

@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.plan.StartDate;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.process.program.NodeCommand;
 import dev.glomers.bench.process.races.Preemptions;
+import dev.glomers.bench.process.tracer.JvmStarts;
 import dev.glomers.bench.process.tracer.Monitoring;
 import dev.glomers.bench.process.tracer.NetworkAccess;
 import dev.glomers.bench.process.tracer.NodeCpu;
@@ -174,7 +176,13 @@ class DeliveryIT {
                             new SplittableRandom(1),
                             Optional.empty(),
                             new TracedProgram.Settings(
-                                    kind == Kind.TRACED_EARLY, NetworkAccess.isolated(), Optional.empty(), false),
+                                    kind == Kind.TRACED_EARLY,
+                                    NetworkAccess.isolated(),
+                                    Optional.empty(),
+                                    false,
+                                    Optional.empty(),
+                                    new JvmStarts(true),
+                                    StartDate.USUAL),
                             new Monitoring("n0", Duration.ofMinutes(1), Optional.empty()),
                             new TracedProgram.Observers(
                                     new NodeCpu(),

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.glomers.bench.BenchRun;
-import dev.glomers.bench.process.cache.StartupCache;
 import dev.glomers.bench.process.image.ArchiveBuilder;
 import dev.glomers.bench.process.volume.StepsImage;
 import java.io.IOException;
@@ -12,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,14 +21,15 @@ import org.junit.jupiter.api.io.TempDir;
 class PythonBytecodeIT {
     private static final Path PYTHON = Path.of("/usr/bin/python3");
 
-    /** Says whether Python has compiled the module, and ends cleanly when it is stopped. */
+    /** Says whether Python has compiled the module, and then starts once more. */
     private static final String SERVER = """
-            import signal, sys
+            import os, signal, sys
             compiled = []
             sys.addaudithook(lambda event, _: event == "compile" and compiled.append(event))
             import module
             print("compiled" if compiled else "loaded", file=sys.stderr, flush=True)
-            signal.signal(signal.SIGTERM, lambda *_: sys.exit())
+            if len(sys.argv) == 1:
+                os.execv(sys.executable, [sys.executable, "-S", sys.argv[0], "again"])
             signal.pause()
             """;
 
@@ -55,23 +54,12 @@ class PythonBytecodeIT {
                     command: [/usr/bin/python3, -S, /app/server.py]
                     env: {PYTHONDONTWRITEBYTECODE: 1}
                     volumes: ["./app:/app", "%1$s:%1$s:ro"]
-                  migrate: {image: steps.tar, command: ["sleep:1"], ready: {exits: true}}
                   client: {image: steps.tar, command: ["sleep:1"]}
                 """.formatted(library));
     }
 
-    @AfterEach
-    void removeEntries() throws IOException {
-        for (Path entry : StartupCache.usable().entries()) {
-            Path log = entry.resolve("files/logs/app");
-            if (Files.exists(log) && Files.readString(log).strip().equals("compiled")) {
-                StartupCache.usable().remove(entry);
-            }
-        }
-    }
-
     @Test
-    void theFirstBootKeepsTheCompiledModulesAndTheUsersDirectoryGetsNone() {
+    void aSecondStartFindsTheCompiledModulesAndTheUsersDirectoryGetsNone() {
         assertEquals(List.of("compiled", "loaded"), starts());
         assertFalse(Files.exists(directory.resolve("app/__pycache__")));
     }
@@ -85,7 +73,7 @@ class PythonBytecodeIT {
     void theVariableHoldsInATestWithFaultsOfTheDisk() throws IOException {
         Files.writeString(directory.resolve("app/module.py"), "import sys; assert sys.dont_write_bytecode");
 
-        assertEquals(List.of("compiled"), starts("--nemesis", "disk-slow"));
+        assertEquals(List.of("compiled", "compiled"), starts("--nemesis", "disk-slow"));
     }
 
     /** What the server has said in each of its starts. */

@@ -6,8 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Notices that an image would contain the results of Glomers. Each run would then build another image, unpack it, and
- * repeat the first boot.
+ * Notices that an image would contain the results of Glomers. Each run would then build another image, and unpack it.
  */
 final class BuildContext {
     private static final int MAX_CHARACTERS = 1 << 20;

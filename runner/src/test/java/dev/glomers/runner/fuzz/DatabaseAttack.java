@@ -16,6 +16,7 @@ import dev.glomers.bench.client.redis.RedisProtocol;
 import dev.glomers.bench.client.sql.SqlDialect;
 import dev.glomers.bench.client.sql.SqlProtocol;
 import dev.glomers.bench.client.sql.SqlTransaction;
+import dev.glomers.bench.plan.StartDate;
 import dev.glomers.bench.sim.ClientSockets;
 import dev.glomers.bench.sim.Connector;
 import dev.glomers.bench.sim.Latency;
@@ -125,7 +126,7 @@ final class DatabaseAttack implements Connector, ClientSockets.Socket {
                 DeliveryPolicy.drawn(new Seed(1).stream()),
                 NetworkLog.NONE);
         ServiceNodes services = new ServiceNodes(Map.of("db", List.of("db")), List.of("db"));
-        Client client = new Clients(loop, unused, services, new Seed(1), line -> {}).open();
+        Client client = new Clients(loop, unused, services, new Seed(1), StartDate.USUAL, line -> {}).open();
         Database database = new Database("db", 1, "app", "secret", "");
         var request = new DatabaseRequest<>(
                 "request", database, Optional.empty(), Duration.ofSeconds(1), operation, names -> null);

@@ -1,6 +1,7 @@
 package dev.glomers.bench.client.http;
 
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.Comparator;
@@ -20,9 +21,6 @@ import java.util.stream.Collectors;
  * @see <a href="https://www.rfc-editor.org/rfc/rfc6265#section-5">RFC 6265, section 5</a>
  */
 public final class CookieJar {
-    /** What the wall clock of a node shows when a test begins, as in the tracer's {@code clock.h}. */
-    private static final long START_EPOCH_SECONDS = 1_700_000_000;
-
     private static final long NANOS_PER_SECOND = 1_000_000_000;
     /** Longer than any test, and short enough for nanoseconds in a {@code long}. */
     private static final long MAX_AGE_SECONDS = 1_000_000_000;
@@ -33,6 +31,13 @@ public final class CookieJar {
 
     /** By name and path, in the order of creation. */
     private final Map<List<String>, Cookie> cookies = new LinkedHashMap<>();
+
+    private final Instant startDate;
+
+    /** @param startDate what the wall clock of a node shows when the test begins */
+    public CookieJar(Instant startDate) {
+        this.startDate = startDate;
+    }
 
     private record Cookie(String name, String value, String path, long expiryNanos) {
         boolean appliesTo(String requested) {
@@ -66,7 +71,7 @@ public final class CookieJar {
         for (String line : response.header("set-cookie").lines().toList()) {
             // Expires is a time on the server's clock, which a fault may have changed.
             long serverSeconds =
-                    parseDate(response.header("date")).orElse(START_EPOCH_SECONDS + nowNanos / NANOS_PER_SECOND);
+                    parseDate(response.header("date")).orElse(startDate.getEpochSecond() + nowNanos / NANOS_PER_SECOND);
             store(line, requestPath, serverSeconds, nowNanos);
         }
     }

@@ -23,12 +23,13 @@ final class HttpTransport implements Transport<HttpRequestSpec> {
     private final HttpClient client;
     private final KeepAlive keepAlive;
     private final Mistakes mistakes;
-    private final CookieJar cookies = new CookieJar();
+    private final CookieJar cookies;
 
     /** All transports of a test share one {@code keepAlive}. */
     HttpTransport(Client client, KeepAlive keepAlive, Mistakes mistakes) {
         this.loop = client.loop();
         this.client = new HttpClient(client);
+        this.cookies = new CookieJar(client.startDate());
         this.keepAlive = keepAlive;
         this.mistakes = mistakes;
     }

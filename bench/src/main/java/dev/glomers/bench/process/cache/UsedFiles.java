@@ -47,18 +47,6 @@ public final class UsedFiles {
         }
     }
 
-    /** Says why the programs cannot be left out, or why a change of their inputs could go unnoticed. */
-    public Optional<String> obstacle() {
-        for (String use : uses) {
-            if (use.charAt(0) == WRITTEN) {
-                return Optional.of("a program writes to " + use.substring(1) + " on this machine");
-            } else if (pathOf(use).isEmpty() || use.contains("\uFFFD")) {
-                return Optional.of("a program uses a file whose name this locale cannot represent");
-            }
-        }
-        return Optional.empty();
-    }
-
     /** Whether the content of a file that a program has read may be newer than what it has seen. */
     public boolean haveChangedSince(FileTime start) {
         return inputs().flatMap(use -> pathOf(use).stream()).anyMatch(path -> {

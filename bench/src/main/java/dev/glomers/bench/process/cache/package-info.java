@@ -1,4 +1,4 @@
-/** Keeps the files of initialized systems in the user's cache, and computes the keys under which it keeps them. */
+/** Keeps the class-data archives of JVMs in the user's cache, and computes the keys under which it keeps them. */
 @NullMarked
 package dev.glomers.bench.process.cache;
 

@@ -1,18 +1,15 @@
 package dev.glomers.bench.process.tracer;
 
-import dev.glomers.bench.sim.Segment;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 
 /** What the nodes of a test did with sockets, as their tracers reported it, in the order of the reports. */
 public final class SocketUse {
     private final Set<Endpoint> listeners = new LinkedHashSet<>();
     private final Set<Endpoint> destinations = new LinkedHashSet<>();
     private final Set<String> nodesWithLookups = new LinkedHashSet<>();
-    private BiConsumer<String, Segment> segments = (node, segment) -> {};
     private boolean hasIpSockets;
     private boolean hasSentToNodes;
     private Optional<String> firstRealTimeCall = Optional.empty();
@@ -52,18 +49,7 @@ public final class SocketUse {
         hasIpSockets = true;
     }
 
-    /** Shows each segment that a node sends to this listener, with the node's id. */
-    public void watchSegments(BiConsumer<String, Segment> listener) {
-        segments = listener;
-    }
-
-    /** The addresses at which nodes have listened. */
-    public List<Endpoint> listeners() {
-        return List.copyOf(listeners);
-    }
-
-    void noteSent(String node, Segment segment) {
-        segments.accept(node, segment);
+    void noteSent() {
         hasSentToNodes = true;
     }
 

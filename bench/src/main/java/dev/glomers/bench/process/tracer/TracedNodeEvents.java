@@ -59,7 +59,7 @@ final class TracedNodeEvents {
         } else if (event instanceof TracerEvent.Sent sent) {
             hasSentSegments = true;
             program.disk().ifPresent(TracedDisk::noteMessage);
-            sockets.noteSent(life.id(), sent.segment());
+            sockets.noteSent();
             life.send(sent.segment());
         } else if (event instanceof TracerEvent.Listens listens) {
             sockets.addListener(new Endpoint(life.id(), listens.kind(), listens.address()));

@@ -13,6 +13,7 @@ import dev.glomers.bench.sim.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -51,6 +52,7 @@ public record TracedProgram(
      * @param preempts whether threads may be preempted
      * @param container present if the node runs in an image; it needs a user
      * @param jvms how the node's JVMs start
+     * @param date what the node's wall clock shows when the test begins
      */
     public record Settings(
             boolean mayRunAhead,
@@ -58,12 +60,8 @@ public record TracedProgram(
             Optional<UserAccount> user,
             boolean preempts,
             Optional<InImage> container,
-            JvmStarts jvms) {
-        /** The settings of a program of this machine whose JVMs get no options. */
-        public Settings(boolean mayRunAhead, NetworkAccess network, Optional<UserAccount> user, boolean preempts) {
-            this(mayRunAhead, network, user, preempts, Optional.empty(), new JvmStarts(true));
-        }
-    }
+            JvmStarts jvms,
+            Instant date) {}
 
     /** What all nodes of a test that run in images have in common. */
     public record InImage(TestVolumes volumes, VolumePeers peers) {}
@@ -186,6 +184,7 @@ public record TracedProgram(
                 new ArrayList<>(List.of(TracerProgram.ours().file().toString(), "-n"));
         Collections.addAll(command, "-s", Long.toString(seeds.nextLong(Long.MAX_VALUE)));
         Collections.addAll(command, "-t", Long.toString(nowNanos), "-p", "0");
+        Collections.addAll(command, "-e", Long.toString(settings.date().getEpochSecond()));
         Collections.addAll(command, "-b", Integer.toString(OneCore.next()));
         Collections.addAll(command, "-a", node.addresses().get(0));
         command.addAll(monitoring.tracerFlags(temporary));

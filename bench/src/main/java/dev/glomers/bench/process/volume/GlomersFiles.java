@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Recognizes the directories that Glomers writes, because a mount of a whole project often contains them. */
-final class GlomersFiles {
+public final class GlomersFiles {
     private static final Pattern TIME = Pattern.compile("\\d{8}T\\d{6}.*");
 
     /** A run lies at {@code results/EXPERIMENT/TIME}, and a test at {@code store/WORKLOAD/TIME}. */
@@ -19,7 +19,7 @@ final class GlomersFiles {
 
     private GlomersFiles() {}
 
-    static boolean areIn(Path directory) {
+    public static boolean areIn(Path directory) {
         return OwnedDirectories.isOwned(directory)
                 || directory.equals(ContainerFiles.cacheOfUser())
                 || hasOnlyResults(directory, MAX_DEPTH);

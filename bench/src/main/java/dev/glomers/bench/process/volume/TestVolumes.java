@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  */
 public final class TestVolumes {
     /** The name of the directory with volumes, in a node's storage and in the test's temporary directory. */
-    public static final String VOLUMES = "volumes";
+    private static final String VOLUMES = "volumes";
 
     private static final String SHARED_TABLE = "shared-files";
     private static final String MAKE_READABLE =

@@ -2,6 +2,7 @@ package dev.glomers.bench.client.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -10,13 +11,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CookieJarTest {
     private static final long SECOND = 1_000_000_000;
 
-    private final CookieJar jar = new CookieJar();
+    private final CookieJar jar = new CookieJar(Instant.parse("2023-11-14T22:13:20Z"));
 
     private void set(String cookies) {
         jar.store("/auth/login", new HttpMessage("200 OK", Map.of("set-cookie", cookies), ""), 0);
     }
 
-    /** The wall clocks of nodes begin on 14 November 2023 at 22:13:20. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

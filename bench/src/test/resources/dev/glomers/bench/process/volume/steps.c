@@ -26,7 +26,10 @@ static int fd;
 
 static int has_failed;
 
-static long millis(struct timespec time) { return (time.tv_sec - 1700000000) * 1000 + time.tv_nsec / 1000000; }
+// The tests begin at this date, which is StartDate.USUAL.
+enum { START_SECONDS = 1828822400 };
+
+static long millis(struct timespec time) { return (time.tv_sec - START_SECONDS) * 1000 + time.tv_nsec / 1000000; }
 
 static int read_all(void) {
     long total = 0, length;

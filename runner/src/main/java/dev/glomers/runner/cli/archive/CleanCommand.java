@@ -110,7 +110,7 @@ public final class CleanCommand extends ArchiveCommand {
         @Option(
                 names = "--cache",
                 description =
-                        "Also delete the cached files of first boots, and the archives of JVMs. The next test of each system then takes longer.")
+                        "Also delete the cached class-data archives of JVMs. The next test of each system then takes longer.")
         private boolean clearsCache;
     }
 
