@@ -1,9 +1,9 @@
 package dev.glomers.bench.input;
 
-import dev.glomers.bench.plan.FirstBootRules;
 import dev.glomers.bench.plan.Origin;
 import dev.glomers.bench.plan.PlanBuilder;
 import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.plan.StartDate;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
@@ -19,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
@@ -49,9 +48,6 @@ public record SavedPlan(
         Optional<Path> writtenIn) {
     /** The version of the format. It changes whenever an earlier release would misread or reject a new file. */
     public static final int SCHEMA = 2;
-
-    /** The tests of earlier versions always included the first boot. */
-    private static final int SCHEMA_WITH_CACHE = 2;
 
     private static final int MAX_CLIENTS = 999_999;
 
@@ -108,7 +104,7 @@ public record SavedPlan(
                 SavedWorkload.of(plan.workload(), WorkloadFiles.isOnlyText(plan.workload())),
                 Optional.of(plan.concurrency()),
                 options(plan, FAULT_OPTIONS, isNeeded),
-                options(plan, SETTING_OPTIONS, isNeeded),
+                options(plan, SETTING_OPTIONS, isNeeded.or(option -> option == TestOption.DATE && plan.usesDate())),
                 Optional.empty(),
                 plan.clock() == Clock.REAL ? SavedClock.REAL : SavedClock.AUTO,
                 plan.origin(),
@@ -167,8 +163,10 @@ public record SavedPlan(
         }
         concurrency.ifPresent(plan::concurrency);
         TestPlan built = JsonMistake.at("roles", plan.nodeIds(ids).options(values)::build);
-        if (schema < SCHEMA_WITH_CACHE && FirstBootRules.mayBeSkipped(built, Set.of())) {
-            built = built.with(TestOption.FIRST_BOOT, true);
+        if (!values.containsKey(TestOption.DATE)) {
+            built = StartDate.unrecordedIn(built);
+        } else if (StartDate.AUTO.equals(values.get(TestOption.DATE))) {
+            built = StartDate.chooseFor(built);
         }
         return new PreparedTest(built, Optional.empty(), Optional.empty(), clock == SavedClock.AUTO, notes);
     }

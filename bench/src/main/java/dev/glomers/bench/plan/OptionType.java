@@ -79,6 +79,14 @@ record OptionType(
             value -> "",
             String::strip);
 
+    static final OptionType DATE = new OptionType(
+            StartDate.EXPECTED,
+            "DATE",
+            new OptionDomain.Text(StartDate.SYNTAX),
+            value -> StartDate.parse(value).isPresent(),
+            value -> "",
+            String::strip);
+
     private static final String ONE_LINE = "[^\\r\\n]*[^\\s][^\\r\\n]*";
     static final OptionType LINE = new OptionType(
             "a text on one line",

@@ -90,7 +90,7 @@ record OptionValues(Map<TestOption, String> texts) {
                 user,
                 isOn(TestOption.SPLIT_TCP),
                 isOn(TestOption.PREEMPT),
-                isOn(TestOption.FIRST_BOOT),
+                StartDate.parse(text(TestOption.DATE)).orElseThrow(),
                 isOn(TestOption.PLAIN_RUNTIMES));
     }
 
@@ -135,7 +135,8 @@ record OptionValues(Map<TestOption, String> texts) {
             case LATENCY_DIST -> label(plan.latency().distribution());
             case OVERTAKING -> String.valueOf(plan.latency().overtakes());
             case SPLIT_TCP -> String.valueOf(plan.settings().environment().splitsTcp());
-            case FIRST_BOOT -> String.valueOf(plan.settings().environment().bootsFirst());
+            case DATE -> plan.date().toString();
+            case FIRST_BOOT -> option.defaultValue();
             case PLAIN_RUNTIMES -> String.valueOf(plan.settings().environment().hasPlainRuntimes());
             case PREEMPT -> String.valueOf(plan.settings().environment().preempts());
             case NEMESIS -> String.join(",", faults.labels());

@@ -57,7 +57,6 @@ final class Findings {
     private TestEvidence evidence = TestEvidence.NONE;
     private NetworkStats messages = new NetworkStats();
     private Optional<MachineLoad> machineLoad = Optional.empty();
-    private boolean hasSkippedFirstBoot;
     private @Nullable Checked lastChecked;
 
     private record Checked(History history, Verdict verdict) {}
@@ -105,10 +104,6 @@ final class Findings {
 
     void setMachineLoad(MachineLoad load) {
         machineLoad = Optional.of(load);
-    }
-
-    void markFirstBootSkipped() {
-        hasSkippedFirstBoot = true;
     }
 
     void addHangs(List<Explanation> hangs) {
@@ -219,9 +214,6 @@ final class Findings {
     }
 
     private TestResult result(Optional<Verdict> verdict, List<Warning> all, boolean isDeterministic) {
-        if (hasSkippedFirstBoot && mayStemFromFirstBoot(verdict)) {
-            all.add(FirstBoot.REMINDER);
-        }
         return new TestResult(
                 scene,
                 verdict,
@@ -232,13 +224,6 @@ final class Findings {
                 verdict.isPresent() ? nodes.assertions().reached() : AssertionCoverage.NONE,
                 Optional.empty(),
                 isDeterministic && plan.clock() == Clock.VIRTUAL && wasIsolated());
-    }
-
-    /** Whether the system did not start, or had wrong data from the beginning. */
-    private boolean mayStemFromFirstBoot(Optional<Verdict> verdict) {
-        return verdict.isEmpty()
-                ? schedule.originNanos() == Long.MAX_VALUE
-                : FirstBoot.mayExplain(verdict.get().anomalies(), scene().history());
     }
 
     private TestMetrics metrics() {

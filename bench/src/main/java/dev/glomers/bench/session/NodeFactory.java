@@ -55,8 +55,6 @@ import java.util.random.RandomGenerator;
  * sockets, CPU time and assertions. Closing the factory deletes the nodes' temporary files.
  */
 final class NodeFactory implements AutoCloseable {
-    private static final FileTime STORAGE_TIME = FileTime.fromMillis(1_700_000_000_000L);
-
     /** Unless this variable is missing or empty, Python saves no module that it has compiled. */
     private static final String NO_BYTECODE = "PYTHONDONTWRITEBYTECODE";
 
@@ -205,7 +203,8 @@ final class NodeFactory implements AutoCloseable {
         Path storage = recorder.nodeStorage(id);
         if (areTraced()) {
             // Each node can see the parent directory, so that must not change once the first node runs.
-            Files.setLastModifiedTime(temporary.createWhileUsed(storage).resolveSibling(""), STORAGE_TIME);
+            Files.setLastModifiedTime(
+                    temporary.createWhileUsed(storage).resolveSibling(""), FileTime.from(plan.date()));
         }
         TestNode.Program process = loop instanceof RealTimeEventLoop realTime
                 ? NodeProcess.program(command, storage, realTime)
@@ -226,7 +225,7 @@ final class NodeFactory implements AutoCloseable {
     /**
      * Whether Python in an image may save its compiled modules, although the service forbids that. The official images have
      * none for the standard library, so each start would compile it again. The files go to the node's copies of its image and
-     * mounts, which a {@link FirstBoot} keeps. But a fault of the disk could damage them, and Python would fail to import them.
+     * mounts, which survive a restart. But a fault of the disk could damage them, and Python would fail to import them.
      */
     private boolean mayWriteBytecode() {
         return !plan.settings().environment().hasPlainRuntimes() && !affectsStorage();
@@ -265,13 +264,25 @@ final class NodeFactory implements AutoCloseable {
         Launch.AsProcess launch = (Launch.AsProcess) role.launch();
         if (launch.container().isEmpty()) {
             return new TracedProgram.Settings(
-                    areDeliveriesCertain(), access, accountOf(role), schedule.mayPreempt(), Optional.empty(), jvms);
+                    areDeliveriesCertain(),
+                    access,
+                    accountOf(role),
+                    schedule.mayPreempt(),
+                    Optional.empty(),
+                    jvms,
+                    plan.date());
         }
         try {
             ContainerFiles files = new ContainerFiles(launch.container().get());
             UserAccount user = files.account(launch.user().orElse("0"));
             return new TracedProgram.Settings(
-                    areDeliveriesCertain(), access, Optional.of(user), schedule.mayPreempt(), images, jvms);
+                    areDeliveriesCertain(),
+                    access,
+                    Optional.of(user),
+                    schedule.mayPreempt(),
+                    images,
+                    jvms,
+                    plan.date());
         } catch (ImageException e) {
             throw new TracerFailure("Cannot run the role " + role.name() + ". " + e.getMessage());
         }
@@ -338,11 +349,6 @@ final class NodeFactory implements AutoCloseable {
 
     TemporaryDirectory temporary() {
         return temporary;
-    }
-
-    /** The targets at which a node in an image mounts a directory that other nodes mount too. */
-    List<String> sharedTargets(String node) {
-        return images.orElseThrow().volumes().sharedTargets(node);
     }
 
     SocketUse sockets() {

@@ -84,6 +84,7 @@ final class TestPlanTest {
                         case FILE_SYSTEM -> "posix";
                         case CORRUPT_NODES -> "all";
                         case TOPOLOGY -> "line";
+                        case DATE -> "2030-01-02T03:04:05Z";
                         case NETWORK -> "host";
                         case CONSISTENCY_MODELS -> "read-committed";
                         case AVAILABILITY, RATE -> "0.35";
@@ -94,7 +95,7 @@ final class TestPlanTest {
                                             100 + option.label().chars().sum() % 800);
                     });
         }
-        values.keySet().removeAll(List.of(TestOption.NODE_COUNT, TestOption.CONCURRENCY));
+        values.keySet().removeAll(List.of(TestOption.NODE_COUNT, TestOption.CONCURRENCY, TestOption.FIRST_BOOT));
 
         assertEquals(
                 values, shop(APPLICATION).toBuilder().options(values).build().values());

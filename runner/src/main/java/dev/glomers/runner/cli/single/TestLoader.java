@@ -207,7 +207,7 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
             // Hunts of earlier releases recorded only the arguments, whose paths are absolute.
             test = SavedTests.findPlan(directory).isPresent()
                     ? SavedTests.load(directory, HERE, overrides)
-                    : SavedTests.fromCommandLine(ofBench(failure.argv(), path), HERE, overrides);
+                    : SavedTests.fromCommandLine(ofBench(failure.argv(), path), HERE, overrides.forSavedTest());
             history = EarlierResult.historyIn(directory.resolve("store"));
         } else {
             test = SavedTests.load(path, HERE, overrides);
