@@ -11,11 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +29,6 @@ import tools.jackson.databind.node.ObjectNode;
 record Pages(Kind kind, Template next, String parameter) {
     private static final String KEY = "pages";
     private static final Template NO_VALUE = values -> null;
-
-    /** A link of RFC 8288: its target, and its parameters up to the next link. */
-    private static final Pattern LINK = Pattern.compile("<([^<>]*+)>([^<]*+)");
-
-    private static final Pattern RELATIONS = Pattern.compile("(?i);\\s*+rel\\s*+=\\s*+(?:\"([^\"]*+)\"|([^\\s;,]++))");
 
     /** The names of fields and headers by which services announce further pages. */
     private static final Pattern MORE =
@@ -124,8 +117,8 @@ record Pages(Kind kind, Template next, String parameter) {
     Optional<String> after(String target, HttpResponse response, int items) {
         return switch (kind) {
             case NONE -> Optional.empty();
-            case LINK -> nextLink(response.message().header("link")).map(url -> resolve(target, url));
-            case URL -> nextIn(response).map(url -> resolve(target, url));
+            case LINK -> nextLink(target, response).map(url -> UriReference.resolve(target, url));
+            case URL -> nextIn(response).map(url -> UriReference.resolve(target, url));
             case CURSOR -> nextIn(response).map(cursor -> withParameter(target, cursor));
             case NUMBER ->
                 items == 0 ? Optional.empty() : Optional.of(withParameter(target, "" + (numberIn(target, 1) + 1)));
@@ -134,18 +127,11 @@ record Pages(Kind kind, Template next, String parameter) {
         };
     }
 
-    private static Optional<String> nextLink(String header) {
-        Matcher link = LINK.matcher(header);
-        while (link.find()) {
-            Matcher relations = RELATIONS.matcher(link.group(2));
-            if (relations.find()
-                    && Stream.of(Objects.requireNonNullElse(relations.group(1), relations.group(2))
-                                    .split("\\s+", -1))
-                            .anyMatch("next"::equalsIgnoreCase)) {
-                return Optional.of(link.group(1).strip());
-            }
-        }
-        return Optional.empty();
+    private static Optional<String> nextLink(String target, HttpResponse response) {
+        return LinkHeader.parse(response.message().header("link")).stream()
+                .filter(link -> link.relates("next", target))
+                .map(LinkHeader.Link::reference)
+                .findFirst();
     }
 
     /** Of a list, such as the ids of the page's items, the last element counts. */
@@ -159,19 +145,6 @@ record Pages(Kind kind, Template next, String parameter) {
         return value == null || value.equals("") || value.equals(false)
                 ? Optional.empty()
                 : Optional.of(TemplateReader.asText(value));
-    }
-
-    /** Drops the server of a URL, since a service often knows only its public name, and the client stays with its node. */
-    private static String resolve(String target, String url) {
-        String reference = UrlEncoding.ofLiteral(url.split("#", 2)[0]);
-        String path = target.split("\\?", 2)[0];
-        String local = reference.replaceFirst("(?i)^(https?:)?//[^/?]*/?", "/");
-        if (local.startsWith("/")) {
-            return local;
-        }
-        return local.isEmpty()
-                ? target
-                : (local.startsWith("?") ? path : path.substring(0, path.lastIndexOf('/') + 1)) + local;
     }
 
     private long numberIn(String target, long byDefault) {

@@ -3,6 +3,7 @@ package dev.glomers.bench.client.http;
 import dev.glomers.bench.sim.QuotedOutput;
 import dev.glomers.checkers.text.Sentences;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -87,7 +88,9 @@ final class UnexpectedResponses {
         return Optional.empty();
     }
 
-    static Optional<Sentences> onResponse(HttpRequestSpec request, HttpMessage response, RequestOutcome outcome) {
+    /** @param target the path that the request went to */
+    static Optional<Sentences> onResponse(
+            HttpRequestSpec request, String target, HttpMessage response, RequestOutcome outcome) {
         String name = request.name();
         String evidence = "The first response: " + response.quoted();
         if (outcome instanceof RequestOutcome.Page) {
@@ -111,10 +114,12 @@ final class UnexpectedResponses {
         String got = name + " got " + response.quotedStart();
         String location = response.header("location");
         if (response.status() / 100 == 3 && !location.isEmpty()) {
+            // A redirect to another server or to HTTPS must show as one.
+            String destination = UriReference.hasServer(location) ? location : UriReference.resolve(target, location);
             return Optional.of(new Sentences(
                     got + ", a redirect",
                     fixOfRedirect(request, response),
-                    "The first one leads to " + QuotedOutput.of(location)));
+                    "The first one leads to " + QuotedOutput.of(destination)));
         }
         if (response.status() / 100 == 2) {
             got += ", which does not match ok";
@@ -133,7 +138,7 @@ final class UnexpectedResponses {
     }
 
     private static String fixOfRedirect(HttpRequestSpec request, HttpMessage response) {
-        if (response.header("location").startsWith("https:")) {
+        if (response.header("location").toLowerCase(Locale.ROOT).startsWith("https:")) {
             return "turn off the redirect to HTTPS for the test";
         }
         // After a write, 302 and 303 may lead to a page with its result, which is no path to send the write to.

@@ -27,6 +27,13 @@ class PagesTest {
             </n?page=1>; rel=first, <?page=2>; title="x"; REL=Next                       | /api/notes?page=2
             <more/a b>; rel=next                                                         | /api/more/a%20b
             <http://shop.example?page=2>; rel=next                                       | /?page=2
+            <./notes?from=5>; rel="next"                                                 | /api/notes?from=5
+            <../v2/./notes>; rel = next                                                  | /v2/notes
+            </n?from=5>; title="<more>"; rel="next"                                      | /n?from=5
+            </a>; title="x; rel=next, y"; rel=prev, </b;c>; rel=next                     | /b;c
+            </a>; title="\\", </c>; rel=next", , </b>; crossorigin; rel="next"           | /b
+            </a>; rel=prev; rel=next, </b>; rel=next                                     | /b
+            </a>; rel=next; anchor="/other", </b>; rel=next; anchor=""                   | /b
             """)
     void aReadFollowsTheLinkToTheNextPageByItself(String link, String target) {
         WebService service = service(
