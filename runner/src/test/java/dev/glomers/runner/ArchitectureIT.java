@@ -48,7 +48,7 @@ final class ArchitectureIT {
             "input.system.{CommandReader,SystemDescription}",
             "input.workload.{CaseWorkload,WorkloadLoader}",
             "nemesis.{Fault,FaultScopes}",
-            "scenario.{Scenario,ScenarioException}",
+            "scenario.{FaultScript,Scenario,ScenarioException}",
             "workload.{NamedWorkload,WorkloadOptions,Workloads}",
             // Running it.
             "session.{Session,SessionObserver}",

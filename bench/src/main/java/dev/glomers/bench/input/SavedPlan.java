@@ -58,6 +58,7 @@ public record SavedPlan(
             TestOption.NEMESIS_WARMUP,
             TestOption.NEMESIS_BACKLOG,
             TestOption.NEMESIS_TARGETS,
+            TestOption.NEMESIS_SCRIPT,
             TestOption.LEADER_LOG);
 
     private static final List<TestOption> SETTING_OPTIONS = Arrays.stream(TestOption.values())

@@ -3,11 +3,12 @@ package dev.glomers.bench.plan;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultScopes;
 import dev.glomers.bench.nemesis.FaultTiming;
+import dev.glomers.bench.scenario.FaultScript;
 import dev.glomers.bench.sim.DiskOptions;
 import java.util.List;
 
 /**
- * The random faults of a test. The plan's seed decides when they strike, and which nodes they hit.
+ * The faults of a test. The plan's seed decides when they strike, and which nodes they hit.
  *
  * @param kinds the kinds of faults, in the order in which the user named them
  * @param intervalSeconds the mean time between the beginning and the end of a fault, and until it begins again
@@ -16,6 +17,7 @@ import java.util.List;
  * @param scopes keeps faults to some roles or links
  * @param warmupSeconds the time at the beginning of the test in which no fault begins
  * @param leaderLog a text that a node logs when it becomes the leader; empty if the traffic must tell
+ * @param script decides the times and targets in place of the seed, unless it is empty
  */
 public record FaultPlan(
         List<Fault> kinds,
@@ -25,7 +27,8 @@ public record FaultPlan(
         DiskOptions disk,
         FaultScopes scopes,
         double warmupSeconds,
-        String leaderLog) {
+        String leaderLog,
+        FaultScript script) {
     public static final FaultPlan NONE = OptionValues.DEFAULTS.faults();
 
     public FaultPlan {
@@ -47,14 +50,14 @@ public record FaultPlan(
     }
 
     public FaultPlan withKinds(List<Fault> others) {
-        return new FaultPlan(others, intervalSeconds, timing, backlog, disk, scopes, warmupSeconds, leaderLog);
+        return new FaultPlan(others, intervalSeconds, timing, backlog, disk, scopes, warmupSeconds, leaderLog, script);
     }
 
     public FaultPlan withIntervalSeconds(double seconds) {
-        return new FaultPlan(kinds, seconds, timing, backlog, disk, scopes, warmupSeconds, leaderLog);
+        return new FaultPlan(kinds, seconds, timing, backlog, disk, scopes, warmupSeconds, leaderLog, script);
     }
 
     public FaultPlan withTiming(FaultTiming other) {
-        return new FaultPlan(kinds, intervalSeconds, other, backlog, disk, scopes, warmupSeconds, leaderLog);
+        return new FaultPlan(kinds, intervalSeconds, other, backlog, disk, scopes, warmupSeconds, leaderLog, script);
     }
 }

@@ -2,6 +2,7 @@ package dev.glomers.bench.plan;
 
 import dev.glomers.bench.nemesis.FaultScopes;
 import dev.glomers.bench.process.os.UserAccount;
+import dev.glomers.bench.scenario.FaultScript;
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.checkers.Availability;
 import java.math.BigDecimal;
@@ -105,6 +106,15 @@ record OptionType(
                     ? "name only faults of nodes, partitions and reset, and give links only to the last two"
                     : "",
             value -> FaultScopes.parse(value).orElseThrow().toString());
+
+    static final OptionType SCRIPT = new OptionType(
+            "faults with their times in ms, such as \"2500 kill n0; 4000 start n0\"",
+            "FAULTS",
+            new OptionDomain.Text(ONE_LINE),
+            value -> LINE.takes().test(value) && FaultScript.problem(value).isEmpty(),
+            value -> FaultScript.problem(value).orElse(""),
+            value -> FaultScript.parse(value).text());
+
     private static final String NAMES = "NAMES";
     /** The least decimal above 0. With much less, a test would make endless events at the same time. */
     private static final BigDecimal LEAST = new BigDecimal("0.001");

@@ -8,6 +8,7 @@ import dev.glomers.bench.plan.TestSettings.Environment;
 import dev.glomers.bench.plan.TestSettings.Limits;
 import dev.glomers.bench.plan.TestSettings.Load;
 import dev.glomers.bench.plan.TestSettings.Logging;
+import dev.glomers.bench.scenario.FaultScript;
 import dev.glomers.bench.sim.DiskOptions;
 import dev.glomers.bench.sim.Latency;
 import dev.glomers.bench.sim.Latency.Distribution;
@@ -45,7 +46,8 @@ record OptionValues(Map<TestOption, String> texts) {
                         constant(DiskOptions.CorruptNodes.class, TestOption.CORRUPT_NODES)),
                 FaultScopes.parse(text(TestOption.NEMESIS_TARGETS)).orElseThrow(),
                 text(TestOption.NEMESIS_WARMUP).isEmpty() ? 0 : decimal(TestOption.NEMESIS_WARMUP),
-                text(TestOption.LEADER_LOG));
+                text(TestOption.LEADER_LOG),
+                FaultScript.parse(text(TestOption.NEMESIS_SCRIPT)));
     }
 
     TestSettings settings() {
@@ -145,6 +147,7 @@ record OptionValues(Map<TestOption, String> texts) {
             case NEMESIS_WARMUP -> faults.warmupSeconds() > 0 ? shortest(faults.warmupSeconds()) : "";
             case NEMESIS_BACKLOG -> String.valueOf(faults.backlog());
             case NEMESIS_TARGETS -> faults.scopes().toString();
+            case NEMESIS_SCRIPT -> faults.script().text();
             case LEADER_LOG -> faults.leaderLog();
             case FILE_SYSTEM -> label(faults.disk().fileSystem());
             case SYNC_DELAY -> shortest(faults.disk().syncDelayMillis());

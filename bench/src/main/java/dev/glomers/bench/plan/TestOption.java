@@ -6,6 +6,7 @@ import static dev.glomers.bench.plan.OptionType.CLIENTS;
 import static dev.glomers.bench.plan.OptionType.FRACTION;
 import static dev.glomers.bench.plan.OptionType.LINE;
 import static dev.glomers.bench.plan.OptionType.SCOPES;
+import static dev.glomers.bench.plan.OptionType.SCRIPT;
 import static dev.glomers.bench.plan.OptionType.SWITCH;
 import static dev.glomers.bench.plan.OptionType.choice;
 import static dev.glomers.bench.plan.OptionType.decimal;
@@ -15,6 +16,7 @@ import static dev.glomers.bench.plan.OptionType.whole;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultTiming;
 import dev.glomers.bench.plan.OptionType.Unit;
+import dev.glomers.bench.scenario.FaultScript;
 import dev.glomers.bench.sim.DiskOptions;
 import dev.glomers.bench.sim.Latency.Distribution;
 import dev.glomers.bench.support.TimeWithUnit;
@@ -54,6 +56,7 @@ public enum TestOption {
     NEMESIS_WARMUP(decimal(Unit.SECONDS, true, ANY), ""),
     NEMESIS_BACKLOG(whole(Unit.NONE, true, 1_000_000), "0"),
     NEMESIS_TARGETS(SCOPES, ""),
+    NEMESIS_SCRIPT(SCRIPT, ""),
     LEADER_LOG(LINE, ""),
     FILE_SYSTEM(choice(DiskOptions.FileSystem.values()), "ext4"),
     SYNC_DELAY(decimal(Unit.MS, true, 60_000), "0"),
@@ -124,8 +127,15 @@ public enum TestOption {
     /** Whether a scenario replaces the option, since it contains the ops and faults. */
     public boolean isOfScenario() {
         return switch (this) {
-            case RATE, BURSTS, TIME_LIMIT, NEMESIS, NEMESIS_INTERVAL, NEMESIS_TIMING, NEMESIS_WARMUP, LEADER_LOG ->
-                true;
+            case RATE,
+                    BURSTS,
+                    TIME_LIMIT,
+                    NEMESIS,
+                    NEMESIS_INTERVAL,
+                    NEMESIS_TIMING,
+                    NEMESIS_WARMUP,
+                    NEMESIS_SCRIPT,
+                    LEADER_LOG -> true;
             default -> false;
         };
     }
@@ -179,6 +189,14 @@ public enum TestOption {
     /** Explains why this option's value conflicts with those of other options. Empty if it doesn't. */
     public Optional<Mistake> conflict(Map<TestOption, String> values) {
         String value = values.getOrDefault(this, defaultValue);
+        if (this == NEMESIS_SCRIPT) {
+            List<String> named = names(values.getOrDefault(NEMESIS, ""));
+            return FaultScript.parse(value).kinds().stream()
+                    .map(Fault::label)
+                    .filter(kind -> !named.contains(kind))
+                    .findFirst()
+                    .map(kind -> new Mistake(kind, "only faults that nemesis names", "add " + kind + " to nemesis"));
+        }
         boolean hasLatency = !LATENCY.normal(values.getOrDefault(LATENCY, "0")).equals("0");
         // With this distribution, Maelstrom divides by the mean and crashes.
         return this == LATENCY_DIST && value.equals("exponential") && !hasLatency
@@ -211,6 +229,7 @@ public enum TestOption {
                     NEMESIS_WARMUP,
                     NEMESIS_BACKLOG,
                     NEMESIS_TARGETS,
+                    NEMESIS_SCRIPT,
                     LEADER_LOG,
                     FILE_SYSTEM,
                     SYNC_DELAY,

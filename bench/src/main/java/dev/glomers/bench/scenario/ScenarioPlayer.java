@@ -183,7 +183,8 @@ public final class ScenarioPlayer {
                 Generators.clients(Generators.sequence(reads))));
     }
 
-    private Generator events(OpRule rule) {
+    /** Generates the events, and nothing after them. */
+    public Generator events(OpRule rule) {
         List<List<Integer>> byThread = new ArrayList<>();
         for (int thread = 0; thread <= clients; thread++) {
             byThread.add(new ArrayList<>());
@@ -254,8 +255,9 @@ public final class ScenarioPlayer {
 
     /** Adds the target to a fault, if the scenario names one. Call this for all faults, in order. Faults after the scenario's last one stay as they are. */
     public Op aimed(Op fault) {
-        FaultTarget faultTarget =
-                isDriven || !faults.hasNext() ? null : faults.next().aim();
+        Event next = isDriven || !faults.hasNext() ? null : faults.next();
+        // A time limit may have cut off the next event, so that this op is one of those that end all faults.
+        FaultTarget faultTarget = next != null && next.f().equals(fault.f()) ? next.aim() : null;
         return faultTarget == null ? fault : faultTarget.on(fault);
     }
 

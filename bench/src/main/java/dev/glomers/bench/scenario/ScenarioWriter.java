@@ -45,6 +45,13 @@ final class ScenarioWriter {
         return out.toString();
     }
 
+    /** The line of one event, without a line break. */
+    static String lineOf(Event event) {
+        ScenarioWriter writer = new ScenarioWriter();
+        writer.event(event);
+        return writer.out.toString().strip();
+    }
+
     private void heading(String words) {
         out.append(out.isEmpty() ? "# " : "\n# ").append(words).append('\n');
     }

@@ -49,8 +49,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides the operations, the faults and the delivery of messages in one attempt. By default, all of them are drawn
- * from the plan's seed. A scenario can fix the deliveries, or everything. A {@link Driver} decides the operations and
- * faults while the test runs.
+ * from the plan's seed. A scenario can fix the deliveries, or everything, and {@code nemesis-script} only the faults. A
+ * {@link Driver} decides the operations and faults while the test runs.
  */
 final class Schedule {
     /** A Maelstrom node that takes longer than this to answer {@code init} is the adapter of a server. */
@@ -62,6 +62,8 @@ final class Schedule {
     private final @Nullable ScenarioPlayer scenario;
     /** The scenario, if it also decides the operations and faults. */
     private final @Nullable ScenarioPlayer script;
+    /** What decides the faults in place of the seed: that scenario, or else the plan's {@code nemesis-script}. */
+    private final @Nullable ScenarioPlayer faultScript;
 
     private final Optional<DeliveryRecorder> deliveries;
     private final Optional<Driver> driver;
@@ -102,11 +104,18 @@ final class Schedule {
         this.script = scenario != null && scenario.hasEvents() ? scenario : null;
         FaultPlan random = plan.faults();
         faults.addAll(script == null ? random.kinds() : script.faults());
-        boolean isTriggered = random.timing() == FaultTiming.MESSAGES && script == null && !random.isEmpty();
+        this.faultScript = script != null || random.script().isEmpty()
+                ? script
+                : new ScenarioPlayer(
+                        random.script().within(faults, nanos(plan.timeLimitSeconds())),
+                        plan.nodes(),
+                        services,
+                        plan.concurrency());
+        boolean isTriggered = random.timing() == FaultTiming.MESSAGES && faultScript == null && !random.isEmpty();
         this.triggers = isTriggered
                 ? new MessageTriggers(loop, plan.victims(), random.intervalSeconds(), seed.fork("moments"))
                 : null;
-        boolean hasEpisodes = random.timing() == FaultTiming.EPISODES && script == null && !random.isEmpty();
+        boolean hasEpisodes = random.timing() == FaultTiming.EPISODES && faultScript == null && !random.isEmpty();
         this.episodes = hasEpisodes
                 ? new Episodes(
                         loop,
@@ -274,8 +283,8 @@ final class Schedule {
         Nemesis nemesis = episodes == null
                 ? triggered
                 : episodes.of(noted, Objects.requireNonNull(faultContext), this::restartCost);
-        return (op, done) ->
-                nemesis.invoke(script == null ? op : script.aimed(op), value -> done.accept(completion(value)));
+        return (op, done) -> nemesis.invoke(
+                faultScript == null ? op : faultScript.aimed(op), value -> done.accept(completion(value)));
     }
 
     /**
@@ -344,9 +353,7 @@ final class Schedule {
         }
         Faults triggered = triggers == null ? created : triggers.of(created);
         Faults timed = episodes == null ? triggered : episodes.of(created);
-        Generator faultOps = warmupSeconds() > 0 && !faults.isEmpty()
-                ? Generators.sequence(List.of(Generators.sleep(warmupSeconds()), timed.generator()))
-                : timed.generator();
+        Generator faultOps = faultScript == null ? afterWarmup(timed.generator()) : faultScript.events(workload.rule());
         Seed times = seed.fork("plan");
         Generator ops = paced(times.fork("rate"), workload.generator());
         Generator main = Generators.timeLimit(
@@ -364,6 +371,12 @@ final class Schedule {
                 Generators.sleep(Session.RECOVERY_SECONDS)));
         Generator last = Generators.clients(workload.finalGenerator().get());
         return Generators.followedBy(untilRecovered, Generators.phases(List.of(last)));
+    }
+
+    private Generator afterWarmup(Generator faultOps) {
+        return warmupSeconds() > 0 && !faults.isEmpty()
+                ? Generators.sequence(List.of(Generators.sleep(warmupSeconds()), faultOps))
+                : faultOps;
     }
 
     private Generator paced(Seed times, Generator ops) {

@@ -8,6 +8,7 @@ import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.HuntManifest;
 import dev.glomers.runner.archive.HuntRecord;
+import dev.glomers.runner.archive.PlayedFaults;
 import dev.glomers.runner.archive.RunInputs;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunSummary;
@@ -43,7 +44,7 @@ public record RerunCommands(String engine, String note, String glomers, String h
     static final List<String> OF_NODE = List.of("--node", "--revision", "--build");
     /** Options whose value could be taken for the experiment. */
     static final Pattern WITH_VALUE =
-            Pattern.compile("--(node|revision|build|results|only|cell|engine|image|maelstrom|clock|label)");
+            Pattern.compile("--(node|revision|build|results|only|cell|engine|image|maelstrom|clock|label|faults-from)");
 
     /**
      * The commands for each engine and the {@code docker run} line. The first one runs the cell where it ran before, and
@@ -57,7 +58,7 @@ public record RerunCommands(String engine, String note, String glomers, String h
         RunInvocation start = new RunInvocation(manifest, directory);
         List<String> seed = manifest.seed() == 0 ? List.of() : List.of("--seed", Long.toString(manifest.seed()));
         Function<String, String> glomers =
-                engine -> start.glomers("run", engine, cell.id(), withPairing(seed, cell, manifest));
+                engine -> start.glomers("run", engine, cell.id(), choices(seed, cell, manifest));
         HarnessCommand harness = HarnessCommand.of(cell, start);
         List<RerunCommands> ways = new ArrayList<>();
         ways.add(new RerunCommands(
@@ -83,12 +84,13 @@ public record RerunCommands(String engine, String note, String glomers, String h
         return ways;
     }
 
-    /** The flags for the run's seed, and the one that derives the cell's seed as that run did. */
-    private static List<String> withPairing(List<String> seed, CellRecord cell, RunManifest manifest) {
+    /** The flags for the run's seed, and those that give the cell the seed and the faults that it had in that run. */
+    private static List<String> choices(List<String> seed, CellRecord cell, RunManifest manifest) {
         List<String> flags = new ArrayList<>(seed);
         if (manifest.leftUnpaired(cell.id())) {
             flags.add("--unpaired");
         }
+        PlayedFaults.script(cell).ifPresent(script -> Collections.addAll(flags, PlayedFaults.FLAG, script));
         return flags;
     }
 
@@ -122,7 +124,7 @@ public record RerunCommands(String engine, String note, String glomers, String h
                 start.manifest(),
                 inputs.get(),
                 start.image(),
-                start.options(engine, cell.id(), withPairing(seed, cell, start.manifest())),
+                start.options(engine, cell.id(), choices(seed, cell, start.manifest())),
                 start.variables(engine));
         return Optional.of(new RerunCommands(DOCKER_RUN, command.note(isUsersNode), command.line(), ""));
     }

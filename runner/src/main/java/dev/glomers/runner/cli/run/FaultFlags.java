@@ -1,0 +1,82 @@
+package dev.glomers.runner.cli.run;
+
+import dev.glomers.bench.plan.TestOption;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.PlayedFaults;
+import dev.glomers.runner.archive.Run;
+import dev.glomers.runner.archive.RunManifest;
+import dev.glomers.runner.cli.common.ArchiveOption;
+import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.Experiment;
+import dev.glomers.runner.experiment.RecordedFaults;
+import dev.glomers.runner.support.UserError;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The flags of {@code glomers run} that give cells other faults than those of their seeds. */
+final class FaultFlags {
+    @Option(
+            names = "--faults-from",
+            paramLabel = "RUN",
+            description = "On the simulator, give each cell the faults that it had in this run, such as one on"
+                    + " Maelstrom. Cells that the run lacks get their faults from their seeds.")
+    private @Nullable String source;
+
+    /** The commands that reproduce one cell of such a run have this flag, so that they need no archive. */
+    @Option(names = "--nemesis-script", hidden = true)
+    private @Nullable String script;
+
+    /** Present once {@link #applyTo} has read the source. */
+    private Optional<String> origin = Optional.empty();
+
+    Experiment applyTo(Experiment experiment, ArchiveOption archive) {
+        List<Cell> cells = experiment.cells();
+        String given = script;
+        if (given != null) {
+            UserError.require(source == null, PlayedFaults.FLAG, "--faults-from beside it", "one of them");
+            return experiment.only(
+                    cells.stream().map(cell -> scripted(cell, given)).toList());
+        }
+        if (source == null || cells.isEmpty()) {
+            return experiment;
+        }
+        Run run = Archive.read(archive.run(source));
+        RecordedFaults recorded = new RecordedFaults(run);
+        UserError.require(
+                cells.stream().anyMatch(recorded::has),
+                "--faults-from",
+                source + ", which has none of these cells",
+                "a run of the same experiment");
+        origin = Optional.of(PlayedFaults.origin(run.manifest()));
+        return experiment.only(cells.stream().map(recorded::playedBy).toList());
+    }
+
+    private static Cell scripted(Cell cell, String text) {
+        TestOption option = TestOption.NEMESIS_SCRIPT;
+        option.mistake(text)
+                .or(() -> option.conflict(Map.of(option, text, TestOption.NEMESIS, cell.option(TestOption.NEMESIS))))
+                .ifPresent(mistake -> {
+                    throw new UserError("%s: found \"%s\"\n    expected %s\n    %s"
+                            .formatted(PlayedFaults.FLAG, mistake.found(), mistake.expected(), mistake.fix()));
+                });
+        return RecordedFaults.withScript(cell, text);
+    }
+
+    /** Says how many of the cells play recorded faults. Empty without {@code --faults-from}. */
+    Optional<String> describe(List<Cell> cells) {
+        long all = cells.stream().filter(RecordedFaults::hasNemesis).count();
+        long played = cells.stream()
+                .filter(cell -> !cell.option(TestOption.NEMESIS_SCRIPT).isEmpty())
+                .count();
+        return origin.map(name ->
+                "The faults come from %s in %s of %s with a nemesis.".formatted(name, played, Plural.of(all, "cell")));
+    }
+
+    RunManifest recordedIn(RunManifest run) {
+        return origin.map(name -> PlayedFaults.withOrigin(run, name)).orElse(run);
+    }
+}
