@@ -234,7 +234,8 @@ public record RunManifest(
         compare("seed", seed, here.seed, differences);
         SortedSet<String> facts = new TreeSet<>(provenance.keySet());
         facts.addAll(here.provenance.keySet());
-        facts.removeIf(fact -> !fact.endsWith("-sha256") && !fact.equals("image-digest"));
+        facts.removeIf(
+                fact -> !fact.endsWith("-sha256") && !fact.equals("image-digest") && !fact.equals(PlayedFaults.FACT));
         for (String fact : facts) {
             String ofOther = here.provenance.getOrDefault(fact, "unknown");
             compare(fact, provenance.getOrDefault(fact, "unknown"), ofOther, differences);

@@ -45,7 +45,7 @@ final class HttpTransport implements Transport<HttpRequestSpec> {
             if (answer instanceof HttpAnswer.Reply reply) {
                 cookies.store(message.path(), reply.message(), loop.nowNanos());
                 RequestOutcome outcome = request.outcome(reply.message());
-                recordResponse(request, reply, outcome);
+                recordResponse(request, message.path(), reply, outcome);
                 done.accept(reply(request, fields, reply.message(), outcome));
             } else {
                 UnexpectedResponses.protocolMismatch(request.port(), answer)
@@ -56,8 +56,9 @@ final class HttpTransport implements Transport<HttpRequestSpec> {
         });
     }
 
-    private void recordResponse(HttpRequestSpec request, HttpAnswer.Reply reply, RequestOutcome outcome) {
-        Optional<Sentences> mistake = UnexpectedResponses.onResponse(request, reply.message(), outcome);
+    private void recordResponse(
+            HttpRequestSpec request, String target, HttpAnswer.Reply reply, RequestOutcome outcome) {
+        Optional<Sentences> mistake = UnexpectedResponses.onResponse(request, target, reply.message(), outcome);
         if (mistake.isPresent()) {
             Sentences advice =
                     UnexpectedResponses.protocolMismatch(request.port(), reply).orElse(mistake.get());

@@ -123,6 +123,9 @@ public final class RunCommand extends ArchiveCommand {
     @Mixin
     private RunFlags flags = new RunFlags();
 
+    @Mixin
+    private FaultFlags faults = new FaultFlags();
+
     @Option(
             names = "--seed",
             paramLabel = "N",
@@ -181,7 +184,7 @@ public final class RunCommand extends ArchiveCommand {
         Experiment read =
                 extension.isGiven() ? extension.experiment(node.isGiven()) : experimentArgument.read(this, node);
         OwnNodes own = node.in(read, selection, NodeDirectory.printer(terminal()));
-        Experiment experiment = picked(own.experiment());
+        Experiment experiment = faults.applyTo(picked(own.experiment()), archive);
         if (experiment.cells().isEmpty()) {
             terminal().println("Nothing failed when these cells last ran with this node. Without --failed, all run.");
             return ExitCode.MET;
@@ -208,6 +211,7 @@ public final class RunCommand extends ArchiveCommand {
             terminal().title(experiment.question());
             terminal().text(part.describe(chosen));
             terminal().text(definitionOfCell(cells));
+            faults.describe(cells).ifPresent(terminal()::text);
             MachineChecks.warn(chosen.engine(), cells, archive.folder(), terminal());
             leftOut.forEach(terminal()::text);
             engineChoice.warning(chosen).ifPresent(err()::println);
@@ -220,7 +224,7 @@ public final class RunCommand extends ArchiveCommand {
                         extension.begin(planned.manifest(archive.open()), cells, chosen.engine(), untilEnd);
                 return run(cells, chosen.engine(), extended, untilEnd);
             }
-            RunWriter writer = begin(planned.manifest(archive.open()));
+            RunWriter writer = begin(faults.recordedIn(planned.manifest(archive.open())));
             Set<String> raceTested = ChallengeRaces.chooseCells(experiment.cells(), chosen.engine());
             return shards.exitCode(run(cells, chosen.engine(), writer, options.withRaceTests(raceTested)));
         }
