@@ -1,0 +1,124 @@
+package dev.glomers.runner.report.analysis;
+
+import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.Run;
+import dev.glomers.runner.cli.Main;
+import dev.glomers.runner.experiment.ExperimentFiles;
+import dev.glomers.runner.report.effects.Setting;
+import dev.glomers.runner.report.effects.SettingChange;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** The program of {@code benchmarks/calibrate-sentences}. It holds the sentences of small runs against one large run. */
+public final class SentenceCalibration {
+    private static final int RUN_SEEDS = 10;
+    private static final int SEED_OF_LARGE_RUN = 1000;
+    private static final int REPEATS_OF_LARGE_RUN = 50;
+    private static final double LEAST_CHANGE = 1.05;
+    private static final double MAX_ERROR_OF_FACTOR = 2;
+
+    private enum Judgement {
+        CONFIRMED,
+        /** The direction is right, but the quoted means differ by more than twice or less than half the true factor. */
+        IMPRECISE,
+        /** In some setting of which the sentence speaks, the change has the other direction or is below 5 %. */
+        CONTRADICTED
+    }
+
+    private final Path folder;
+    private final PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
+
+    private SentenceCalibration(Path folder) {
+        this.folder = folder;
+    }
+
+    public static void main(String[] arguments) {
+        SentenceCalibration calibration = new SentenceCalibration(Path.of(arguments[0]));
+        List<Judgement> all = new ArrayList<>();
+        ExperimentFiles.in(Path.of(arguments[1])).forEach(matrix -> all.addAll(calibration.measure(matrix)));
+        calibration.printCounts("all", all);
+        System.exit(all.isEmpty() || all.contains(Judgement.CONTRADICTED) ? 1 : 0);
+    }
+
+    private List<Judgement> measure(Path matrix) {
+        List<CellGroup> truth = CellGroup.of(
+                run(matrix, SEED_OF_LARGE_RUN, REPEATS_OF_LARGE_RUN).cells());
+        List<Judgement> judgements = new ArrayList<>();
+        for (int seed = 1; seed <= RUN_SEEDS; seed++) {
+            for (CaseSummary summary : CaseSummary.of(Variation.of(run(matrix, seed, 1)))) {
+                for (Finding finding : summary.findings()) {
+                    Judgement judgement = judge(finding, truth);
+                    judgements.add(judgement);
+                    out.println("  seed %s, %s: %s".formatted(seed, judgement, finding.text()));
+                }
+            }
+        }
+        printCounts(ExperimentFiles.nameOf(matrix), judgements);
+        return judgements;
+    }
+
+    private static Judgement judge(Finding finding, List<CellGroup> truth) {
+        for (SettingChange claimed : finding.claimed()) {
+            SettingChange actual = within(truth, claimed);
+            if (actual.repeats() == 0 || actual.isRise() != claimed.isRise() || actual.factor() < LEAST_CHANGE) {
+                return Judgement.CONTRADICTED;
+            }
+        }
+        double error =
+                finding.example().factor() / within(truth, finding.example()).factor();
+        return Math.max(error, 1 / error) > MAX_ERROR_OF_FACTOR ? Judgement.IMPRECISE : Judgement.CONFIRMED;
+    }
+
+    private static SettingChange within(List<CellGroup> truth, SettingChange change) {
+        return new SettingChange(within(truth, change.before()), within(truth, change.after()));
+    }
+
+    private static Setting within(List<CellGroup> truth, Setting setting) {
+        CellGroup same = truth.stream()
+                .filter(group -> group.id().equals(setting.group().id()))
+                .findFirst()
+                .orElseThrow();
+        return new Setting(same, setting.metric());
+    }
+
+    private Run run(Path matrix, int seed, int leastRepeats) {
+        // In one archive for all runs, each would write the index of all earlier ones again.
+        Path results = folder.resolve(ExperimentFiles.nameOf(matrix) + "-" + seed);
+        if (finished(results).isEmpty()) {
+            // Failed cells are part of some matrices, so the exit code says nothing.
+            Main.commandLine(new PrintWriter(Writer.nullWriter()), out)
+                    .execute(
+                            "run",
+                            matrix.toString(),
+                            "--engine=embedded",
+                            "--seed=" + seed,
+                            "--repeats=" + leastRepeats,
+                            "--results=" + results,
+                            "--fresh");
+        }
+        return Archive.read(finished(results)
+                .orElseThrow(() -> new IllegalStateException("the run of " + matrix + " did not finish")));
+    }
+
+    private static Optional<Path> finished(Path results) {
+        return Archive.open(results).runs().stream()
+                .filter(run -> !Archive.isUnfinished(run, Archive.manifest(run)))
+                .findFirst();
+    }
+
+    private void printCounts(String name, List<Judgement> judgements) {
+        out.println("%s: %s sentences, %s contradicted, %s with a factor that is off by more than 2"
+                .formatted(
+                        name,
+                        judgements.size(),
+                        Collections.frequency(judgements, Judgement.CONTRADICTED),
+                        Collections.frequency(judgements, Judgement.IMPRECISE)));
+    }
+}
