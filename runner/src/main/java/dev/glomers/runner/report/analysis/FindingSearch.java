@@ -30,6 +30,7 @@ final class FindingSearch {
     private final List<Setting> settings;
     private final List<Condition> conditions;
     private final FindingWords words;
+    private final boolean hasSettingWithoutFaults;
 
     /** What is clear in one place of the matrix: one change, or a winner's lead over each rival, the closest first. */
     private record Observation(List<SettingChange> changes) {
@@ -41,6 +42,7 @@ final class FindingSearch {
     FindingSearch(Metric metric, List<CellGroup> groups, List<Parameter> programs, List<Condition> conditions) {
         this.metric = metric;
         this.settings = groups.stream().map(group -> new Setting(group, metric)).toList();
+        this.hasSettingWithoutFaults = !settings.stream().allMatch(Setting::hasFaults);
         this.conditions = conditions;
         this.words = new FindingWords(programs, conditions);
     }
@@ -93,7 +95,8 @@ final class FindingSearch {
         boolean isThroughput = metric == Metric.THROUGHPUT;
         // The reads of the clients sample these times.
         boolean isSampled = metric == Metric.STABLE_P50 || metric == Metric.STABLE_MAX || metric == Metric.REALTIME_LAG;
-        boolean followsFaults = setting.hasFaults() && metric != Metric.MSGS_PER_OP;
+        // Faults change messages least, so those count if the matrix has no better settings to show them.
+        boolean followsFaults = setting.hasFaults() && (metric != Metric.MSGS_PER_OP || hasSettingWithoutFaults);
         return switch (option) {
             case RATE, CONCURRENCY -> isThroughput || isSampled;
             case TIME_LIMIT, NEMESIS_INTERVAL, NEMESIS_WARMUP -> followsFaults;

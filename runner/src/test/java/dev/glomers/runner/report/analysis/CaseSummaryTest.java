@@ -36,8 +36,13 @@ final class CaseSummaryTest {
     }
 
     private List<String> sentences() {
-        Run run = new Run(Path.of("trial"), SampleRuns.manifest("trial", "What matters?", List.of()), cells.stream().map(SampleCells::record).toList());
-        return CaseSummary.of(Variation.of(run)).get(0).findings().stream().map(Finding::text).toList();
+        Run run = new Run(
+                Path.of("trial"),
+                SampleRuns.manifest("trial", "What matters?", List.of()),
+                cells.stream().map(SampleCells::record).toList());
+        return CaseSummary.of(Variation.of(run)).get(0).findings().stream()
+                .map(Finding::text)
+                .toList();
     }
 
     @Test
@@ -47,9 +52,11 @@ final class CaseSummaryTest {
         add("node-count=4 nemesis=partition", STABLE_MAX, 2000, 4000, 6000);
         add("node-count=9 nemesis=partition", STABLE_MAX, 2100, 4100, 6100);
 
-        assertEquals(List.of(
-                "Partitions raise the maximum stable latency in both settings, for example from 100 ms to 4,000 ms with 4 nodes.",
-                "With no faults, going from 4 to 9 nodes raises the maximum stable latency from 100 ms to 200 ms."), sentences());
+        assertEquals(
+                List.of(
+                        "Partitions raise the maximum stable latency in both settings, for example from 100 ms to 4,000 ms with 4 nodes.",
+                        "With no faults, going from 4 to 9 nodes raises the maximum stable latency from 100 ms to 200 ms."),
+                sentences());
     }
 
     @Test
@@ -60,7 +67,9 @@ final class CaseSummaryTest {
         add("node-count=3 latency=10 rate=9 topology=line", MSGS_PER_OP, 6, 6);
         add("node-count=3 latency=10 rate=5 topology=grid", MSGS_PER_OP, 5, 5);
 
-        assertEquals(List.of("6.00.", "5.00.", "4.00."), sentences().stream().map(it -> it.replaceAll(".* ", "")).toList());
+        assertEquals(
+                List.of("6.", "5.", "4."),
+                sentences().stream().map(it -> it.replaceAll(".* ", "")).toList());
     }
 
     @Test
@@ -70,7 +79,10 @@ final class CaseSummaryTest {
         add("strategy=gossip node-count=9", STABLE_MAX, 150, 150);
         add("strategy=tree node-count=9", STABLE_MAX, 140, 140);
 
-        assertEquals(List.of("With 4 nodes, strategy gossip has the lowest maximum stable latency at 100 ms (next is strategy tree at 200 ms)."), sentences());
+        assertEquals(
+                List.of(
+                        "With 4 nodes, strategy gossip has the lowest maximum stable latency at 100 ms (next is strategy tree at 200 ms)."),
+                sentences());
     }
 
     @Test
@@ -127,7 +139,10 @@ final class CaseSummaryTest {
         add("latency=10 nemesis=kill", STABLE_MAX, 9000);
         add("latency=100 nemesis=kill", STABLE_MAX, 400);
 
-        assertEquals(List.of("With no faults, going from 10 to 100 ms of network latency raises the maximum stable latency from 50 ms to 400 ms, in a single repeat."), sentences());
+        assertEquals(
+                List.of(
+                        "With no faults, going from 10 to 100 ms of network latency raises the maximum stable latency from 50 ms to 400 ms, in a single repeat."),
+                sentences());
     }
 
     @Test

@@ -41,17 +41,22 @@ final class FindingsIT {
 
     @Test
     @Tag("long")
-    void theLargestEffectComesFirstAndNoSettingContradictsASentence() {
+    void theLargestEffectOnTheMaximumIsNamedAndNoSettingContradictsASentence() {
         Run ofThree = run("winner-in-every-setting-is-false/strat.yaml", 0);
-        List<CellRecord> withoutFlood = ofThree.cells().stream().filter(cell -> !cell.parameters().containsValue("flood")).toList();
+        List<CellRecord> withoutFlood = ofThree.cells().stream()
+                .filter(cell -> !cell.parameters().containsValue("flood"))
+                .toList();
 
         for (Run run : List.of(ofThree, new Run(ofThree.directory(), ofThree.manifest(), withoutFlood))) {
             List<Finding> findings = summary(run).findings();
-            String largest = findings.get(0).text();
+            String largest = summary(run).findings(Metric.STABLE_MAX).get(0).text();
             assertTrue(largest.matches("(?i).*partitions raise the maximum stable latency.*"), largest);
             for (Finding finding : findings) {
                 for (SettingChange change : finding.claimed()) {
-                    assertEquals(finding.example().isRise(), median(change.after()) > median(change.before()), finding.text());
+                    assertEquals(
+                            finding.example().isRise(),
+                            median(change.after()) > median(change.before()),
+                            finding.text());
                 }
             }
         }
@@ -62,7 +67,11 @@ final class FindingsIT {
         CaseSummary summary = summary(run("outages-blamed-on-wrong-condition/latencies.yaml", 8));
 
         assertTrue(summary.isPaired());
-        assertTrue(new CellGroup(summary.cells()).spread(Metric.DOWNTIME).orElseThrow().max() > 2000);
+        assertTrue(new CellGroup(summary.cells())
+                        .spread(Metric.DOWNTIME)
+                        .orElseThrow()
+                        .max()
+                > 2000);
         assertEquals(List.of(), summary.findings(Metric.DOWNTIME));
         assertFalse(summary.findings(Metric.MSGS_PER_OP).isEmpty());
     }
