@@ -50,7 +50,14 @@ jobs:
         with:
           # Each attempt needs a name of its own: of two artifacts with one name, GitHub may give the older one to the merge.
           name: shard-${{ matrix.shard }}-attempt-${{ github.run_attempt }}
-          path: results
+          # The raw files can have the secrets of your services.
+          path: |
+            results
+            !results/**/store/**
+            !results/**/results.edn
+            !results/**/console.txt
+            results/**/store/plan.json
+            results/**/store/scenario.txt
           include-hidden-files: true
   merge:
     needs: shard

@@ -27,7 +27,8 @@ class ShrinkIT {
         BenchRun shrunk = BenchRun.of(
                 directory, "shrink -w echo --program unique-ids --node-count 3 --time-limit 5 --seed 1 --trials 200");
         assertEquals(Bench.VALID, shrunk.exitCode(), shrunk::toString);
-        String scenario = Files.readString(directory.resolve("shrunk.txt"));
+        // The last comments say where the scenario has come from.
+        String scenario = Files.readString(directory.resolve("shrunk.txt")).split("\n#: ", 2)[0];
         assertEquals(
                 1, scenario.lines().filter(line -> line.contains(" client ")).count(), scenario);
         assertTrue(shrunk.console().contains(scenario.replaceAll("(?m)^(?=.)", "  ")), shrunk::toString);
@@ -39,7 +40,7 @@ class ShrinkIT {
                 Bench.INVALID,
                 BenchRun.of(directory, "test --scenario shrunk.txt").exitCode());
         BenchRun again = BenchRun.of(directory, "shrink --scenario shrunk.txt --trials 20 --scenario-out again.txt");
-        assertEquals(scenario, Files.readString(directory.resolve("again.txt")), again::toString);
+        assertEquals(scenario, Files.readString(directory.resolve("again.txt")).split("\n#: ", 2)[0], again::toString);
     }
 
     @Test

@@ -28,7 +28,7 @@ class SplitTcpIT {
     private String shrunk() throws IOException {
         BenchRun shrinking = BenchRun.of(directory, "shrink store/latest --trials 60");
         assertEquals(Bench.VALID, shrinking.exitCode(), shrinking::toString);
-        return Files.readString(directory.resolve("shrunk.txt"));
+        return Files.readString(directory.resolve("shrunk.txt")).split("\n#: unshrunk", 2)[0];
     }
 
     @Test

@@ -1,12 +1,14 @@
 package dev.glomers.bench.input;
 
 import dev.glomers.bench.input.compat.PlanMigration;
+import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.support.json.JsonMistake;
 import dev.glomers.bench.support.json.RecordReader;
 import dev.glomers.bench.workload.Servers;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.history.TextFile;
+import dev.glomers.checkers.text.Secrets;
 import dev.glomers.wire.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,6 +47,7 @@ final class PlanFile {
         try {
             PathReader paths = new PathReader(name, file, workingDirectory, writtenIn(json));
             PlanPaths.makeAbsolute(json, paths);
+            List<String> changedSecrets = StoredSecrets.restore(json, name);
             OptionalInt port = PlanMigration.removeProtocol(json);
             PreparedTest test = RecordReader.read(json, SavedPlan.class).restore(name, workingDirectory);
             Optional<Servers> servers = test.plan().workload().servers();
@@ -54,7 +57,8 @@ final class PlanFile {
                         + servers.get().port() + ". To change that, write port: " + port.getAsInt()
                         + " in the workload."));
             }
-            return test.withNotes(paths.notes());
+            Secrets.exempt(test.plan().roles().stream().map(Role::name).toList());
+            return test.withNotes(paths.notes()).withNotes(changedSecrets);
         } catch (InvalidPathException e) {
             throw error(name, new JsonMistake("", "a path is not valid: " + e.getReason()));
         } catch (JsonMistake e) {

@@ -1,22 +1,18 @@
 package dev.glomers.bench.input;
 
+import dev.glomers.bench.input.compat.PlanMigration;
 import dev.glomers.bench.support.ShellWords;
+import dev.glomers.bench.support.json.JsonTexts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.databind.node.StringNode;
 
 /** Converts the paths in a plan's JSON between their absolute form and the form that is relative to the plan's file. */
 final class PlanPaths {
-    /** A jar in a workload's definition. Other paths there are those of HTTP requests, and must stay as they are. */
-    private static final Pattern JAR = Pattern.compile("(?:\\$\\{here})?/[^\\s:,\"'\\[\\]{}]+[.]jar(?=:)");
 
     /** The keys of a launch whose texts may contain paths. */
     private static final List<String> TEXTS = List.of("arguments", "environment", "files", "init");
@@ -56,6 +52,15 @@ final class PlanPaths {
             paths.expect(WorkloadFiles.file(source).stream().toList());
         }
         convert(plan, path -> paths.path(path).toString(), paths::text);
+        if (!plan.has("writtenBy") && !plan.path("workload").has("directory")) {
+            Optional<Path> source = WorkloadFiles.file(
+                            plan.at("/workload/source").stringValue(""))
+                    .map(Path::of);
+            replace(
+                    plan.path("workload"),
+                    "definition",
+                    text -> PlanMigration.withJarsAsWritten(text, source, paths::text));
+        }
     }
 
     /** @param inText converts the paths that a longer text, such as an argument, may contain */
@@ -77,27 +82,12 @@ final class PlanPaths {
         replace(plan.path("origin"), "build", inText);
         JsonNode workload = plan.path("workload");
         replace(workload, "source", flag -> WorkloadFiles.mapFile(flag, path));
-        replace(
-                workload,
-                "definition",
-                text -> JAR.matcher(text).replaceAll(jar -> Matcher.quoteReplacement(inText.apply(jar.group()))));
+        replace(workload, "directory", path);
+        plan.path(StoredSecrets.KEY).forEach(secrets -> replace(secrets, "source", path));
     }
 
     private static void replace(JsonNode parent, String key, UnaryOperator<String> conversion) {
-        if (parent instanceof ObjectNode object && object.has(key)) {
-            object.set(key, converted(object.path(key), conversion));
-        }
-    }
-
-    /** Converts a string, or all strings in an array or an object. */
-    private static JsonNode converted(JsonNode value, UnaryOperator<String> conversion) {
-        if (value instanceof ArrayNode array) {
-            for (int i = 0; i < array.size(); i++) {
-                array.set(i, converted(array.get(i), conversion));
-            }
-        }
-        List.copyOf(value.propertyNames()).forEach(name -> replace(value, name, conversion));
-        return value.isString() ? StringNode.valueOf(conversion.apply(value.stringValue())) : value;
+        JsonTexts.replace(parent, key, (name, text) -> conversion.apply(text));
     }
 
     private static List<String> strings(Collection<JsonNode> values) {

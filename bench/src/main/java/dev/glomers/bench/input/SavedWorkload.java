@@ -15,14 +15,16 @@ import java.util.function.Consumer;
  * @param name without source and definition, the name of a built-in workload
  * @param source a YAML file, optionally followed by #CASE, or JAR:CLASS
  * @param definition the YAML text with which the test ran
+ * @param directory where the paths of jars in the definition start; by default, the directory of the source
  */
-record SavedWorkload(String name, Optional<String> source, Optional<String> definition) {
+record SavedWorkload(String name, Optional<String> source, Optional<String> definition, Optional<Path> directory) {
     static SavedWorkload of(NamedWorkload workload, boolean includesDefinition) {
         boolean isBuiltIn = WorkloadLoader.names().contains(workload.flag());
         return new SavedWorkload(
                 workload.name(),
                 WorkloadFiles.file(workload.flag()).map(file -> workload.flag()),
-                includesDefinition && !isBuiltIn ? workload.definition() : Optional.empty());
+                includesDefinition && !isBuiltIn ? workload.definition() : Optional.empty(),
+                includesDefinition ? workload.jarDirectory() : Optional.empty());
     }
 
     /**
@@ -55,8 +57,10 @@ record SavedWorkload(String name, Optional<String> source, Optional<String> defi
         if (name.isEmpty() || name.contains("/") || name.equals("..") || name.equals(".")) {
             throw new JsonMistake("workload.name", "expected a name that a directory can have, found \"" + name + "\"");
         }
-        return JsonMistake.at(
-                "workload.definition", () -> WorkloadFiles.ofText(name, definition.get(), workingDirectory));
+        Path base = directory
+                .or(() -> WorkloadFiles.file(flag).map(file -> Path.of(file).resolveSibling("")))
+                .orElse(workingDirectory);
+        return JsonMistake.at("workload.definition", () -> WorkloadFiles.ofText(name, definition.get(), base));
     }
 
     private static Optional<NamedWorkload> usable(String flag, Path workingDirectory) {

@@ -6,7 +6,9 @@ import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.bench.support.json.JsonLayout;
 import dev.glomers.bench.support.json.RecordWriter;
+import dev.glomers.checkers.history.TextFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
@@ -22,6 +24,9 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ScenarioFile {
     private static final List<String> FLAGS_WITH_FILES =
             List.of("--bin", "--system", "--cwd", "--env", "--nodes-file", "-w", "--workload");
+
+    /** A larger file is a recording, which is not worth reading twice. */
+    private static final int MAX_COMMENTED_BYTES = 16 << 20;
 
     private ScenarioFile() {}
 
@@ -51,9 +56,33 @@ public final class ScenarioFile {
         throw new InvalidTestException("Failed to read \"--scenario " + name + "\": " + found);
     }
 
+    /** The text, with its comments, of the file from which a scenario was read. Empty for any other scenario. */
+    public static String textOf(Scenario scenario) {
+        try {
+            Path file = Path.of(scenario.name());
+            if (!Files.isRegularFile(file) || Files.size(file) > MAX_COMMENTED_BYTES) {
+                return "";
+            }
+            String text = TextFile.read(file, MAX_COMMENTED_BYTES);
+            // A relative name may start in another directory, and then belong to another file here.
+            return Scenario.read(scenario.name(), text).events().equals(scenario.events()) ? text : "";
+        } catch (InvalidPathException | ScenarioException e) {
+            return "";
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** Replaces a file at once, so that a process that is killed leaves either the old scenario or the new one. */
     public static void write(Path file, TestPlan plan, Scenario scenario) throws IOException {
-        String text = text(file, plan, scenario);
+        write(file, plan, scenario, Optional.empty());
+    }
+
+    /** The same for a scenario that may have been shrunk from a whole test. */
+    public static void write(Path file, TestPlan plan, Scenario scenario, Optional<UnshrunkTest> unshrunk)
+            throws IOException {
+        String text = text(file, plan, scenario) + "\n"
+                + unshrunk.map(test -> test.line() + "\n").orElse("") + WrittenBy.line() + "\n";
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             // A link or a device, such as /dev/stdout, must stay what it is.
             Files.writeString(file, text);
@@ -66,8 +95,8 @@ public final class ScenarioFile {
     }
 
     /**
-     * The text that {@link #write} writes to this file. It describes the test by flags if they can express the plan,
-     * and by the plan's JSON otherwise. Nodes that are Java objects without a name can't be described at all.
+     * The text that {@link #write} writes before its last comments. It has flags if they can express the plan,
+     * and the plan's JSON otherwise. Nodes that are Java objects without a name can't be described at all.
      */
     public static String text(Path file, TestPlan plan, Scenario scenario) {
         PathWriter paths = new PathWriter(file);
@@ -86,6 +115,7 @@ public final class ScenarioFile {
                     .text();
         }
         ObjectNode json = RecordWriter.write(SavedPlan.forScenario(plan));
+        StoredSecrets.hide(json);
         PlanPaths.makeRelative(json, paths);
         return scenario.withFlags(List.of())
                 .withPlan(Optional.of(JsonLayout.format(json)))

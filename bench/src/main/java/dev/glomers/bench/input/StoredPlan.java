@@ -28,10 +28,15 @@ public final class StoredPlan {
                     .withFlags(List.of())
                     .withPlan(Optional.empty())
                     .withSeed(test.plan().seed());
-            Files.writeString(store.resolve(SCENARIO), scenario.text());
+            String unshrunk = UnshrunkTest.of(test.plan(), test.scenario())
+                    .map(whole -> whole.line() + "\n")
+                    .orElse("");
+            Files.writeString(store.resolve(SCENARIO), scenario.text() + unshrunk + WrittenBy.line() + "\n");
         }
         SavedPlan saved = SavedPlan.forStore(test.plan(), test.scenario().map(copied -> SCENARIO));
-        write(RecordWriter.write(saved), store.resolve(FILE));
+        ObjectNode json = RecordWriter.write(saved);
+        StoredSecrets.hide(json);
+        write(json, store.resolve(FILE));
     }
 
     /**

@@ -13,6 +13,7 @@ import dev.glomers.checkers.picture.FaultInterval;
 import dev.glomers.checkers.picture.Finding;
 import dev.glomers.checkers.picture.Operation;
 import dev.glomers.checkers.text.Cut;
+import dev.glomers.checkers.text.Secrets;
 import dev.glomers.checkers.text.WordTable;
 import dev.glomers.wire.Json;
 import dev.glomers.wire.Message;
@@ -69,9 +70,9 @@ final class SpacetimePage {
                 "]}</script>\n<script>" + script() + "</script></body></html>\n");
     }
 
-    /** So that no text in the data can close the element. */
+    /** No text in the data may close the element, or show a secret. */
     private static String escaped(String json) {
-        return json.replace("<", "\\u003c");
+        return Secrets.mask(json).replace("<", "\\u003c");
     }
 
     private ObjectNode data() {

@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * A scenario decides only the starts and the faults. All else follows from these, so a recorded run repeats itself.
+ * If it starts no program, all of them start at the beginning.
  */
 final class ProgramRun {
     private static final String END_OF_WORK = "end-of-work";
@@ -127,13 +128,16 @@ final class ProgramRun {
         Generator healing =
                 Generators.nemesis(Generators.filter(end -> missingEnds.contains(end.f()), faults.finalGenerator()));
         Workload idle = run.workload();
-        if (run.schedule().isScripted()) {
-            Generator script = run.schedule().generator(idle.withRule(startsOnce()), faults);
-            return Generators.phases(List.of(script, work, healing));
-        }
         Seed seed = new Seed(plan.seed()).fork("client programs");
         Generator starts = Generators.clients(
                 Generators.eachThread(seed, thread -> Generators.once(Plan.invoke(ProgramOps.RUN, null))));
+        if (run.schedule().isScripted()) {
+            Generator script = run.schedule().generator(idle.withRule(startsOnce()), faults);
+            boolean hasStarts = run.schedule().effectiveScenario().events().stream()
+                    .anyMatch(event -> !event.isFault() && event.f().equals(ProgramOps.RUN));
+            return Generators.phases(
+                    hasStarts ? List.of(script, work, healing) : List.of(starts, script, work, healing));
+        }
         Generator random = Generators.nemesis(new UntilWorkIsOver(run.schedule().generator(idle, faults), this));
         return Generators.phases(List.of(starts, Generators.any(seed, List.of(work, random)), healing));
     }

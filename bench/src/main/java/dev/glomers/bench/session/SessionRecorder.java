@@ -12,6 +12,7 @@ import dev.glomers.bench.workload.generator.Interpreter.OpLog;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.Secrets;
 import dev.glomers.checkers.text.Warning;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -98,7 +99,10 @@ final class SessionRecorder implements OpLog, NetworkLog, AutoCloseable {
         if (logs.isEmpty()) {
             openLogs(id, logs);
         }
-        return line -> logs.forEach(log -> log.line(line));
+        return line -> {
+            String masked = Secrets.mask(line);
+            logs.forEach(log -> log.line(masked));
+        };
     }
 
     private void openLogs(String id, List<NodeLog> logs) throws IOException {

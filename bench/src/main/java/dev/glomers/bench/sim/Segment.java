@@ -1,6 +1,7 @@
 package dev.glomers.bench.sim;
 
 import dev.glomers.checkers.text.Cut;
+import dev.glomers.checkers.text.Secrets;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
@@ -127,9 +128,9 @@ public record Segment(String from, String to, Kind kind, String base64) {
         return lines.matches() ? Optional.of(plain(lines.group(1))) : Optional.empty();
     }
 
-    /** A label is a word in JSON and in scenarios, without escapes. */
+    /** A label is a word in JSON and in scenarios, without escapes and secrets. */
     private static String plain(String line) {
-        return Cut.at(line.replace('"', '\'').replace('\\', '/'), MAX_LABEL_LENGTH, "...");
+        return Cut.at(Secrets.mask(line).replace('"', '\'').replace('\\', '/'), MAX_LABEL_LENGTH, "...");
     }
 
     /** The label of bytes in an unknown protocol. */

@@ -1,6 +1,7 @@
 package dev.glomers.bench.workload;
 
 import dev.glomers.checkers.text.Sentences;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -15,6 +16,7 @@ import java.util.function.Function;
  * @param servers what an HTTP workload says about the system under test; empty if the workload sends messages
  * @param clientProgram present if the workload sends nothing itself, because the user's program is the client
  * @param functions present if the requests call functions of the user
+ * @param jarDirectory where the paths of the checkers' jars in the definition start; empty if it names none
  */
 public record NamedWorkload(
         String name,
@@ -24,7 +26,22 @@ public record NamedWorkload(
         Function<WorkloadOptions, List<Sentences>> selfTest,
         Optional<Servers> servers,
         Optional<ClientProgram> clientProgram,
-        Optional<Functions> functions) {
+        Optional<Functions> functions,
+        Optional<Path> jarDirectory) {
+
+    /** A workload whose definition names no jar. */
+    public NamedWorkload(
+            String name,
+            String flag,
+            Optional<String> definition,
+            Function<WorkloadOptions, Workload> source,
+            Function<WorkloadOptions, List<Sentences>> selfTest,
+            Optional<Servers> servers,
+            Optional<ClientProgram> clientProgram,
+            Optional<Functions> functions) {
+        this(name, flag, definition, source, selfTest, servers, clientProgram, functions, Optional.empty());
+    }
+
     /** A workload that calls no functions. */
     public NamedWorkload(
             String name,
@@ -55,7 +72,13 @@ public record NamedWorkload(
     }
 
     public NamedWorkload withFlag(String other) {
-        return new NamedWorkload(name, other, definition, source, selfTest, servers, clientProgram, functions);
+        return new NamedWorkload(
+                name, other, definition, source, selfTest, servers, clientProgram, functions, jarDirectory);
+    }
+
+    public NamedWorkload withJarDirectory(Path directory) {
+        return new NamedWorkload(
+                name, flag, definition, source, selfTest, servers, clientProgram, functions, Optional.of(directory));
     }
 
     /** The service that runs the user's client program or functions, and so is no part of the system under test. */

@@ -1,5 +1,7 @@
 package dev.glomers.checkers.drawing;
 
+import dev.glomers.checkers.text.Secrets;
+
 /** Builds SVG or HTML text. Values are escaped, so that only templates can contain markup. */
 public final class Markup {
     private static final char REPLACEMENT = '\uFFFD';
@@ -57,8 +59,9 @@ public final class Markup {
         return (tenths < 0 ? "-" : "") + Math.abs(tenths / 10) + (fraction == 0 ? "" : "." + fraction);
     }
 
-    /** Appends text, escaped for elements and quoted attributes of HTML and XML. */
-    public Markup text(String text) {
+    /** Appends text, escaped for elements and quoted attributes of HTML and XML. Masks secrets. */
+    public Markup text(String given) {
+        String text = Secrets.mask(given);
         // Without a stream, since pictures have millions of characters.
         int c;
         for (int i = 0; i < text.length(); i += Character.charCount(c)) {

@@ -1,6 +1,7 @@
 package dev.glomers.checkers.picture;
 
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.text.Secrets;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,6 +15,11 @@ import java.util.Optional;
  * @param missing the value that the error is about, if it can be followed through the nodes
  */
 public record Finding(String words, String detail, List<Op> ops, Optional<MissingValue> missing) {
+    public Finding {
+        words = Secrets.mask(words);
+        detail = Secrets.mask(detail);
+    }
+
     public Finding(String words, String detail, List<Op> ops) {
         this(words, detail, ops, Optional.empty());
     }

@@ -6,6 +6,7 @@ import java.util.function.UnaryOperator;
 /**
  * The characters that a terminal obeys instead of showing: the C0 and C1 controls, such as ESC, BEL and CR, and those
  * that change the direction of text. Nodes, servers and files can put them into any text that Glomers prints.
+ * Such a text can also quote {@link Secrets}, so both methods mask these first.
  */
 public final class ControlCharacters {
     private ControlCharacters() {}
@@ -15,12 +16,12 @@ public final class ControlCharacters {
      * the same escapes, so their values do not change.
      */
     public static String escaped(String text) {
-        return replaced(text, false, UnaryOperator.identity());
+        return replaced(Secrets.mask(text), false, UnaryOperator.identity());
     }
 
     /** Also escapes line feeds and tabs. {@code quoting} receives each escape, and returns the text to write for it. */
     public static String escapedOnOneLine(String text, UnaryOperator<String> quoting) {
-        return replaced(text, true, quoting);
+        return replaced(Secrets.mask(text), true, quoting);
     }
 
     private static String replaced(String text, boolean isOneLine, UnaryOperator<String> quoting) {

@@ -1,6 +1,9 @@
 package dev.glomers.checkers.text;
 
-/** Shortens texts that can have any length. Surrogate pairs stay whole. */
+/**
+ * Shortens texts that can have any length. Surrogate pairs stay whole. {@link Secrets} are masked before a text is cut,
+ * since nobody could recognize their remains afterwards.
+ */
 public final class Cut {
     private Cut() {}
 
@@ -14,8 +17,13 @@ public final class Cut {
         if (text.length() <= length) {
             return text;
         }
-        int end = length > 0 && Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length;
-        return text.substring(0, end) + ending;
+        String masked = Secrets.mask(text);
+        if (masked.length() <= length) {
+            // The caller may have passed only the beginning of a longer text.
+            return masked + ending;
+        }
+        int end = length > 0 && Character.isHighSurrogate(masked.charAt(length - 1)) ? length - 1 : length;
+        return masked.substring(0, end) + ending;
     }
 
     /** The text, or its beginning and its whole length: {@code ab… (5000 characters)}. */

@@ -1,6 +1,7 @@
 package dev.glomers.runner.archive;
 
 import dev.glomers.checkers.text.Cut;
+import dev.glomers.checkers.text.Secrets;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.List;
@@ -62,9 +63,11 @@ public final class CsvText {
         return field.indexOf('\'') < 0 ? field : GUARDED.matcher(field).replaceAll("$1$2$3");
     }
 
-    /** The text in one line, cut if it is very long. */
+    /** The text in one line and without secrets, cut if it is very long. */
     public static String line(String text) {
-        return CONTROLS.matcher(Cut.counted(text, MAX_LENGTH)).replaceAll(" ").strip();
+        return CONTROLS.matcher(Cut.counted(Secrets.mask(text), MAX_LENGTH))
+                .replaceAll(" ")
+                .strip();
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.glomers.runner.archive;
 
+import dev.glomers.checkers.text.Secrets;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -148,7 +149,7 @@ public final class RunWriter {
 
     /** Adds a line to {@code run.log}. Ignores errors, since everything important is also written elsewhere. */
     public synchronized void log(Instant at, String text) {
-        String line = at + " " + text.replaceAll("\\p{Cntrl}", " ") + "\n";
+        String line = at + " " + Secrets.mask(text).replaceAll("\\p{Cntrl}", " ") + "\n";
         try {
             Files.writeString(
                     directory.resolve(Archive.LOG), line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);

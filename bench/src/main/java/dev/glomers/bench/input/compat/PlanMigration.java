@@ -1,6 +1,11 @@
 package dev.glomers.bench.input.compat;
 
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -12,7 +17,25 @@ import tools.jackson.databind.node.ObjectNode;
  * still valid, and stays as it is, so that a stored failure keeps its history.
  */
 public final class PlanMigration {
+    private static final Pattern JAR = Pattern.compile("\\$\\{here}/[^\\s:,\"'\\[\\]{}]+[.]jar(?=:)");
+
     private PlanMigration() {}
+
+    /**
+     * Releases up to 1.3.0 rewrote the paths of jars in a workload's definition. This makes them relative to the workload's
+     * file again, or absolute if it has none.
+     *
+     * @param absolute resolves a path that begins with the plan's directory
+     */
+    public static String withJarsAsWritten(String definition, Optional<Path> source, UnaryOperator<String> absolute) {
+        return JAR.matcher(definition).replaceAll(found -> {
+            Path jar = Path.of(absolute.apply(found.group()));
+            return Matcher.quoteReplacement(
+                    source.map(file -> file.resolveSibling("").relativize(jar))
+                            .orElse(jar)
+                            .toString());
+        });
+    }
 
     public static void fromSchema1(ObjectNode plan) {
         plan.put("schema", 2);

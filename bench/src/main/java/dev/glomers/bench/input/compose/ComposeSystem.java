@@ -2,7 +2,10 @@ package dev.glomers.bench.input.compose;
 
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.bench.support.yaml.KeyTable;
+import dev.glomers.bench.support.yaml.Location;
+import dev.glomers.bench.support.yaml.Problems;
 import dev.glomers.bench.support.yaml.Yaml;
+import dev.glomers.checkers.text.Secret;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,6 +27,7 @@ import java.util.stream.Stream;
  * @param ports the ports that these services publish
  * @param otherPorts those that they only expose or mention
  * @param sources what the archive keeps of each file that was read, by its path from the experiment
+ * @param secrets the values from files of variables, and those of Compose secrets
  * @param unsupported what has been reported as not supported
  */
 public record ComposeSystem(
@@ -31,6 +35,7 @@ public record ComposeSystem(
         List<PublishedPort> ports,
         List<PublishedPort> otherPorts,
         Map<String, String> sources,
+        List<Secret> secrets,
         List<Unsupported> unsupported) {
     public static final String KEY = "compose";
 
@@ -62,8 +67,22 @@ public record ComposeSystem(
         }
     }
 
+    /** The values of a file such as {@code .env}, when it is read without its project. */
+    public static List<Secret> secretsIn(Path envFile) {
+        Problems ignored = new Problems(envFile.toString());
+        Expansion expansion = new Expansion();
+        Sources sources = new Sources(ignored, envFile.resolveSibling(""), expansion);
+        Yaml name = Trees.emptyMap(new Yaml.Place(ignored, Location.WHOLE_FILE, ""));
+        try {
+            sources.variablesFile(envFile, name, new Variables(List.of(), Map.of(), new Notices(), expansion), false);
+            return sources.secrets();
+        } catch (Expansion.LimitExceeded e) {
+            return List.of();
+        }
+    }
+
     private static ComposeSystem none(Yaml compose) {
-        return new ComposeSystem(Trees.emptyMap(compose.place()), List.of(), List.of(), Map.of(), List.of());
+        return new ComposeSystem(Trees.emptyMap(compose.place()), List.of(), List.of(), Map.of(), List.of(), List.of());
     }
 
     private static ComposeSystem translate(
@@ -131,7 +150,12 @@ public record ComposeSystem(
         notices.warnAt(compose.place());
         support.warnOfUnused();
         return new ComposeSystem(
-                new Yaml.Mapping(own.place(), services), ports, otherPorts, sources.records(), support.unsupported());
+                new Yaml.Mapping(own.place(), services),
+                ports,
+                otherPorts,
+                sources.records(),
+                sources.secrets(),
+                support.unsupported());
     }
 
     /** Reports a system with too many services. Comparing all pairs of them would take minutes. */

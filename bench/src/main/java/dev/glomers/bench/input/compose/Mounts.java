@@ -274,13 +274,21 @@ final class Mounts {
         return Optional.empty();
     }
 
-    /** Returns the secrets and configs that the Compose file or a variable has, as a map from paths to texts. */
-    Yaml.Mapping texts(String service, Yaml.Mapping keys) {
+    /** Returns the secrets and configs that the Compose file or a variable has, as a map from paths to texts. Tells the sources of all secrets. */
+    Yaml.Mapping texts(String service, Yaml.Mapping keys, Sources sources) {
         Yaml.Mapping texts = Trees.emptyMap(keys.place());
         for (Grant grant : grants(service, keys)) {
             Optional<Yaml> text = grant.definition().has("file") ? Optional.empty() : text(service, grant);
             if (text.isPresent()) {
                 texts = Trees.with(texts, grant.target(), text.get());
+            }
+            if (grant.kind().equals("secrets")) {
+                if (text.orElse(null) instanceof Yaml.Scalar value) {
+                    sources.addSecret(grant.name(), value.text());
+                }
+                Trees.get(grant.definition(), "file")
+                        .flatMap(file -> Trees.path(file, Path.of("/")))
+                        .ifPresent(file -> sources.addSecret(grant.name(), file));
             }
         }
         return texts;

@@ -116,9 +116,7 @@ record ProjectLoader(Sources sources, Support support, Expansion expansion) {
         Map<String, String> fromFiles = new TreeMap<>();
         Variables variables = given.over(Map.of("PWD", directory.toString())).over(fromFiles);
         for (Named each : envFiles) {
-            sources.variablesFile(each.file(), each.name())
-                    .map(text -> EnvFile.parse(text, sources.problemsOf(each.file()), variables, false))
-                    .ifPresent(values -> fromFiles.putAll(EnvFile.texts(values)));
+            fromFiles.putAll(EnvFile.texts(sources.variablesFile(each.file(), each.name(), variables, false)));
         }
         String name = files.stream()
                 .flatMap(root -> Trees.get(root, "name").stream())

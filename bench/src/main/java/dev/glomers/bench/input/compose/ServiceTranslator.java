@@ -78,7 +78,7 @@ record ServiceTranslator(
             }
         }
         result = withEntries(result, ENV, environment(name, service, keys));
-        result = withEntries(result, "files", (Yaml.Mapping) Trees.literal(mounts.texts(name, keys)));
+        result = withEntries(result, "files", (Yaml.Mapping) Trees.literal(mounts.texts(name, keys, sources)));
         return new Yaml.Mapping(written.place(), result.entries());
     }
 
@@ -205,9 +205,7 @@ record ServiceTranslator(
         return file.required("path", "a path", "")
                 .flatMap(name -> Trees.path(name, Path.of("/"))
                         .filter(path -> isRequired || Files.exists(path))
-                        .flatMap(path -> sources.variablesFile(path, name)
-                                .map(text ->
-                                        EnvFile.parse(text, sources.problemsOf(path), variables, format.isPresent()))))
+                        .map(path -> sources.variablesFile(path, name, variables, format.isPresent())))
                 .orElse(Map.of());
     }
 

@@ -4,6 +4,7 @@ import dev.glomers.bench.support.yaml.Problems;
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.support.yaml.YamlReader;
 import dev.glomers.checkers.history.TextFile;
+import dev.glomers.checkers.text.Secret;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
@@ -11,19 +12,29 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Reads the files of a Compose project, and keeps a record of them for the archive. */
 final class Sources {
+    private static final int MAX_SECRET_BYTES = 1 << 16;
+
     private final Map<String, String> records = new LinkedHashMap<>();
     private final Map<Path, Optional<String>> texts = new TreeMap<>();
     private final Map<Path, List<Yaml.Mapping>> composeFiles = new TreeMap<>();
+    private final Set<Secret> secrets = new LinkedHashSet<>();
+
+    /** The files that set each variable, in the order in which they were read. */
+    private final Map<String, List<Path>> filesByVariable = new TreeMap<>();
+
     private final Expansion expansion;
     private final Problems problems;
     private final Path directory;
@@ -62,14 +73,49 @@ final class Sources {
                 .toList();
     }
 
-    /** Only the digest is recorded, since such a file often has secrets that no service of the test gets. */
-    Optional<String> variablesFile(Path file, Yaml name) {
+    /** The values of all files of variables, and the Compose secrets. The source of a variable is its file. */
+    List<Secret> secrets() {
+        return List.copyOf(secrets);
+    }
+
+    /** Parses a file of variables, as {@link EnvFile#parse} does. Only its digest is recorded, and its values are secrets. */
+    Map<String, Yaml.Scalar> variablesFile(Path file, Yaml name, Variables variables, boolean isRaw) {
         Optional<String> text = text(file, name);
-        text.ifPresent(content -> {
-            expansion.addValue(content, name.place());
-            records.computeIfAbsent(directory.relativize(file).toString(), first -> "SHA-256 " + digest(content));
-        });
-        return text;
+        if (text.isEmpty()) {
+            return Map.of();
+        }
+        expansion.addValue(text.get(), name.place());
+        records.computeIfAbsent(directory.relativize(file).toString(), first -> "SHA-256 " + digest(text.get()));
+        Map<String, Yaml.Scalar> values = EnvFile.parse(text.get(), problemsOf(file), variables, isRaw);
+        values.forEach((variable, value) -> addVariable(file, variable, value.text()));
+        return values;
+    }
+
+    private void addVariable(Path file, String variable, String value) {
+        List<Path> files = filesByVariable.computeIfAbsent(variable, first -> new ArrayList<>());
+        if (!files.contains(file)) {
+            files.add(file);
+        }
+        int number = files.indexOf(file) + 1;
+        Secret.Kind kind = Secret.isCredential(variable) ? Secret.Kind.CREDENTIAL : Secret.Kind.VARIABLE;
+        secrets.add(new Secret(number == 1 ? variable : variable + "-" + number, value, kind, Optional.of(file)));
+    }
+
+    /** Notes the text of a Compose secret. */
+    void addSecret(String name, String text) {
+        secrets.add(new Secret("secrets." + name, text, Secret.Kind.CREDENTIAL, Optional.empty()));
+    }
+
+    /** Notes the content of a Compose secret that is mounted. */
+    void addSecret(String name, Path file) {
+        try {
+            if (Files.isRegularFile(file)) {
+                String text = TextFile.read(file, MAX_SECRET_BYTES).strip();
+                secrets.add(new Secret("secrets." + name, text, Secret.Kind.FILE, Optional.empty()));
+            }
+        } catch (IOException e) {
+            // A service can use a file that is no short text, such as a key store, but no message quotes it.
+        }
     }
 
     private Optional<String> text(Path file, Yaml name) {

@@ -9,12 +9,17 @@ import dev.glomers.bench.support.yaml.Problems;
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.Servers;
+import dev.glomers.checkers.text.Secret;
+import dev.glomers.checkers.text.Secrets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The system of a YAML file, from its keys {@code compose} and {@code services}.
@@ -32,10 +37,13 @@ public record SystemDescription(
         return root.has(ComposeSystem.KEY) || root.has(SystemReader.KEY);
     }
 
-    /** Empty if the file describes no system. */
+    /** Empty if the file describes no system. From now on, the secrets of the system are masked. */
     public static Optional<SystemDescription> of(Path file, Yaml.Mapping root) {
         Path directory = file.toAbsolutePath().normalize().resolveSibling("");
         Optional<Yaml> services = root.get(SystemReader.KEY);
+        if (services.orElse(null) instanceof Yaml.Mapping named) {
+            Secrets.exempt(named.entries().keySet());
+        }
         return root.get(ComposeSystem.KEY)
                 .map(compose -> {
                     Problems problems = compose.place().problems();
@@ -46,6 +54,8 @@ public record SystemDescription(
                             directory,
                             System.getenv(),
                             keys -> ImageKeys.declaredVolumes(keys, directory));
+                    Secrets.exempt(system.services().entries().keySet());
+                    Secrets.add(secretsOf(system, file, root));
                     return new SystemDescription(
                             directory,
                             system.services(),
@@ -54,6 +64,44 @@ public record SystemDescription(
                             problems.inOrder().size() == before);
                 })
                 .or(() -> services.map(map -> new SystemDescription(directory, map, List.of(), Map.of(), true)));
+    }
+
+    /** The secrets of the file's Compose project. Finding them needs no image. */
+    public static List<Secret> secretsIn(Path file, Yaml.Mapping root) {
+        return root.get(ComposeSystem.KEY)
+                .map(compose -> ComposeSystem.read(
+                        compose, root.get(SystemReader.KEY), file.resolveSibling(""), Map.of(), keys -> List.of()))
+                .map(system -> secretsOf(system, file, root))
+                .orElse(List.of());
+    }
+
+    /** Makes the experiment the source of the secrets. A system that Java code describes has no such file. */
+    private static List<Secret> secretsOf(ComposeSystem system, Path file, Yaml.Mapping root) {
+        Optional<Path> experiment =
+                Optional.of(file.toAbsolutePath().normalize()).filter(Files::isRegularFile);
+        String archived =
+                Stream.concat(textsIn(root), system.sources().values().stream()).collect(Collectors.joining("\n"));
+        List<Secret> secrets = new ArrayList<>();
+        for (Secret secret : system.secrets()) {
+            boolean isPublic = secret.kind() == Secret.Kind.VARIABLE && archived.contains(secret.value());
+            secrets.add(new Secret(
+                    secret.name(),
+                    secret.value(),
+                    isPublic ? Secret.Kind.PUBLIC : secret.kind(),
+                    experiment.or(secret::source)));
+        }
+        return secrets;
+    }
+
+    private static Stream<String> textsIn(Yaml tree) {
+        if (tree instanceof Yaml.Mapping map) {
+            return Stream.concat(
+                    map.entries().keySet().stream(),
+                    map.entries().values().stream().flatMap(entry -> textsIn(entry.value())));
+        }
+        return tree instanceof Yaml.Sequence list
+                ? list.items().stream().flatMap(SystemDescription::textsIn)
+                : Stream.of(((Yaml.Scalar) tree).text());
     }
 
     public List<String> names() {

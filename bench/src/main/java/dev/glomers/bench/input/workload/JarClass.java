@@ -13,12 +13,7 @@ import java.util.regex.Pattern;
 
 /** A class of a user's: {@code lock.jar:com.example.Lock}. The jar is shown as the user wrote it. */
 record JarClass(Path jar, String shown, String name) {
-    private static final String CLASS = ":([\\w.$]+)";
-    private static final Pattern FORM = Pattern.compile("(.+[.]jar)" + CLASS);
-    private static final String OF_PATH = "[^\\s:,\"'\\[\\]{}]";
-
-    /** A match begins only where a word does. Trying each letter of a long word would take quadratic time. */
-    private static final Pattern IN_TEXT = Pattern.compile("(?<!" + OF_PATH + ")(" + OF_PATH + "+[.]jar)" + CLASS);
+    private static final Pattern FORM = Pattern.compile("(.+[.]jar):([\\w.$]+)");
 
     /** @param directory for a relative path */
     static Optional<JarClass> of(String text, Path directory) {
@@ -26,16 +21,6 @@ record JarClass(Path jar, String shown, String name) {
         return form.matches()
                 ? Optional.of(new JarClass(whole(directory, form.group(1)), form.group(1), form.group(2)))
                 : Optional.empty();
-    }
-
-    static boolean isNamedIn(String text) {
-        return IN_TEXT.matcher(text).find();
-    }
-
-    /** The same text with absolute paths of all jars, so that it can be moved. */
-    static String withWholePaths(String text, Path directory) {
-        return IN_TEXT.matcher(text)
-                .replaceAll(found -> Matcher.quoteReplacement(whole(directory, found.group(1)) + ":" + found.group(2)));
     }
 
     private static Path whole(Path directory, String jar) {

@@ -17,6 +17,7 @@ import dev.glomers.checkers.Checks;
 import dev.glomers.checkers.Explained;
 import dev.glomers.checkers.elle.ConsistencyModels;
 import dev.glomers.checkers.history.TextFile;
+import dev.glomers.checkers.text.Secrets;
 import dev.glomers.checkers.text.WordTable;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -71,7 +72,7 @@ public final class WorkloadLoader {
                     flag,
                     flag,
                     Optional.of(text),
-                    read(flag + ".yaml", text, directory)
+                    read(flag + ".yaml", text, directory, Optional.empty())
                             .named(flag, flag, text)
                             .source());
         }
@@ -86,9 +87,10 @@ public final class WorkloadLoader {
         }
         if (YAML_FILE.matcher(flag).matches()) {
             Path file = directory.resolve(ShellWords.withHome(flag));
-            Path base = Objects.requireNonNull(file.toAbsolutePath().getParent());
             String name = String.valueOf(file.getFileName()).replaceFirst("[.]ya?ml$", "");
-            return ofText(name, flag, text(flag, file), base);
+            Path base = WorkloadDirectory.of(file, name);
+            String text = text(flag, file);
+            return named(read(flag, text, base, Optional.of(file)), name, flag, text, base);
         }
         return Workloads.find(flag).orElseThrow(() -> {
             String hint = Nearest.hint(flag, names());
@@ -104,10 +106,10 @@ public final class WorkloadLoader {
         Optional<Yaml> workload = new YamlReader(problems)
                 .read(text(wanted.file(), file))
                 .flatMap(root -> root.asMap("an experiment with cases"))
+                .map(root -> notingPasswords(root, Optional.of(file)))
                 .flatMap(wanted::in);
         WorkloadDefinition definition = require(workload.flatMap(value -> read(value, base)), problems);
-        String text = JarClass.withWholePaths(CaseWorkload.standalone(workload.orElseThrow()), base);
-        return definition.named(wanted.name(), wanted.flag(), text);
+        return named(definition, wanted.name(), wanted.flag(), CaseWorkload.standalone(workload.orElseThrow()), base);
     }
 
     /**
@@ -117,13 +119,26 @@ public final class WorkloadLoader {
      * @param directory the base of relative paths in the text
      */
     public static NamedWorkload ofText(String name, String flag, String text, Path directory) {
-        WorkloadDefinition definition = read(flag, text, directory);
-        return definition.named(name, flag, JarClass.withWholePaths(text, directory));
+        return named(read(flag, text, directory, Optional.empty()), name, flag, text, directory);
+    }
+
+    private static NamedWorkload named(
+            WorkloadDefinition definition, String name, String flag, String text, Path directory) {
+        NamedWorkload workload = definition.named(name, flag, text);
+        return definition.hasCheckerOfUser()
+                ? workload.withJarDirectory(directory.toAbsolutePath().normalize())
+                : workload;
+    }
+
+    private static Yaml.Mapping notingPasswords(Yaml.Mapping root, Optional<Path> file) {
+        Secrets.add(Passwords.in(root, file));
+        return root;
     }
 
     /** Whether the workload or one of its checkers is a class of the user's, which can have its own kinds of anomalies. */
     public static boolean hasClassOfUser(NamedWorkload workload) {
-        return JarClass.isNamedIn(workload.definition().orElse(workload.flag()));
+        return workload.jarDirectory().isPresent()
+                || JarClass.of(workload.flag(), Path.of("")).isPresent();
     }
 
     /** Whether clients send ops after the time limit, as soon as the cluster has recovered. */
@@ -152,11 +167,12 @@ public final class WorkloadLoader {
         }
     }
 
-    private static WorkloadDefinition read(String name, String text, Path directory) {
+    private static WorkloadDefinition read(String name, String text, Path directory, Optional<Path> file) {
         Problems problems = new Problems(name);
         Optional<WorkloadDefinition> definition = new YamlReader(problems)
                 .read(text)
                 .flatMap(root -> root.asMap("a map with the key " + WORKLOAD))
+                .map(root -> notingPasswords(root, file))
                 .flatMap(root ->
                         root.required(WORKLOAD, "a workload", "write workload: and below it requests: and check:"))
                 .flatMap(workload -> read(workload, directory));

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 
 /**
  * Decides whether the bug of a regression test is gone. That its scenario passes is not enough, since any change of the
- * program can move the bug out of the scenario's way. So variations follow, and the result says if the scenario no
- * longer does what it did.
+ * program can move the bug out of the scenario's way. So variations and the unshrunk test follow, and the result says
+ * if the scenario no longer does what it did.
  */
 public final class Regression {
     private static final int MAX_DEPARTURES = 3;
@@ -87,6 +87,21 @@ public final class Regression {
                 standIn = standIn.or(() -> Optional.of(trial));
             }
         }
+        if (file.unshrunk().isPresent()) {
+            Trial whole =
+                    Trial.of(Variation.unshrunk(test.plan(), file.unshrunk().get()));
+            if (whole.shows(file.bug())) {
+                warnings.add("The scenario itself no longer shows " + file.bug() + ", but the unshrunk test does: "
+                        + whole.test().describe() + ".");
+                return decision(whole);
+            }
+            if (whole.failure().isFailure()) {
+                warnings.add("The unshrunk test has another failure, " + whole.failure()
+                        + ", which may hide the bug. Search for it with a hunt.");
+            } else if (!whole.outcome().isValid()) {
+                warnings.add("The unshrunk test has no verdict, so it does not show that the bug is gone.");
+            }
+        }
         withOtherFailure.ifPresent(trial -> warnings.add("A variation of the scenario has another failure, "
                 + trial.failure() + ": " + trial.test().describe() + ". Search for it with a hunt."));
         return plays(exact) ? decision(exact) : withoutScenario(exact, standIn);
@@ -130,13 +145,6 @@ public final class Regression {
     }
 
     private Decision decision(Trial trial) {
-        PreparedTest deciding = new PreparedTest(
-                trial.test().plan(),
-                trial.test().scenario(),
-                test.scenarioOut(),
-                test.isClockAutomatic(),
-                test.notes(),
-                test.recordsSyscalls());
-        return new Decision(deciding.withNotes(warnings), trial.outcome());
+        return new Decision(trial.test().inPlaceOf(test).withNotes(warnings), trial.outcome());
     }
 }

@@ -11,19 +11,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** The text of a new regression test, which has been read back and has been seen to fail. */
 public final class RegressionDraft {
     private final PreparedTest test;
-    private final String bug;
-    private final int variations;
+    private final RegressionFile file;
     private final String text;
 
     private RegressionDraft(PreparedTest test, RegressionFile file, String text) {
         this.test = test;
-        this.bug = file.bug();
-        this.variations = file.variations();
+        this.file = file;
         this.text = text;
     }
 
@@ -36,6 +35,16 @@ public final class RegressionDraft {
     public static Optional<RegressionDraft> of(
             TestPlan plan, Scenario scenario, String bug, int variations, String build, Path directory)
             throws IOException {
+        return of(
+                plan,
+                scenario,
+                new RegressionFile(bug, variations, build, new TreeSet<>(), Optional.empty()),
+                directory);
+    }
+
+    /** The same with all settings of the file. The run decides which of its ops are marked as succeeded. */
+    public static Optional<RegressionDraft> of(
+            TestPlan plan, Scenario scenario, RegressionFile settings, Path directory) throws IOException {
         Path scratch = Files.createTempFile(directory, ".", ".tmp");
         String script = ScenarioFile.textWithFlags(scratch, plan, scenario);
         PreparedTest test;
@@ -46,10 +55,11 @@ public final class RegressionDraft {
             Files.delete(scratch);
         }
         Trial trial = Trial.of(Variation.none(test.plan(), test.scenario().orElseThrow()));
-        if (!trial.shows(bug)) {
+        if (!trial.shows(settings.bug())) {
             return Optional.empty();
         }
-        RegressionFile file = new RegressionFile(bug, variations, build, trial.succeeded());
+        RegressionFile file = new RegressionFile(
+                settings.bug(), settings.variations(), settings.build(), trial.succeeded(), settings.unshrunk());
         String explanation = trial.outcome().blamed().stream()
                 .map(Finding::words)
                 .flatMap(String::lines)
@@ -65,9 +75,9 @@ public final class RegressionDraft {
     /** Runs all variations, and counts those that show the bug. The more do, the less the test depends on details. */
     public long countFailingVariations() {
         Scenario scenario = test.scenario().orElseThrow();
-        return IntStream.rangeClosed(1, variations)
+        return IntStream.rangeClosed(1, file.variations())
                 .filter(number -> Trial.of(Variation.of(test.plan(), scenario, number, Collections.emptySet()))
-                        .shows(bug))
+                        .shows(file.bug()))
                 .count();
     }
 }

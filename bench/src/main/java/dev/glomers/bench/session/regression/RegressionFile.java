@@ -1,5 +1,8 @@
 package dev.glomers.bench.session.regression;
 
+import dev.glomers.bench.input.ScenarioFile;
+import dev.glomers.bench.input.UnshrunkTest;
+import dev.glomers.bench.input.WrittenBy;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.bench.support.WordWrap;
@@ -8,9 +11,7 @@ import dev.glomers.checkers.history.TextFile;
 import dev.glomers.checkers.text.ControlCharacters;
 import dev.glomers.checkers.text.Cut;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,12 +30,13 @@ import java.util.stream.Stream;
  * @param variations how many variations of the scenario are tried if the scenario itself passes
  * @param build the shell script that builds the node; empty if there is none
  * @param succeeded the numbers of the lines whose ops succeeded while the bug was there
+ * @param unshrunk the test from which the scenario came, if that is known
  */
-public record RegressionFile(String bug, int variations, String build, SortedSet<Integer> succeeded) {
+public record RegressionFile(
+        String bug, int variations, String build, SortedSet<Integer> succeeded, Optional<UnshrunkTest> unshrunk) {
     public static final String ENDING = ".txt";
     public static final int DEFAULT_VARIATIONS = 8;
 
-    private static final int MAX_BYTES = 16 << 20;
     private static final int WIDTH = 110;
     private static final int MAX_EXPLANATION_LENGTH = 600;
     private static final Pattern SETTING = Pattern.compile("\\s*#:\\s*(\\S*) ?(.*)");
@@ -71,21 +73,7 @@ public record RegressionFile(String bug, int variations, String build, SortedSet
 
     /** The settings in the file from which this scenario was read. Empty for any other scenario. */
     static Optional<RegressionFile> of(Scenario scenario) {
-        try {
-            Path file = Path.of(scenario.name());
-            if (!Files.isRegularFile(file) || Files.size(file) > MAX_BYTES) {
-                return Optional.empty();
-            }
-            Optional<RegressionFile> settings = read(file);
-            // A relative name may start in another directory, and then belong to another file here.
-            return settings.isPresent() && Scenario.read(file).events().equals(scenario.events())
-                    ? settings
-                    : Optional.empty();
-        } catch (InvalidPathException e) {
-            return Optional.empty();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return parse(scenario.name(), ScenarioFile.textOf(scenario));
     }
 
     static Optional<RegressionFile> parse(String name, String text) {
@@ -96,6 +84,7 @@ public record RegressionFile(String bug, int variations, String build, SortedSet
             return Optional.empty();
         }
         String bug = "";
+        Optional<UnshrunkTest> unshrunk = Optional.empty();
         int variations = DEFAULT_VARIATIONS;
         List<String> build = new ArrayList<>();
         SortedSet<Integer> succeeded = new TreeSet<>();
@@ -114,12 +103,16 @@ public record RegressionFile(String bug, int variations, String build, SortedSet
                 case "variations" ->
                     variations = Integer.parseInt(checked(place, value, "\\d{1,4}", "a number from 0 to 9999"));
                 case "build" -> build.add(value);
+                case UnshrunkTest.SETTING -> unshrunk = Optional.of(UnshrunkTest.parse(place, value));
+                case WrittenBy.SETTING -> {
+                    // A regression test runs its variations in any build.
+                }
                 default ->
-                    throw new ScenarioException(place + "expected bug, variations or build after #:, found "
+                    throw new ScenarioException(place + "expected bug, variations, unshrunk or build after #:, found "
                             + Edn.write(setting.group(1)) + "; begin a comment with # and a space");
             }
         }
-        return Optional.of(new RegressionFile(bug, variations, String.join("\n", build), succeeded));
+        return Optional.of(new RegressionFile(bug, variations, String.join("\n", build), succeeded, unshrunk));
     }
 
     private static String checked(String place, String value, String form, String expected) {
@@ -140,6 +133,7 @@ public record RegressionFile(String bug, int variations, String build, SortedSet
         WordWrap.lines(sentence, "", WIDTH).forEach(line -> lines.add("# " + line.strip()));
         lines.add("#: bug " + bug);
         lines.add("#: variations " + variations);
+        unshrunk.ifPresent(test -> lines.add(test.line()));
         build.lines().forEach(line -> lines.add("#: build " + line));
         lines.add("");
         List<String> script = scenario.lines().toList();

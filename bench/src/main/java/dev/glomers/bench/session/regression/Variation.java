@@ -1,5 +1,7 @@
 package dev.glomers.bench.session.regression;
 
+import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.input.UnshrunkTest;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
@@ -59,6 +61,24 @@ record Variation(TestPlan plan, Optional<Scenario> scenario, List<String> change
                 .loosened(number, idleRules)
                 .retimed(DELAYS_NANOS.get(number % DELAYS_NANOS.size()), STRETCHES.get(number % STRETCHES.size()))
                 .rotated(number / 2);
+    }
+
+    /** The test from which the scenario of this plan was shrunk. */
+    static Variation unshrunk(TestPlan plan, UnshrunkTest original) {
+        TestPlan whole = original.applyTo(plan);
+        return new Variation(whole, Optional.empty(), List.of("random ops with seed " + whole.seed()));
+    }
+
+    /** A variation of a test that has no scenario. */
+    static Variation reseeded(TestPlan plan, int number) {
+        long seed = plan.seed() + number;
+        return new Variation(plan.withSeed(seed), Optional.empty(), List.of("seed " + seed));
+    }
+
+    /** This variation in the place of a test, with that test's other settings. */
+    PreparedTest inPlaceOf(PreparedTest test) {
+        return new PreparedTest(
+                plan, scenario, test.scenarioOut(), test.isClockAutomatic(), test.notes(), test.recordsSyscalls());
     }
 
     /** A test of random ops without faults, which shows whether the program still serves its workload. */

@@ -4,6 +4,7 @@ import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.support.WordWrap;
 import dev.glomers.checkers.text.ControlCharacters;
 import dev.glomers.checkers.text.Cut;
+import dev.glomers.checkers.text.Secrets;
 import dev.glomers.checkers.text.Sentences;
 import java.io.Console;
 import java.io.IOException;
@@ -139,9 +140,9 @@ public record Terminal(PrintWriter out, boolean isInteractive, boolean hasColour
         return width.isPresent() ? WordWrap.lines(text, indent, width.getAsInt()) : List.of(indent + text);
     }
 
-    /** Removes control characters from a text, which a node may have written, and shortens a very long one. */
+    /** Removes control characters and secrets from a text, which a node may have written, and shortens a very long one. */
     public static String printable(String text) {
-        return CONTROL.matcher(Cut.counted(text, MAX_TEXT_LENGTH)).replaceAll(" ");
+        return CONTROL.matcher(Cut.counted(Secrets.mask(text), MAX_TEXT_LENGTH)).replaceAll(" ");
     }
 
     /**

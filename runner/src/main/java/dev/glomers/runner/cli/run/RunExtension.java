@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.run;
 
+import dev.glomers.bench.input.StoredSecrets;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
@@ -73,7 +74,8 @@ final class RunExtension {
             return ExperimentArgument.read(file, hasOwnNode);
         }
         ExperimentReader reader = new ExperimentReader(Home.find().experiments());
-        ExperimentReader.ReadResult result = (hasOwnNode ? reader.withoutNodes() : reader).read(file, run.source());
+        ExperimentReader.ReadResult result =
+                (hasOwnNode ? reader.withoutNodes() : reader).read(file, StoredSecrets.reveal(run.source(), file));
         if (result instanceof ExperimentReader.ReadResult.Rejected rejected) {
             throw new UserError(
                     "its experiment no longer works: " + rejected.problems().get(0));

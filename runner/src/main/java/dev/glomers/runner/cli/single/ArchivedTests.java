@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.single;
 
+import dev.glomers.bench.input.StoredSecrets;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.text.Plural;
@@ -28,11 +29,17 @@ record ArchivedTests(ArchiveOption archive, CellSelection selection) {
 
     /**
      * Returns the directory of a cell for a run or an experiment, and the JSON file of a failure for a hunt. Any other
-     * existing path is returned as it is.
+     * existing path is returned as it is. The secrets of a stored test are masked from now on.
      *
      * @return empty if there is no such file, and nothing of this name in the archive
      */
     Optional<Path> locate(String text) {
+        Optional<Path> found = find(text);
+        found.ifPresent(path -> StoredSecrets.readFor(Files.isDirectory(path) ? path : path.resolveSibling("")));
+        return found;
+    }
+
+    private Optional<Path> find(String text) {
         Path path = Path.of(text);
         Optional<Path> hunt =
                 HuntRecord.isHunt(path) ? Optional.of(path) : archive.open().hunt(text);
@@ -60,14 +67,28 @@ record ArchivedTests(ArchiveOption archive, CellSelection selection) {
         if (!Files.exists(path)) {
             return StoreFile.find(path);
         }
-        UserError.require(!selection.isGiven(), "--cell", text + ", which has no cells", "an experiment or a run");
+        if (hasRegressions) {
+            throw new UserError(text + ": found no run of these regression tests in " + archive.folder()
+                    + "\n    name one of their files, or run them first");
+        }
+        UserError.require(
+                isYaml || !selection.isGiven(), "--cell", text + ", which has no cells", "an experiment or a run");
         return Optional.of(path.endsWith(CELL) ? path.resolveSibling("") : path);
+    }
+
+    /** Whether an experiment has a run, or a hunt with a failure. */
+    boolean hasResultsOf(String experiment) {
+        return !archive.open().runsOf(nameOf(experiment)).isEmpty()
+                || huntWithFailure(experiment).isPresent();
+    }
+
+    private static String nameOf(String experiment) {
+        return ExperimentArgument.isYaml(experiment) ? ExperimentFiles.nameOf(Path.of(experiment)) : experiment;
     }
 
     /** The newest hunt of an experiment that has found a new failure. */
     Optional<Path> huntWithFailure(String experiment) {
-        String name = ExperimentArgument.isYaml(experiment) ? ExperimentFiles.nameOf(Path.of(experiment)) : experiment;
-        return archive.open().huntsOf(name).stream()
+        return archive.open().huntsOf(nameOf(experiment)).stream()
                 .filter(hunt -> IfReadable.get(() -> HuntRecord.manifest(hunt))
                         .map(HuntManifest::outcome)
                         .filter(outcome -> outcome.found() > 0)

@@ -5,6 +5,8 @@ import dev.glomers.bench.hunt.shrink.ScenarioRun;
 import dev.glomers.bench.hunt.shrink.ShrinkOptions;
 import dev.glomers.bench.hunt.shrink.ShrinkResult;
 import dev.glomers.bench.hunt.shrink.Shrinker;
+import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.input.UnshrunkTest;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.scenario.Scenario;
@@ -28,6 +30,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,8 +54,6 @@ import picocli.CommandLine.Option;
                 glomers keep my-experiment.yaml --cell nemesis=partition --name split-brain
                 """)
 public final class KeepCommand extends SingleTestCommand {
-    /** A scenario with more events and rules has not been shrunk. */
-    private static final int MAX_LINES = 40;
 
     private static final int MAX_VARIATIONS = 9999;
 
@@ -111,7 +112,7 @@ public final class KeepCommand extends SingleTestCommand {
     }
 
     @Override
-    LoadedTest load(TestLoader loader) {
+    LoadedTest load(TestLoader loader) throws InterruptedException {
         ArchivedTests archived =
                 experiment == null ? loader.archived() : new ArchivedTests(archive, new CellSelection());
         return new TestLoader(arguments, loader.values(), archived, loader.cells()).shrunk();
@@ -124,7 +125,12 @@ public final class KeepCommand extends SingleTestCommand {
                     "Found a test on the real clock, where a failure does not reproduce reliably;"
                             + " expected a test in virtual time\n    glomers doctor says whether this machine has virtual time");
         }
-        Optional<Failure> failure = smallFailure(loaded);
+        PreparedTest test = loaded.stored()
+                .flatMap(StoredFailure::ofAnotherVersion)
+                .map(old -> old.findAgain(loaded.test()))
+                .orElse(loaded.test());
+        test.notes().stream().skip(loaded.test().notes().size()).forEach(new VerdictScreen(terminal())::warning);
+        Optional<Failure> failure = smallFailure(test.plan(), test.scenario());
         if (failure.isEmpty()) {
             terminal()
                     .text(
@@ -135,7 +141,10 @@ public final class KeepCommand extends SingleTestCommand {
         }
         String bug = failure.get().kind().signature().toString();
         String kind = failure.get().kind().toString();
-        RegressionDraft draft = draft(bug, failure.get().run());
+        Optional<UnshrunkTest> unshrunk = loaded.stored()
+                .flatMap(StoredFailure::unshrunk)
+                .or(() -> UnshrunkTest.of(test.plan(), test.scenario()));
+        RegressionDraft draft = draft(bug, failure.get().run(), unshrunk);
         Path file = name == null ? freeFile(kind.replaceAll("[^A-Za-z0-9]+", "-"), draft.text()) : fileOf(name);
         if (Files.exists(file)) {
             terminal().text("This failure is already kept in " + file + ".");
@@ -146,13 +155,8 @@ public final class KeepCommand extends SingleTestCommand {
         return ExitCode.MET;
     }
 
-    private Optional<Failure> smallFailure(LoadedTest loaded) {
-        TestPlan plan = loaded.test().plan();
-        Optional<Scenario> scenario = loaded.test().scenario();
-        boolean isSmall = scenario.filter(given -> !given.events().isEmpty()
-                        && given.events().size() + given.messages().size() <= MAX_LINES)
-                .isPresent();
-        if (isSmall) {
+    private Optional<Failure> smallFailure(TestPlan plan, Optional<Scenario> scenario) {
+        if (scenario.filter(StoredFailure::isSmall).isPresent()) {
             Recording recording = new Recording();
             TestResult run = Session.run(plan, scenario, recording);
             // A line that has no effect now would later look like a change of the program.
@@ -169,13 +173,14 @@ public final class KeepCommand extends SingleTestCommand {
         return Optional.of(new Failure(shrunk.kind(), shrunk.smallest()));
     }
 
-    private RegressionDraft draft(String bug, ScenarioRun run) throws IOException {
+    private RegressionDraft draft(String bug, ScenarioRun run, Optional<UnshrunkTest> unshrunk) throws IOException {
         Optional<List<Cell>> named =
                 Optional.ofNullable(experiment).map(file -> arguments.selection.of(ExperimentArgument.read(file)));
         KeptTest kept =
                 KeptTest.of(run.plan(), run.scenario().withSeed(run.plan().seed()), named);
         Path whole = Files.createDirectories(directory).toAbsolutePath();
-        return RegressionDraft.of(kept.plan(), kept.scenario(), bug, variations, kept.build(), whole)
+        RegressionFile settings = new RegressionFile(bug, variations, kept.build(), new TreeSet<>(), unshrunk);
+        return RegressionDraft.of(kept.plan(), kept.scenario(), settings, whole)
                 .orElseThrow(() -> new UserError("The test showed " + bug + ", but not when it ran again from its new"
                         + " file, so nothing was kept\n    if its experiment has changed since, find the failure again;"
                         + " otherwise see docs/guides/troubleshooting.md#find-out-why-a-test-does-not-reproduce"));
@@ -199,7 +204,7 @@ public final class KeepCommand extends SingleTestCommand {
     private void print(Path file, String bug, RegressionDraft draft) {
         Terminal terminal = terminal();
         terminal.println();
-        if (draft.text().lines().count() <= 2 * MAX_LINES) {
+        if (draft.text().lines().count() <= 2 * StoredFailure.MAX_LINES) {
             terminal.println(Terminal.multiline(draft.text()).indent(2).replaceAll("(?m) +$", ""));
         }
         terminal.text("Kept: " + Launchers.argument(Path.of("").toAbsolutePath(), file.toAbsolutePath()), Style.BOLD);

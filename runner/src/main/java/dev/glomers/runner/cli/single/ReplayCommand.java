@@ -4,6 +4,7 @@ import dev.glomers.bench.cli.common.OrdersSummary;
 import dev.glomers.bench.cli.common.SearchFlags;
 import dev.glomers.bench.hunt.orders.Orders;
 import dev.glomers.bench.process.SearchBudget;
+import dev.glomers.bench.session.regression.OldFailure;
 import dev.glomers.bench.support.TimeWithUnit;
 import dev.glomers.checkers.Validity;
 import dev.glomers.runner.cli.common.ExitCode;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -94,7 +96,10 @@ public final class ReplayCommand extends SingleTestCommand {
     @Override
     ExitCode run(LoadedTest loaded) throws IOException, InterruptedException {
         if (!exploresOrders) {
-            return singleRun(format).replay(loaded);
+            // Whoever chooses a seed wants to see that one.
+            Optional<OldFailure> old =
+                    loaded.stored().filter(stored -> arguments.seed == null).flatMap(StoredFailure::ofAnotherVersion);
+            return singleRun(format).replay(loaded, old);
         }
         Duration maxLate = TimeWithUnit.parse(late)
                 .orElseThrow(() -> UserError.badValue("--late", "\"" + late + "\"", TimeWithUnit.EXPECTED));

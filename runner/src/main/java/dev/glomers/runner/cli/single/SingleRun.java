@@ -12,6 +12,7 @@ import dev.glomers.bench.session.divergence.ReplayComparison;
 import dev.glomers.bench.session.output.FinishedTest;
 import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.bench.session.output.TestRunner;
+import dev.glomers.bench.session.regression.OldFailure;
 import dev.glomers.bench.session.regression.Regression;
 import dev.glomers.runner.archive.CellDirectory;
 import dev.glomers.runner.archive.results.CellResult;
@@ -51,7 +52,7 @@ record SingleRun(
 
     /** Runs a test, and runs it again if it has failed or if it records its syscalls. */
     ExitCode test(LoadedTest loaded, PreparedTest test) throws IOException, InterruptedException {
-        FirstRun first = runAndPrint(loaded, test);
+        FirstRun first = runAndPrint(loaded, test, Optional.empty());
         Optional<ReplayComparison> comparison = Optional.empty();
         if (first.test().plan().clock() == TestPlan.Clock.REAL) {
             if (test.recordsSyscalls()) {
@@ -83,8 +84,8 @@ record SingleRun(
     }
 
     /** Runs a stored test, and says whether it did what it had done when it was stored. */
-    ExitCode replay(LoadedTest loaded) throws IOException, InterruptedException {
-        FirstRun run = runAndPrint(loaded, loaded.test());
+    ExitCode replay(LoadedTest loaded, Optional<OldFailure> old) throws IOException, InterruptedException {
+        FirstRun run = runAndPrint(loaded, loaded.test(), old);
         Optional<Reproduction> reproduction = loaded.earlier().map(earlier -> Reproduction.of(earlier, run.test()));
         reproduction.ifPresent(each -> terminal.text(each.explanation(), Style.BOLD));
         ObjectNode json = run.toJson();
@@ -98,14 +99,18 @@ record SingleRun(
         return run.exitCode();
     }
 
-    private FirstRun runAndPrint(LoadedTest loaded, PreparedTest test) throws IOException, InterruptedException {
+    private FirstRun runAndPrint(LoadedTest loaded, PreparedTest test, Optional<OldFailure> old)
+            throws IOException, InterruptedException {
         ProgressLine progress = new ProgressLine(terminal, err);
         TestSummary summary = new TestSummary(terminal, progress);
         Path directory = CellDirectory.create(testsDirectory).toAbsolutePath();
         TestRunner runner = new TestRunner(directory, StoreDetail.ALL, summary);
         FinishedTest result;
         try (progress) {
-            result = progress.during("Running", runner::status, () -> Regression.run(test, runner));
+            result = progress.during(
+                    "Running",
+                    runner::status,
+                    () -> old.isPresent() ? old.get().run(test, runner) : Regression.run(test, runner));
         }
         Grading grading = Grading.of(loaded.expectations(), CellResult.of(result.result()));
         Path store = testsDirectory.resolve(

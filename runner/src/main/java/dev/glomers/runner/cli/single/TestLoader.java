@@ -78,8 +78,19 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
         return ofPath(locateStored());
     }
 
-    /** Like {@link #stored}, but takes the shrunk scenario of a hunt's failure if the hunt wrote one. */
-    LoadedTest shrunk() {
+    /**
+     * Like {@link #stored}, but takes the shrunk scenario of a hunt's failure if the hunt wrote one. An experiment without
+     * results stands for a new test of its cell.
+     */
+    LoadedTest shrunk() throws InterruptedException {
+        String target = arguments.target();
+        if (!target.isEmpty()
+                && !isWorkload(target)
+                && ExperimentArgument.matches(target)
+                && isExperiment(target)
+                && !archived.hasResultsOf(target)) {
+            return cells.load(arguments, values);
+        }
         Path path = locateStored();
         Path scenario = Path.of(ArchivedTests.directoryOfFailure(path) + ".txt");
         return ofPath(ArchivedTests.isFailureFile(path) && Files.isRegularFile(scenario) ? scenario : path);
@@ -171,6 +182,10 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
     }
 
     private LoadedTest ofPath(Path path) {
+        return read(path).storedIn(path);
+    }
+
+    private LoadedTest read(Path path) {
         if (ExperimentArgument.isProgram(path) && !path.toString().matches(".*\\.(txt|json)")) {
             throw new UserError(path + ": found a program; if it is your node, name a workload for it:\n    "
                     + Terminal.command(List.of(Launchers.GLOMERS, "test", "echo", "--node", path.toString())));

@@ -1,0 +1,39 @@
+package dev.glomers.bench.input;
+
+import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.support.BuildId;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Who has written a stored test. Only the {@linkplain BuildId build} that ran a test is sure to repeat its history. */
+public enum WrittenBy {
+    THIS_BUILD,
+    ANOTHER_BUILD,
+    USER;
+
+    /** The comment in which a scenario names the build. */
+    public static final String SETTING = "written-by";
+
+    private static final String PREFIX = "#: " + SETTING + " ";
+
+    static String line() {
+        return PREFIX + BuildId.CURRENT;
+    }
+
+    /** Releases up to 1.3.0 did not name themselves, but their scenarios have a heading above the events. */
+    public static WrittenBy ofScenario(Scenario scenario) {
+        String text = ScenarioFile.textOf(scenario);
+        if (text.lines().anyMatch(line()::equals)) {
+            return THIS_BUILD;
+        }
+        return text.contains(PREFIX) || text.contains("# Events: time in ms, who, what.") ? ANOTHER_BUILD : USER;
+    }
+
+    /** Empty if the directory has no store with a plan. */
+    public static Optional<WrittenBy> ofStore(Path directory) {
+        return SavedTests.findPlan(directory)
+                .map(file -> PlanFile.parse(file.toString(), PlanFile.text(file.toString(), file)))
+                .map(plan ->
+                        plan.path("writtenBy").stringValue("").equals(BuildId.CURRENT) ? THIS_BUILD : ANOTHER_BUILD);
+    }
+}

@@ -1,0 +1,125 @@
+package dev.glomers.checkers.text;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+
+/**
+ * The secrets that this process has read. Whoever reads one adds it here, and whoever shows, shortens or archives a
+ * text masks it first. The list belongs to the process and not to a test, since all tests share a terminal and an archive.
+ * Nodes, clients and checkers always get the real values.
+ */
+public final class Secrets {
+    /** The secret that was read last is at the end. */
+    private static final Set<Secret> KNOWN = new LinkedHashSet<>();
+
+    private static final Set<String> NAMES = new TreeSet<>();
+    private static volatile List<Spelling> spellings = List.of();
+
+    private Secrets() {}
+
+    public static synchronized void add(Collection<Secret> secrets) {
+        List<Spelling> all = new ArrayList<>(spellings);
+        for (Secret secret : secrets) {
+            for (Secret part : secret.withParts()) {
+                boolean isNew = !KNOWN.remove(part);
+                KNOWN.add(part);
+                if (isNew && isMasked(part)) {
+                    all.addAll(Spelling.of(part));
+                }
+            }
+        }
+        spellings = List.copyOf(all);
+    }
+
+    /** Keeps the names of services readable, even if a variable or a password has the same value. */
+    public static synchronized void exempt(Collection<String> names) {
+        if (NAMES.addAll(names)) {
+            spellings =
+                    spellings.stream().filter(each -> isMasked(each.secret())).toList();
+        }
+    }
+
+    /** Forgets everything, as a new process has. */
+    public static synchronized void clear() {
+        KNOWN.clear();
+        NAMES.clear();
+        spellings = List.of();
+    }
+
+    /** All secrets and their parts, beginning with the one that was read last. */
+    public static synchronized List<Secret> known() {
+        List<Secret> all = new ArrayList<>(KNOWN);
+        Collections.reverse(all);
+        return all;
+    }
+
+    /** False for a value that is too common to be told from other text. */
+    public static synchronized boolean isMasked(Secret secret) {
+        return secret.isDistinctive() && !NAMES.contains(secret.value());
+    }
+
+    /** Replaces each quote of a secret with its {@linkplain Secret#reference reference}. A second call changes nothing. */
+    public static String mask(String text) {
+        if (spellings.isEmpty()) {
+            return text;
+        }
+        List<Spelling> possible =
+                spellings.stream().filter(each -> text.contains(each.anchor())).toList();
+        return possible.isEmpty() ? text : outsideReferences(text, part -> mask(part, possible));
+    }
+
+    private static String mask(String text, List<Spelling> possible) {
+        StringBuilder masked = new StringBuilder();
+        int start = 0;
+        while (start < text.length()) {
+            Spelling longest = null;
+            int end = start + 1;
+            for (Spelling each : possible) {
+                int found = each.endOfQuote(text, start);
+                if (found > end) {
+                    longest = each;
+                    end = found;
+                }
+            }
+            if (longest == null) {
+                masked.append(text.charAt(start));
+            } else {
+                masked.append(longest.secret().reference());
+            }
+            start = end;
+        }
+        return masked.toString();
+    }
+
+    /** Converts the parts of a text between its references. */
+    public static String outsideReferences(String text, UnaryOperator<String> conversion) {
+        StringBuilder converted = new StringBuilder();
+        Matcher reference = Secret.REFERENCE.matcher(text);
+        int copied = 0;
+        while (reference.find()) {
+            converted
+                    .append(conversion.apply(text.substring(copied, reference.start())))
+                    .append(reference.group());
+            copied = reference.end();
+        }
+        return converted.append(conversion.apply(text.substring(copied))).toString();
+    }
+
+    /** Replaces each reference with the value that was read last under its name. Leaves those with unknown names. */
+    public static String reveal(String text) {
+        return Secret.REFERENCE
+                .matcher(text)
+                .replaceAll(reference -> Matcher.quoteReplacement(known().stream()
+                        .filter(secret -> secret.name().equals(reference.group(1)))
+                        .map(Secret::value)
+                        .findFirst()
+                        .orElse(reference.group())));
+    }
+}

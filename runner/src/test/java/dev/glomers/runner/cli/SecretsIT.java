@@ -1,0 +1,185 @@
+package dev.glomers.runner.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.glomers.bench.input.StoredSecrets;
+import dev.glomers.checkers.history.StoreFile;
+import dev.glomers.checkers.text.Secrets;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A service shows its made-up secrets wherever it can. Each of them contains the same mark. */
+final class SecretsIT {
+    private static final String MARK = "MadeUp";
+
+    private static final String SERVER = """
+        import base64, json, os, socket, sys, urllib.parse
+        values = [os.environ[name] for name in ("PAYMENT", "MAIL_KEY")] + sys.argv[1:]
+        server, count = socket.create_server(("", 8080)), 0
+        while True:
+            with server.accept()[0] as client, client.makefile("rb") as stream:
+                head = list(iter(lambda: stream.readline().strip(), b""))
+                if not head:
+                    continue
+                body = stream.read(sum(int(line[15:]) for line in head if line.lower().startswith(b"content-length")))
+                if body:
+                    values.append(json.loads(body)["password"])
+                said = " ".join(values + [urllib.parse.quote(values[0]), base64.b64encode(values[0].encode()).decode()])
+                print("ERROR: refused", said, file=sys.stderr, flush=True)
+                count += 1
+                if count > 3 and os.environ["MODE"] == "crash":
+                    raise ValueError(said)
+                status, reply = (500, {"error": said}) if count % 4 == 0 else (200, {"id": values[1]})
+                text = json.dumps(reply)
+                client.sendall(f"HTTP/1.0 {status} {values[1]}\\r\\nContent-Length: {len(text)}\\r\\n\\r\\n{text}".encode())
+        """;
+
+    @TempDir
+    private Path directory;
+
+    private TestProject project() throws IOException {
+        TestProject project = TestProject.in(directory);
+        project.write("server.py", SERVER);
+        project.write(".env", "PAYMENT='MadeUp<1>\"&$NODE'\nDB_PASSWORD=MadeUpTwo\nWORKERS=1\n");
+        project.write("app.env", "MAIL_KEY=MadeUpThree\nDEBUG=true\n");
+        project.write("compose.yaml", """
+            services:
+              app:
+                command: [python3, -S, server.py, "postgres://app:${DB_PASSWORD}@db"]
+                environment: {PAYMENT: "${PAYMENT}", WORKERS: "${WORKERS}"}
+                env_file: app.env
+                ports: ["8080:8080"]
+            """);
+        project.write("ids.yaml", """
+            question: Are the ids unique?
+            compose: compose.yaml
+            services: {app: {image: none}}
+            workload:
+              login: {http: POST /login, send: {user: tester, password: MadeUpFour}}
+              requests:
+                generate: {http: GET /ids, reply: {id: any}, result: $reply.id}
+              server-errors: fail
+              check: unique-ids
+            options: {time-limit: 1, rate: 10}
+            matrix: {args.app.env.MODE: [answer, crash]}
+            """);
+        return project;
+    }
+
+    /** Applies the patterns of the guide's artifact in their order, as GitHub does. */
+    private static Set<String> uploaded(TestProject project) throws IOException {
+        Matcher step = Pattern.compile("(?s)upload-artifact.*?path: \\|\n(.*?)```")
+                .matcher(Files.readString(Path.of("../docs/guides/ci.md")));
+        assertTrue(step.find());
+        Set<String> files = new TreeSet<>();
+        for (String pattern : step.group(1).lines().map(String::strip).toList()) {
+            List<String> matching = project.files(pattern.replace("!", "") + "{,/**}");
+            matching.forEach(pattern.startsWith("!") ? files::remove : files::add);
+        }
+        return files;
+    }
+
+    private static boolean hasSecret(String text) {
+        return text.contains(MARK)
+                || text.contains(Base64.getEncoder().encodeToString(MARK.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private List<String> withSecrets(Collection<String> files) throws IOException {
+        List<String> found = new ArrayList<>();
+        for (String file : files) {
+            try (InputStream in = StoreFile.open(directory.resolve(file))) {
+                if (hasSecret(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1))) {
+                    found.add(file);
+                }
+            }
+        }
+        return found;
+    }
+
+    @Test
+    @Tag("long")
+    void nothingThatTheGuideUploadsHasASecret() throws IOException {
+        TestProject project = project();
+        String screens =
+                project.glomers(1, "run @/ids.yaml --junit @/junit.xml --summary @/summary.md --log-format json")
+                        + project.glomers(1, "hunt @/ids.yaml --hunt seeds --seeds 1 --shrink-budget 1s");
+        String scenario = project.files("results/**/finds/*answer*.txt").get(0);
+        String cell = project.files("results/**/cells/*answer/cell.json").get(0);
+        screens += project.glomers(0, "keep @/" + scenario + " --directory @/regressions --variations 0 --trials 1")
+                + project.glomers(1, "run @/regressions")
+                + project.glomers(1, "check @/" + cell)
+                + project.glomers(0, "logs @/" + cell);
+        assertEquals(List.of(), withSecrets(uploaded(project)));
+        assertEquals(List.of(), withSecrets(project.files("{junit.xml,summary.md,regressions/*}")));
+        assertFalse(hasSecret(screens), screens);
+
+        Files.delete(directory.resolve(".env"));
+        for (String report : project.files("results/*/*/report.html")) {
+            Files.delete(directory.resolve(report));
+            project.glomers(0, "report @/" + Path.of(report).getParent());
+            assertTrue(
+                    uploaded(project).contains(report) && project.read(report).contains("[secret:"), report);
+        }
+        assertEquals(List.of(), withSecrets(uploaded(project)));
+        assertFalse(withSecrets(project.files("results/**/history.edn")).isEmpty(), "the checkers see the real values");
+    }
+
+    @Test
+    void aReplayReadsTheValuesAgainAndSaysWhichHaveChanged() throws IOException {
+        TestProject project = project();
+        assertFalse(hasSecret(project.glomers(1, "test @/ids.yaml --cell app.env.MODE=answer")));
+        List<String> plans = project.files("results/**/plan.json");
+        assertEquals(List.of(), withSecrets(plans));
+        String replay = "replay @/" + plans.get(0);
+
+        String same = project.glomers(1, replay);
+        assertTrue(same.contains("history is identical") && !same.contains("has changed"), same);
+
+        project.replace("app.env", "Three", "Five");
+        project.replace("ids.yaml", "Four", "Six");
+        project.replace(".env", "WORKERS=1", "WORKERS=2");
+        String changed = project.glomers(1, replay);
+        for (String name : List.of("MAIL_KEY", "login.send.password", "WORKERS")) {
+            assertTrue(changed.contains(name + " has changed"), changed);
+        }
+        assertFalse(hasSecret(changed) || changed.contains("PAYMENT has changed"), changed);
+
+        project.write("app.env", "");
+        assertTrue(project.glomers(2, replay).contains("MAIL_KEY"));
+    }
+
+    @Test
+    void composeSecretsOfAllFormsAreFound() throws IOException {
+        TestProject project = TestProject.in(directory);
+        project.write(".env", "SIGNING=madeup\n");
+        project.write("key.txt", "MadeUpFile\n");
+        project.write("compose.yaml", """
+            services:
+              app: {image: made-up, secrets: [signing, key]}
+            secrets:
+              signing: {environment: SIGNING}
+              key: {file: key.txt}
+            """);
+        project.write("ids.yaml", "compose: compose.yaml\n");
+        String masked = "[secret:secrets.signing] [secret:secrets.key]";
+
+        assertEquals("madeup MadeUpFile", StoredSecrets.reveal(masked, directory.resolve("ids.yaml")));
+        assertEquals(masked, Secrets.mask("madeup MadeUpFile"));
+    }
+}
