@@ -2,6 +2,7 @@ package dev.glomers.bench.explain;
 
 import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.text.Secrets;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,6 +42,8 @@ public record Explanation(
     }
 
     public Explanation {
+        text = Secrets.mask(text);
+        output = Secrets.mask(output);
         ops = List.copyOf(ops);
     }
 

@@ -10,6 +10,7 @@ import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.support.ShellWords;
+import dev.glomers.checkers.text.Secrets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -89,7 +90,7 @@ public final class PlanFlags {
 
     /** The flags for the {@code test} line of a scenario file, with paths that are relative to that file. */
     static List<String> forScenario(TestPlan plan, PathWriter paths) {
-        return words(plan, conditions(plan, false), paths::path, paths::text);
+        return words(plan, conditions(plan, false), paths::path, text -> paths.text(Secrets.mask(text)));
     }
 
     /** All flags of the test except its workload, program and seed. */

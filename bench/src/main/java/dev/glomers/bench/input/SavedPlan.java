@@ -7,6 +7,7 @@ import dev.glomers.bench.plan.StartDate;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
+import dev.glomers.bench.support.BuildId;
 import dev.glomers.bench.support.json.JsonMistake;
 import dev.glomers.bench.support.json.Key;
 import dev.glomers.bench.workload.NamedWorkload;
@@ -33,6 +34,7 @@ import tools.jackson.databind.node.StringNode;
  * @param seed decides all random choices; by default, 0
  * @param scenario the file with the scenario that the test replays
  * @param writtenIn the absolute directory in which a store's plan was written
+ * @param writtenBy identifies the build of Glomers that wrote a store's plan
  */
 public record SavedPlan(
         int schema,
@@ -45,8 +47,10 @@ public record SavedPlan(
         @Key(absent = "auto") SavedClock clock,
         Optional<Origin> origin,
         Optional<String> scenario,
-        Optional<Path> writtenIn) {
-    /** The version of the format. It changes whenever an earlier release would misread or reject a new file. */
+        Optional<Path> writtenIn,
+        Optional<String> writtenBy,
+        List<SavedSecrets> secrets) {
+    /** The version of the format. It changes whenever an earlier release would misread a new file. */
     public static final int SCHEMA = 2;
 
     private static final int MAX_CLIENTS = 999_999;
@@ -89,7 +93,9 @@ public record SavedPlan(
                 plan.clock() == Clock.REAL ? SavedClock.REAL : SavedClock.VIRTUAL,
                 plan.origin(),
                 scenario,
-                Optional.empty());
+                Optional.empty(),
+                Optional.of(BuildId.CURRENT),
+                List.of());
     }
 
     /** The plan for a scenario file. It leaves out the default options, and what the scenario's own lines decide. */
@@ -110,7 +116,9 @@ public record SavedPlan(
                 plan.clock() == Clock.REAL ? SavedClock.REAL : SavedClock.AUTO,
                 plan.origin(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Optional.empty(),
+                List.of());
     }
 
     private static List<SavedRole> roles(TestPlan plan) {

@@ -13,6 +13,7 @@ import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.process.tracer.LinuxContainer;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.Workloads;
+import dev.glomers.checkers.text.Secrets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,6 +21,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -266,7 +269,8 @@ public final class TestDraft {
     }
 
     private PlanBuilder withServices(PlanBuilder plan, NodeChoice.Services services, NamedWorkload found) {
-        List<Role> roles = services.file().roles(arguments, found);
+        List<Role> roles =
+                services.file().roles(arguments.stream().map(Secrets::reveal).toList(), found);
         return plan.roles(roles)
                 .nodeIds(
                         roles.stream().flatMap(role -> role.namedIds().stream()).toList())
@@ -282,7 +286,11 @@ public final class TestDraft {
                 .directory()
                 .map(path -> directory.resolve(path).toAbsolutePath().normalize());
         Path file = own.isPresent() ? executable.file() : findExecutable(executable.file(), directory, notes);
-        return new Launch.AsProcess(file, arguments, own, executable.environment(), directory.toAbsolutePath());
+        // Stored flags only refer to a password that the node shares with the workload.
+        SortedMap<String, String> environment = new TreeMap<>(executable.environment());
+        environment.replaceAll((name, value) -> Secrets.reveal(value));
+        return new Launch.AsProcess(
+                file, arguments.stream().map(Secrets::reveal).toList(), own, environment, directory.toAbsolutePath());
     }
 
     private static TestPlan built(PlanBuilder builder) {

@@ -4,6 +4,7 @@ import dev.glomers.bench.process.nodelog.Panic;
 import dev.glomers.bench.process.nodelog.Panics;
 import dev.glomers.bench.sim.QuotedOutput;
 import dev.glomers.checkers.text.Cut;
+import dev.glomers.checkers.text.Secrets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -17,7 +18,8 @@ public final class StderrTail {
 
     private final Panics panics = new Panics();
 
-    public void add(String line) {
+    public void add(String written) {
+        String line = Secrets.mask(written);
         recent.add(line);
         synchronized (panics) {
             panics.line(line);

@@ -12,6 +12,12 @@ public record Sentences(String cause, String fix, String evidence) {
     /** The most lines of a text. */
     public static final int LINES = 3;
 
+    public Sentences {
+        cause = Secrets.mask(cause);
+        fix = Secrets.mask(fix);
+        evidence = Secrets.mask(evidence);
+    }
+
     public Sentences(String cause, String fix) {
         this(cause, fix, "");
     }

@@ -1,5 +1,7 @@
 package dev.glomers.runner.archive;
 
+import dev.glomers.bench.support.json.JsonTexts;
+import dev.glomers.checkers.text.Secrets;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -43,6 +45,10 @@ final class ArchiveJson {
                     .withObjectIndenter(new DefaultIndenter("  ", "\n"))
                     .withArrayIndenter(new DefaultIndenter("  ", "\n")));
 
+    /** Readers look up these fields, which quote no node. */
+    private static final List<String> IDENTIFYING =
+            List.of("id", "cell", "name", "experiment", "runId", "plan", "parameters", "provenance", "status", "grade");
+
     private ArchiveJson() {}
 
     /** How much of a file is read. This also works without the object mapper, which takes long to start. */
@@ -78,7 +84,19 @@ final class ArchiveJson {
     }
 
     static ObjectNode withSchema(Record content) {
-        return tree(content).put("schema", SCHEMA);
+        ObjectNode tree = tree(content).put("schema", SCHEMA);
+        maskSecrets(tree);
+        return tree;
+    }
+
+    private static void maskSecrets(ObjectNode tree) {
+        for (String key : List.copyOf(tree.propertyNames())) {
+            if (key.equals("run") && tree.path(key) instanceof ObjectNode ofHunt) {
+                maskSecrets(ofHunt);
+            } else if (!IDENTIFYING.contains(key)) {
+                JsonTexts.replace(tree, key, (name, text) -> Secrets.mask(text));
+            }
+        }
     }
 
     static ObjectNode tree(Record content) {

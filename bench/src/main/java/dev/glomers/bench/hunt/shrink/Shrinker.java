@@ -1,6 +1,7 @@
 package dev.glomers.bench.hunt.shrink;
 
 import dev.glomers.bench.input.ScenarioFile;
+import dev.glomers.bench.input.UnshrunkTest;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.scenario.Scenario;
@@ -28,9 +29,10 @@ public final class Shrinker {
             TestPlan plan, Optional<Scenario> scenario, ShrinkOptions options, ShrinkListener listener) {
         FailureCriterion criterion = options.criterion().orElse(FailureCriterion.defaultFor(plan.clock()));
         Effort effort = new Effort(options.budget());
+        Optional<UnshrunkTest> unshrunk = UnshrunkTest.of(plan, scenario);
         Consumer<ScenarioRun> onSmaller = smaller -> {
             effort.smallestIs(smaller);
-            save(smaller, options);
+            save(smaller, unshrunk, options);
             listener.smaller(smaller);
         };
         SmallestRun.Control control = new SmallestRun.Control(
@@ -42,11 +44,11 @@ public final class Shrinker {
         }
         ScenarioRun original = search.smallest();
         effort.smallestIs(original);
-        save(original, options);
+        save(original, unshrunk, options);
         listener.failed(search.kind(), original);
         effort.defaultLimit().ifPresent(listener::limitedTo);
         ScenarioRun smallest = search.run();
-        save(smallest, options);
+        save(smallest, unshrunk, options);
         int failedReruns = search.failsAgain(reruns(plan));
         List<String> preemptions = search.explainPreemptions();
         return new ShrinkResult.Shrunk(
@@ -65,10 +67,10 @@ public final class Shrinker {
         return plan.clock() == Clock.REAL ? REAL_CLOCK_RERUNS : 1;
     }
 
-    private static void save(ScenarioRun run, ShrinkOptions options) {
+    private static void save(ScenarioRun run, Optional<UnshrunkTest> unshrunk, ShrinkOptions options) {
         try {
             if (options.file().isPresent()) {
-                ScenarioFile.write(options.file().get(), run.plan(), run.scenario());
+                ScenarioFile.write(options.file().get(), run.plan(), run.scenario(), unshrunk);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

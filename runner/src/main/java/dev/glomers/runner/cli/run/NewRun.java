@@ -1,6 +1,7 @@
 package dev.glomers.runner.cli.run;
 
 import dev.glomers.bench.support.yaml.Problem;
+import dev.glomers.checkers.text.Secrets;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunManifest.Shard;
@@ -47,7 +48,7 @@ record NewRun(
                         experiment.name(),
                         archive.runIdAt(experiment.name(), start),
                         experiment.question(),
-                        experiment.source(),
+                        Secrets.mask(experiment.source()),
                         chosen.engine().name(),
                         chosen.reason() + chosen.clock().text(),
                         chosen.engine().harness(),
