@@ -1,8 +1,16 @@
 package dev.glomers.bench.explain;
 
 import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.process.nodelog.ConstantText;
+import dev.glomers.checkers.AnomalyKind;
+import dev.glomers.checkers.elle.ElleKinds;
 import dev.glomers.checkers.text.Cut;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What tells one failure from another. A bug has the same signature in every test that shows it. Files and the command
@@ -10,17 +18,20 @@ import java.util.regex.Pattern;
  *
  * @param kind the name of an anomaly, {@code crashed}, {@code hung}, a gap in the evidence or a missed limit
  * @param subject the role, the request, or the check of a workload that has several; empty if there is no choice
- * @param place where and how it failed, such as {@code KeyError at node.py:12}; may be empty
+ * @param place where and how it failed, such as {@code OSError at node.py:12, saying: disk full}; may be empty
  */
 public record Signature(String kind, String subject, String place) {
     private static final int MAX_PLACE_LENGTH = 160;
+    private static final Pattern TEXT = Pattern.compile("(?s)(.*?)(?: in (.*?))?(?:: (.*))?$");
     private static final Pattern LINE_NUMBER = Pattern.compile("(?<=\\w):\\d+|\\+0x\\p{XDigit}+");
 
     /** The place comes from a node's output, and must fit on one line of a file or a terminal. */
     public Signature {
         kind = oneLine(kind);
         subject = oneLine(subject);
-        place = oneLine(Cut.at(place, MAX_PLACE_LENGTH));
+        place = Stream.of(place.split(ConstantText.SAYING, 2))
+                .map(part -> oneLine(Cut.at(part, MAX_PLACE_LENGTH)))
+                .collect(Collectors.joining(ConstantText.SAYING));
     }
 
     private static String oneLine(String text) {
@@ -39,12 +50,37 @@ public record Signature(String kind, String subject, String place) {
         return new Signature("hung", role.equals(Role.DEFAULT_NAME) ? "" : role, place);
     }
 
+    /** The signature that has this {@linkplain #toString text}. */
+    public static Signature parse(String text) {
+        MatchResult parts = TEXT.matcher(text).results().findFirst().orElseThrow();
+        return new Signature(
+                parts.group(1), Objects.toString(parts.group(2), ""), Objects.toString(parts.group(3), ""));
+    }
+
+    /** The signature of all errors in this place, whatever their messages say. Files of earlier releases have this form. */
+    public Signature withoutMessage() {
+        return new Signature(kind, subject, place.split(ConstantText.SAYING, 2)[0]);
+    }
+
+    /** Whether a user's pattern names this signature. In a pattern, * stands for anything, and the message may be left out. */
+    public boolean matches(String pattern) {
+        String regex =
+                Stream.of(pattern.strip().split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
+        return toString().matches(regex) || withoutMessage().toString().matches(regex);
+    }
+
     /** Whether this is the signature with that text, apart from line numbers, which change when a program is edited. */
     public boolean isSameAfterEdits(String text) {
-        return LINE_NUMBER
-                .matcher(toString())
-                .replaceAll("")
-                .equals(LINE_NUMBER.matcher(text).replaceAll(""));
+        String wanted = LINE_NUMBER.matcher(text).replaceAll("");
+        return Stream.of(this, withoutMessage())
+                .anyMatch(form ->
+                        LINE_NUMBER.matcher(form.toString()).replaceAll("").equals(wanted));
+    }
+
+    /** Whether both are anomalies of transactions in one check. A single bug of isolation causes many kinds of them. */
+    public boolean isIsolationAnomalyLike(Signature other) {
+        List<String> kinds = ElleKinds.all().stream().map(AnomalyKind::name).toList();
+        return subject.equals(other.subject) && kinds.contains(kind) && kinds.contains(other.kind);
     }
 
     /** Such as {@code lost-element} or {@code crashed in db: KeyError at node.py:12}. */

@@ -54,7 +54,7 @@ record CrashPlace(int status, Optional<String> fault, Optional<Panic> panic, Lis
                 + complaint
                         .or(() -> lastComplaint(printed))
                         .or(() -> lastLine)
-                        .map(line -> " after: " + ConstantText.of(line))
+                        .map(line -> " after: " + ConstantText.ofError(line))
                         .orElse("");
     }
 

@@ -163,7 +163,7 @@ public final class ServerErrors {
                         .map(RecentLogs.Line::text)
                         .toList())
                 .map(Panic::identity)
-                .orElseGet(() -> ConstantText.of(response(completion)));
+                .orElseGet(() -> ConstantText.ofError(response(completion)));
         return new Signature(kind.name(), completion.f(), status(completion) + " " + cause);
     }
 

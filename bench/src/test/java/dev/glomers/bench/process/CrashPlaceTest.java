@@ -2,6 +2,7 @@ package dev.glomers.bench.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.glomers.bench.explain.Signature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,12 +39,22 @@ class CrashPlaceTest {
             cpp-throw   | terminate called after throwing an instance of #: no such key
             """)
     void aRuntimesReportGivesTheTypeAndTheProgramsOwnLine(String log, String expected) throws IOException {
-        assertEquals(expected, place(1, recorded(log)));
+        assertEquals(
+                expected,
+                Signature.ofCrash("", place(1, recorded(log))).withoutMessage().place());
+    }
+
+    @Test
+    void theWordsOfTheMessageFollowTheLine() throws IOException {
+        assertEquals(
+                "panic at main.rs:2, saying: index out of bounds the len is # but the index is #",
+                place(1, recorded("rust-index")));
+        assertEquals("KeyError at n.py:4", place(1, recorded("python-key")));
     }
 
     @Test
     void bugsThatShareAFunctionForChecksHaveTheLinesOfItsCallers() {
-        assertEquals("panic at main.go:31", place(2, """
+        assertEquals("panic at main.go:31, saying: no such user qwxz", place(2, """
                 panic: no such user qwxz
 
                 goroutine 1 [running]:
@@ -52,7 +63,7 @@ class CrashPlaceTest {
                 main.checkpoint(0xc000012345)
                 \t/src/main.go:31 +0x65
                 """));
-        assertEquals("RuntimeError at node.py:40", place(1, """
+        assertEquals("RuntimeError at node.py:40, saying: term #", place(1, """
                 Traceback (most recent call last):
                   File "/src/node.py", line 40, in apply
                     check(term >= 0)
@@ -60,7 +71,7 @@ class CrashPlaceTest {
                     raise RuntimeError(why)
                 RuntimeError: term -3
                 """));
-        assertEquals("IllegalStateException at Raft.java:88", place(1, """
+        assertEquals("IllegalStateException at Raft.java:88, saying: is stale", place(1, """
                 Exception in thread "pool-3" java.lang.IllegalStateException: n2 is stale
                 \tat org.example.Checks.checkState(Checks.java:5)
                 \tat org.example.Raft.commit(Raft.java:88)

@@ -1,13 +1,21 @@
 package dev.glomers.bench.process.nodelog;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reduces a log line or an error response to the text that the program's source has. A {@code #} stands for what
  * differs between tests: numbers, addresses, ids, quoted values and lists.
  */
 public final class ConstantText {
+    /** Stands between the place of an error and the words of its message. */
+    public static final String SAYING = ", saying: ";
+
     private static final int MAX_LENGTH = 500;
 
     /** The message of a structured log line, in JSON or logfmt. */
@@ -27,7 +35,68 @@ public final class ConstantText {
 
     private static final Pattern SERIES = Pattern.compile("#(?:[\\s,:;=]*#)+");
 
+    /** A string, which may have been cut off, with the key that it has in JSON or logfmt. A key alone is no string. */
+    private static final Pattern STRING = Pattern.compile(
+            "(?:\"?(?<key>[\\w.-]++)\"? ?[:=] ?\\[?)?" + "\"(?<text>(?:[^\"\\\\]++|\\\\.)*+)(?:\"(?<colon> ?:)?|$)");
+
+    /** The keys under which frameworks put the name or the message of an error. */
+    private static final Pattern ERROR_KEY = Pattern.compile(
+            "(?i)err|exception|message|msg|detail|title|reason|cause|description|^(?:code|type|kind|status)$");
+
+    private static final Pattern PHRASE = Pattern.compile("\\p{L}:? \\p{L}");
+
+    /** Whatever surrounds a word, such as a comma or a bracket. */
+    private static final Pattern PUNCTUATION = Pattern.compile("^\\P{L}+|\\P{L}+$");
+
     private ConstantText() {}
+
+    /** Like {@link #of}, followed by the words of the error messages that are quoted in the line, as in a JSON body. */
+    public static String ofError(String line) {
+        return saying(of(line), quotedMessages(line));
+    }
+
+    /** The place of an exception, followed by the words of its message. */
+    static String ofError(String place, String message) {
+        List<String> messages = new ArrayList<>(List.of(message));
+        messages.addAll(quotedMessages(message));
+        return saying(place, messages);
+    }
+
+    /** The strings that are phrases, or have the key of an error. Other strings are most likely data. */
+    private static List<String> quotedMessages(String line) {
+        List<String> messages = new ArrayList<>();
+        Matcher string = STRING.matcher(line.substring(0, Math.min(line.length(), MAX_LENGTH)));
+        while (string.find()) {
+            String key = Objects.requireNonNullElse(string.group("key"), "");
+            String text = string.group("text").replace("\\\"", "\"").replaceAll("\\\\[nrt]", " ");
+            if (string.group("colon") == null
+                    && (ERROR_KEY.matcher(key).find() || PHRASE.matcher(text).find())) {
+                // Where a long response was cut depends on its numbers, so the last word may be a part of one.
+                messages.add(text.replaceFirst("\\S*\\.\\.\\.$", ""));
+            }
+        }
+        return messages;
+    }
+
+    /** Appends the words of those messages that the place does not have yet. */
+    private static String saying(String place, List<String> messages) {
+        String said = wordsOf(place);
+        String words = messages.stream()
+                .map(message -> wordsOf(of(message)))
+                .filter(each -> !said.contains(each))
+                .distinct()
+                .collect(Collectors.joining("; "));
+        return words.isEmpty() ? place : place + SAYING + words;
+    }
+
+    private static String wordsOf(String constant) {
+        String words = Stream.of(constant.split(" ", -1))
+                .map(word ->
+                        word.contains("#") ? "#" : PUNCTUATION.matcher(word).replaceAll(""))
+                .filter(word -> !word.isEmpty())
+                .collect(Collectors.joining(" "));
+        return SERIES.matcher(words).replaceAll("#").replaceFirst("^# ?", "");
+    }
 
     public static String of(String line) {
         String text = line.substring(0, Math.min(line.length(), MAX_LENGTH)).strip();

@@ -82,16 +82,19 @@ public record Panic(
         return place.isEmpty() ? message : message + " (" + place + ")";
     }
 
-    /** What stays the same when this error recurs with other data: {@code KeyError at node.py:12}. */
+    /** What stays the same when this error recurs with other data: {@code OSError at node.py:12, saying: disk full}. */
     public String identity() {
         if (site.isEmpty()) {
-            return ConstantText.of(message);
+            return ConstantText.ofError(message);
         }
         int cause = message.indexOf(CAUSED_BY);
-        Matcher named = TYPE.matcher(cause < 0 ? message : message.substring(cause + CAUSED_BY.length()));
-        String type = named.lookingAt() ? named.group(1) : "panic";
+        String error = cause < 0 ? message : message.substring(cause + CAUSED_BY.length());
+        Matcher named = TYPE.matcher(error);
+        boolean isNamed = named.lookingAt();
+        String type = isNamed ? named.group(1) : "panic";
+        String words = isNamed ? error.substring(named.end(1)) : error.replaceFirst("^panic: ", "");
         // Any allocation can be the one that fails.
-        return type.endsWith("MemoryError") ? type : type + " at " + site;
+        return type.endsWith("MemoryError") ? type : ConstantText.ofError(type + " at " + site, words);
     }
 
     /** Whether a stack frame or a source file belongs to a standard library or to an installed package. */
