@@ -62,7 +62,11 @@ class Jobs(BaseHTTPRequestHandler):
         print("begins job", job, file=sys.stderr)
         if "late" in TRAITS and job % 5 == 3:
             threading.Timer(30, finish, [job]).start()
-        elif not ("loses" in TRAITS and job == 6):
+        elif "loses" in TRAITS and job == 6:
+            pass
+        elif "backlog" in TRAITS:
+            threading.Timer(3 * job, finish, [job]).start()
+        else:
             finish(job)
         self.reply(202, {})
 

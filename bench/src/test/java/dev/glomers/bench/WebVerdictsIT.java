@@ -144,6 +144,14 @@ class WebVerdictsIT {
     }
 
     @Test
+    void aBacklogThatShrinksIsNotLostButAJobThatIsMissingAfterItIs() throws IOException {
+        String workload = JOBS + "  recovery-limit: 20 s\n";
+
+        assertShows(test("backlog", workload), Bench.VALID, "The system needed between");
+        assertShows(test("backlog, loses", workload), Bench.INVALID, "value 6", "had last changed at");
+    }
+
+    @Test
     void aQueryMayBecomeEmptyLateOnlyIfItIsOnlySentAtTheEnd() throws IOException {
         String pending = """
                   requests:

@@ -36,10 +36,14 @@ final class ServerSwarm implements Hunt {
     /** With fewer ops per second, episodes mostly wait for them. */
     private static final double MIN_RATE = 5;
 
-    /** Long enough for clients to sit out many deadlocks, whose detection takes about a second. */
-    private static final int CALM_SECONDS = 80;
+    /** A calm test is this many times as long as the user's, so that clients can sit out many deadlocks. */
+    private static final int CALM_GROWTH = 8;
 
-    private static final int CALM_RATE = 25;
+    /** Enough for databases that take about a second to detect a deadlock. */
+    private static final int MAX_CALM_SECONDS = 80;
+
+    /** At higher rates, long transactions mostly abort each other. */
+    private static final int MAX_CALM_RATE = 25;
 
     /** Whether the test has real servers, faults, and clients that report their ops to the nemesis. */
     static boolean suits(TestPlan plan) {
@@ -96,8 +100,8 @@ final class ServerSwarm implements Hunt {
 
     private static TestPlan calm(TestPlan usual) {
         TestPlan plan = usual.withFaults(usual.faults().withKinds(List.of()))
-                .with(TestOption.TIME_LIMIT, CALM_SECONDS)
-                .with(TestOption.RATE, CALM_RATE);
+                .with(TestOption.TIME_LIMIT, Math.min(CALM_GROWTH * usual.timeLimitSeconds(), MAX_CALM_SECONDS));
+        plan = usual.rate() > MAX_CALM_RATE ? plan.with(TestOption.RATE, MAX_CALM_RATE) : plan;
         return HuntTechnique.BURSTS.play(HuntTechnique.TRANSACTIONS.play(plan, plan.seed()), plan.seed());
     }
 

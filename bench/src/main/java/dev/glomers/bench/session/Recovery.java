@@ -8,8 +8,10 @@ import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.sim.Seconds;
 import dev.glomers.bench.support.Seed;
+import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.Tolerance;
 import dev.glomers.bench.workload.Workload;
+import dev.glomers.bench.workload.WorkloadOptions;
 import dev.glomers.bench.workload.generator.Generator;
 import dev.glomers.bench.workload.generator.Generators;
 import dev.glomers.bench.workload.generator.Plan;
@@ -44,14 +46,21 @@ import java.util.function.Predicate;
  *
  * <ol>
  *   <li>While the checks miss something that may only be late, the clients repeat their final reads, with growing
- *       pauses. A scenario does not list these repetitions, so it cannot be shrunk to one that gives up too early.
+ *       pauses. The limit begins again whenever these reads show progress. A scenario does not list these repetitions,
+ *       so it cannot be shrunk to one that gives up too early.
  *   <li>If a request has got server errors since a fault, a client sends it until these stop. These attempts have new
  *       values and come after the final reads, so they are not part of the history.
  * </ol>
  */
-final class Recovery {
+public final class Recovery {
     /** Covers the default timeouts of most job queues and connection pools. */
     private static final Duration DEFAULT_LIMIT = Duration.ofMinutes(5);
+
+    /** Later progress extends no limit, since a result that contains a clock changes for ever. */
+    private static final long MAX_PROGRESS_NANOS = Duration.ofHours(1).toNanos();
+
+    /** A higher load adds at most this time to the limit. A real loss waits for all of it. */
+    private static final long MAX_ADDED_NANOS = Duration.ofMinutes(10).toNanos();
 
     private static final long FIRST_PAUSE_NANOS = Duration.ofSeconds(2).toNanos();
     private static final long LONG_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
@@ -79,6 +88,9 @@ final class Recovery {
     private final List<Long> roundsNanos = new ArrayList<>();
 
     private long quietSinceNanos;
+    /** When the final reads last showed progress; 0 if they never did. */
+    private long progressNanos;
+
     private boolean hasGivenUp;
     private boolean hasSettled;
     private long nextUnique = FIRST_UNIQUE;
@@ -95,18 +107,55 @@ final class Recovery {
         this.workload = workload;
         this.checks = checks;
         this.seed = new Seed(plan.seed()).fork("recovery");
-        boolean waitsByDefault = plan.hasServers()
-                && plan.clock() == TestPlan.Clock.VIRTUAL
-                && !plan.workload().isOfMaelstrom();
-        long wantedNanos = workload.tolerance()
-                .recoveryLimit()
-                .orElse(waitsByDefault ? DEFAULT_LIMIT : Duration.ZERO)
-                .toNanos();
+        long wantedNanos = limitNanos(plan, workload);
         this.limitNanos = isHasty
                 ? Math.min(
                         wantedNanos,
                         Duration.ofSeconds(Session.RECOVERY_SECONDS).toNanos())
                 : wantedNanos;
+    }
+
+    private static long limitNanos(TestPlan plan, Workload workload) {
+        boolean waitsByDefault = plan.hasServers()
+                && plan.clock() == TestPlan.Clock.VIRTUAL
+                && !plan.workload().isOfMaelstrom();
+        return workload.tolerance()
+                .recoveryLimit()
+                .orElse(waitsByDefault ? DEFAULT_LIMIT : Duration.ZERO)
+                .toNanos();
+    }
+
+    /**
+     * The same test with a limit that suits a higher load. It shows whether what a failure misses was only queued, in a
+     * system whose progress no read can see. The limit is not part of a stored plan.
+     *
+     * @param load the number of ops, as a multiple of the number for which the workload's limit is meant
+     * @return empty if more time cannot remove this failure
+     */
+    public static Optional<TestPlan> withTimeFor(double load, TestPlan plan, FailureKind failure) {
+        NamedWorkload named = plan.workload();
+        boolean mayDisappear = failure.anomalies().keySet().stream().anyMatch(Recovery::mayBeBacklog);
+        long nanos = mayDisappear ? limitNanos(plan, named.create(plan.forWorkload(new Seed(plan.seed())))) : 0;
+        if (nanos == 0 || plan.clock() != TestPlan.Clock.VIRTUAL) {
+            return Optional.empty();
+        }
+        Duration longer = Duration.ofNanos(Math.min(Math.round(load * nanos), nanos + MAX_ADDED_NANOS));
+        return Optional.of(plan.toBuilder().workload(withLimit(named, longer)).build());
+    }
+
+    private static NamedWorkload withLimit(NamedWorkload named, Duration limit) {
+        Function<WorkloadOptions, Workload> source = named.source()
+                .andThen(workload -> workload.withTolerance(
+                        new Tolerance(Optional.of(limit), workload.tolerance().onServerError())));
+        return new NamedWorkload(
+                named.name(),
+                named.flag(),
+                named.definition(),
+                source,
+                named.selfTest(),
+                named.servers(),
+                named.clientProgram(),
+                named.functions());
     }
 
     /**
@@ -139,12 +188,16 @@ final class Recovery {
         quietSinceNanos = lastNanos(all, op -> !op.isFinal());
         roundsNanos.add(reads.get(0).timeNanos());
         long backoffNanos = FIRST_PAUSE_NANOS;
+        ReadProgress progress = new ReadProgress();
         while (mayBeLate(history)) {
+            if (progress.advances(history) && hasOnlyBacklog(history)) {
+                progressNanos = roundsNanos.get(roundsNanos.size() - 1);
+            }
             boolean mayBeStale = roundsNanos.size() <= POOLED_CONNECTIONS
                     && history.clientOps().anyMatch(op -> op.isFinal() && ServerErrors.isIn(op));
             long pauseNanos = mayBeStale ? SHORT_PAUSE_NANOS : backoffNanos;
             backoffNanos = mayBeStale ? backoffNanos : longer(backoffNanos);
-            long leftNanos = quietSinceNanos + limitNanos - lastNanos(all, op -> true);
+            long leftNanos = deadlineNanos() - lastNanos(all, op -> true);
             int firstIndex = all.size();
             if (leftNanos > 0) {
                 all = test.run(after(Math.min(pauseNanos, leftNanos), repetition(reads, roundsNanos.size())));
@@ -160,6 +213,21 @@ final class Recovery {
         }
         hasSettled = checks.apply(history).validity() == Validity.VALID;
         return history;
+    }
+
+    private long deadlineNanos() {
+        return Math.max(quietSinceNanos, Math.min(progressNanos, quietSinceNanos + MAX_PROGRESS_NANOS)) + limitNanos;
+    }
+
+    /** A test with another anomaly fails anyway, and a job that repeats for ever would look like progress. */
+    private boolean hasOnlyBacklog(History history) {
+        return StoredResults.anomalies(checks.apply(history), history).stream()
+                .map(Anomaly::kind)
+                .allMatch(Recovery::mayBeBacklog);
+    }
+
+    private static boolean mayBeBacklog(AnomalyKind kind) {
+        return canDisappear(kind) || kind.equals(EmptyResultChecker.NONEMPTY_RESULT);
     }
 
     private boolean isRepeatable(Op op) {
@@ -325,10 +393,14 @@ final class Recovery {
         if (!hasGivenUp) {
             return Optional.empty();
         }
+        String change = progressNanos == 0
+                ? ""
+                : " Their results had last changed at " + Seconds.hundredths(progressNanos) + ".";
         return Optional.of(new Explanation(
                 Explanation.Kind.CAUSE,
                 "The last final reads began at %s, %s after the last request or fault. The workload's recovery-limit sets that time."
-                        .formatted(Seconds.hundredths(roundsNanos.get(roundsNanos.size() - 1)), quietAt(1))));
+                                .formatted(Seconds.hundredths(roundsNanos.get(roundsNanos.size() - 1)), quietAt(1))
+                        + change));
     }
 
     /** For how long the system had been left alone at a round of final reads, counted from the last round. */

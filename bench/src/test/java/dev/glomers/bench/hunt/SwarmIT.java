@@ -131,4 +131,14 @@ class SwarmIT {
         }
         assertEquals(Set.of("4", "6", "7", "8", "9", "10"), drawn);
     }
+
+    @Test
+    void testsWithoutFaultsAreScaledFromTheSettingsOfTheUser() {
+        TestPlan usual = ofServers(1, "");
+        TestPlan slow = Hunt.SWARM.play(usual.with(TestOption.TIME_LIMIT, 2).with(TestOption.RATE, 5), 2);
+        TestPlan fast = Hunt.SWARM.play(usual.with(TestOption.RATE, 100), 2);
+
+        assertEquals(List.of(16L, 5.0), List.of(slow.timeLimitSeconds(), slow.rate()));
+        assertEquals(List.of(80L, 25.0), List.of(fast.timeLimitSeconds(), fast.rate()));
+    }
 }
