@@ -16,6 +16,7 @@ import dev.glomers.bench.process.program.Launchers;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -59,13 +60,17 @@ final class ShrinkCommand implements BenchCommand {
             test.notes().forEach(note -> out.println("Warning: " + note));
         }
         Path file = ScenarioOut.checked(test.scenarioOut().orElse(directory.resolve(ShrinkFlags.DEFAULT_FILE)));
+        ScenarioOut.checkIsNotInput(file, test.scenario(), directory);
         ShrinkOptions options = shrinking.options(plan.clock()).savingTo(file);
         ShrinkSummary summary = new ShrinkSummary(new Screen.Plain(out));
         if (!(Shrinker.shrink(plan, test.scenario(), options, summary) instanceof ShrinkResult.Shrunk shrunk)) {
             summary.printNoFailure(plan, flags.isStored());
             return Bench.UNKNOWN;
         }
+        List<ShrinkResult.Shrunk> others = Shrinker.shrinkOthers(
+                plan, test.scenario(), options, summary, shrunk, shrunk.kind().signatures());
         summary.print(shrunk, file, directory);
+        summary.printOthers(others, file, directory);
         out.println("Replay it: " + BenchHints.replay(file));
         if (plan.clock() == Clock.VIRTUAL) {
             out.println("After a fix, try every order of its messages: " + BenchHints.orders(file));

@@ -99,7 +99,7 @@ public record FailureKind(String part, Map<AnomalyKind, Set<String>> anomalies, 
         });
     }
 
-    static List<Signature> signaturesOf(Anomaly anomaly) {
+    public static List<Signature> signaturesOf(Anomaly anomaly) {
         return anomaly.subject(Signed.class)
                 .map(Signed::signatures)
                 .orElseGet(() -> List.of(new Signature(anomaly.kind().name(), anomaly.check(), "")));
@@ -147,7 +147,8 @@ public record FailureKind(String part, Map<AnomalyKind, Set<String>> anomalies, 
         return new FailureKind(part, ofWorkload, wrong);
     }
 
-    private FailureKind with(List<Signature> others) {
+    /** The same failure with only these signatures. */
+    public FailureKind with(List<Signature> others) {
         return new FailureKind(part, anomalies, others);
     }
 

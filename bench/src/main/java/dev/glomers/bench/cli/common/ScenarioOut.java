@@ -3,6 +3,7 @@ package dev.glomers.bench.cli.common;
 import dev.glomers.bench.hunt.shrink.ScenarioRun;
 import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.input.ScenarioFile;
+import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.bench.session.regression.RegressionFile;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** Keeps {@code --scenario-out}, and its default, from replacing a file of the user. */
 public final class ScenarioOut {
@@ -45,6 +47,19 @@ public final class ScenarioOut {
             throw refusal(file, "is not a scenario");
         }
         throw refusal(file, "is a regression test");
+    }
+
+    /** Refuses to shrink a scenario into its own file, which the user may have written. The default file is ours. */
+    public static void checkIsNotInput(Path file, Optional<Scenario> input, Path directory) throws IOException {
+        Optional<Path> source =
+                input.map(scenario -> directory.resolve(scenario.name())).filter(Files::isRegularFile);
+        if (source.isPresent()
+                && Files.exists(file)
+                && Files.isSameFile(file, source.get())
+                && !file.endsWith(ShrinkFlags.DEFAULT_FILE)) {
+            throw new InvalidTestException("--scenario-out: found " + file
+                    + ", which is the scenario to shrink and would be overwritten; name another file");
+        }
     }
 
     /** A scenario is drawn beside its file. A picture with the mark is that of an earlier scenario. */

@@ -3,11 +3,13 @@ package dev.glomers.bench.cli.common;
 import dev.glomers.bench.hunt.shrink.ScenarioRun;
 import dev.glomers.bench.hunt.shrink.ShrinkListener;
 import dev.glomers.bench.hunt.shrink.ShrinkResult;
+import dev.glomers.bench.hunt.shrink.Shrinker;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.session.FailureKind;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Prints the progress and the result of shrinking. Each command adds the commands that its users can run next. */
 public final class ShrinkSummary implements ShrinkListener {
@@ -23,8 +25,14 @@ public final class ShrinkSummary implements ShrinkListener {
 
     @Override
     public void failed(FailureKind kind, ScenarioRun original) {
-        screen.text("Fails: " + kind);
+        screen.text(shownSize.isEmpty() ? "Fails: " + kind : "Also fails: " + kind.signature());
+        shownSize = "";
         smaller(original);
+    }
+
+    @Override
+    public void beginsOther(Path file) {
+        ScenarioOut.checked(file);
     }
 
     @Override
@@ -62,9 +70,25 @@ public final class ShrinkSummary implements ShrinkListener {
             screen.listing(text);
             screen.blankLine();
         }
+        printFiles(shrunk, file, directory);
+    }
+
+    private void printFiles(ShrinkResult.Shrunk shrunk, Path file, Path directory) throws IOException {
         shrunk.preemptions().forEach(screen::text);
         screen.text("Scenario: " + Launchers.argument(directory, file));
         screen.text("Look at it: " + Launchers.argument(directory, shrunk.draw(file)));
+    }
+
+    /** Names the scenarios of the test's {@linkplain Shrinker#shrinkOthers other failures}, and draws them. */
+    public void printOthers(List<ShrinkResult.Shrunk> others, Path firstFile, Path directory) throws IOException {
+        for (int i = 0; i < others.size(); i++) {
+            ShrinkResult.Shrunk other = others.get(i);
+            Path file = Shrinker.fileOfOther(firstFile, i);
+            screen.blankLine();
+            screen.text("Another failure of the test shrinks to "
+                    + other.smallest().size() + ": " + other.kind().signature());
+            printFiles(other, file, directory);
+        }
     }
 
     /** @param isStored whether the test was loaded from the files of an earlier run */

@@ -1,5 +1,6 @@
 package dev.glomers.bench.hunt.shrink;
 
+import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.tracer.TracerFailure;
 import dev.glomers.bench.session.FailureKind;
@@ -31,6 +32,12 @@ public record FailureCriterion(Function<TestResult, FailureKind> judge, int need
 
     public FailureCriterion withJudge(Function<TestResult, FailureKind> other) {
         return new FailureCriterion(other, needed, runs);
+    }
+
+    /** A run fails only if it has this failure, which then counts as its clearest. */
+    FailureCriterion onlyFor(Signature failure) {
+        return withJudge(judge.andThen(
+                kind -> kind.signatures().contains(failure) ? kind.about(failure.toString()) : FailureKind.NONE));
     }
 
     /** The same judge for a single run. */

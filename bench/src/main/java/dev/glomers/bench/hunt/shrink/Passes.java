@@ -236,11 +236,14 @@ record Passes(QuietEnding quietEnding, SmallestRun search) {
      * role. Each role keeps at least one node.
      */
     private void removeNodes() {
-        TestPlan plan = smallest().plan();
+        // Each removal renames the remaining nodes, so all candidates are made from the run that has these ids.
+        ScenarioRun whole = smallest();
+        Function<List<String>, ScenarioRun> withNodes = kept -> ScenarioCompaction.withNodes(whole, kept);
+        TestPlan plan = whole.plan();
         int largestRole = plan.nodeRoles().stream().mapToInt(Role::count).max().orElseThrow();
         Stream<List<String>> first = IntStream.range(1, largestRole).mapToObj(count -> firstOfEachRole(plan, count));
-        if (!search.takeAny(Stream.concat(Stream.of(nodesInUse(plan)), first).map(this::withNodes))) {
-            search.reduce(plan.nodes(), this::withNodes, Integer.MAX_VALUE);
+        if (!search.takeAny(Stream.concat(Stream.of(nodesInUse(plan)), first).map(withNodes))) {
+            search.reduce(plan.nodes(), withNodes, Integer.MAX_VALUE);
         }
     }
 
@@ -260,10 +263,6 @@ record Passes(QuietEnding quietEnding, SmallestRun search) {
         return plan.nodeRoles().stream()
                 .flatMap(role -> plan.nodesOf(role).stream().limit(count))
                 .toList();
-    }
-
-    private ScenarioRun withNodes(List<String> kept) {
-        return ScenarioCompaction.withNodes(smallest(), kept);
     }
 
     private void simplifyDiskFaults() {

@@ -1,5 +1,6 @@
 package dev.glomers.bench.hunt.shrink;
 
+import dev.glomers.bench.explain.Signature;
 import dev.glomers.checkers.history.Op;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,15 +33,15 @@ final class RankedEvents {
     private final boolean needsEnding;
 
     /** @param finding counted from 0, and around again after the last one */
-    RankedEvents(Timeline timeline, ShrinkTrial trial, QuietEnding quietEnding, int finding) {
+    RankedEvents(Timeline timeline, ShrinkTrial trial, Signature failure, QuietEnding quietEnding, int finding) {
         this.timeline = timeline;
-        List<List<Op>> findings = trial.blamed();
+        List<List<Op>> findings = trial.blamed(failure);
         List<Op> ops = findings.isEmpty() ? List.of() : findings.get(finding % findings.size());
         ops.forEach(this::blame);
         if (ops.size() == 1 && blamed.size() == 1 && timeline.seemsToRead(blamed.first())) {
             blameWritesBefore(blamed.first());
         }
-        trial.crash().ifPresent(focus::add);
+        trial.crash(failure).ifPresent(focus::add);
         this.isLocated = !focus.isEmpty();
         this.needsEnding = !isLocated || !blamedFinalReads.isEmpty() || !quietEnding.equals(QuietEnding.ANY);
         if (!isLocated) {

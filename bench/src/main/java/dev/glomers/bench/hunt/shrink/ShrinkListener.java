@@ -1,6 +1,7 @@
 package dev.glomers.bench.hunt.shrink;
 
 import dev.glomers.bench.session.FailureKind;
+import java.nio.file.Path;
 import java.time.Duration;
 
 /** Follows the progress of shrinking. All methods are called on the thread that shrinks. */
@@ -9,6 +10,9 @@ public interface ShrinkListener {
 
     /** The original test has failed, and the search begins. */
     default void failed(FailureKind kind, ScenarioRun original) {}
+
+    /** Another failure of the test is about to be shrunk to this file. Throw an exception to keep the file as it is. */
+    default void beginsOther(Path file) {}
 
     /** The search has no budget, and begins no trial after this time, which follows from the original test. */
     default void limitedTo(Duration time) {}

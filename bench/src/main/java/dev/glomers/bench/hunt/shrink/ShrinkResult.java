@@ -1,5 +1,6 @@
 package dev.glomers.bench.hunt.shrink;
 
+import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.picture.Spacetime;
 import dev.glomers.bench.session.FailureKind;
 import dev.glomers.checkers.text.Plural;
@@ -15,6 +16,7 @@ public sealed interface ShrinkResult {
     /**
      * The smallest test that was found to fail in the same way as the original.
      *
+     * @param shown all failures of the smallest test
      * @param trials the number of smaller tests that were tried
      * @param isComplete false if the budget or the listener ended the search, so that a smaller test may exist
      * @param reruns how often the smallest test ran again after the search; 0 if the listener stopped the search
@@ -26,6 +28,7 @@ public sealed interface ShrinkResult {
             FailureKind kind,
             ScenarioRun original,
             ScenarioRun smallest,
+            List<Signature> shown,
             int trials,
             boolean isComplete,
             int reruns,
@@ -38,6 +41,13 @@ public sealed interface ShrinkResult {
             return smallest.ops() < original.ops()
                     || smallest.faults() < original.faults()
                     || smallest.plan().nodes().size() < original.plan().nodes().size();
+        }
+
+        /** Whether the smallest test also serves for another failure of the original one, which then needs no scenario of its own. */
+        boolean covers(Signature other) {
+            return other.equals(kind.signature())
+                    || other.isIsolationAnomalyLike(kind.signature())
+                    || smallest.isReadable() && shown.contains(other);
         }
 
         /** See {@link ScenarioRun#draw}. This does not run the test. */

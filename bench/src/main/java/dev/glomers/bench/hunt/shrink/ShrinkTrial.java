@@ -1,6 +1,7 @@
 package dev.glomers.bench.hunt.shrink;
 
 import dev.glomers.bench.explain.Explanation;
+import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.picture.Spacetime;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestPlan;
@@ -8,6 +9,7 @@ import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.scenario.DeliveryRecorder;
 import dev.glomers.bench.scenario.MessageRule;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.session.FailureKind;
 import dev.glomers.bench.session.Session;
 import dev.glomers.bench.session.SessionObserver;
 import dev.glomers.bench.session.SessionSetup;
@@ -15,6 +17,7 @@ import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.session.recording.RaceExplanation;
 import dev.glomers.bench.session.recording.Recording;
+import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.picture.Finding;
@@ -25,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a candidate, with what it showed. The next candidates are made from the last trial that failed. */
@@ -90,21 +94,36 @@ final class ShrinkTrial implements SessionObserver {
         return recording.effectiveScenario();
     }
 
-    /** The ops of each finding that has some, the clearest finding first. */
-    List<List<Op>> blamed() {
-        return result().blamed().stream()
-                .map(Finding::ops)
-                .filter(some -> !some.isEmpty())
-                .toList();
+    /** The ops of each finding that has some, the clearest finding first. A lesser failure has only its own findings. */
+    List<List<Op>> blamed(Signature failure) {
+        Stream<List<Op>> findings =
+                isLesser(failure) ? opsOf(failure) : result().blamed().stream().map(Finding::ops);
+        return findings.filter(some -> !some.isEmpty()).toList();
     }
 
-    /** About when the crash happened that made the test fail: after the last op that its node survived. */
-    Optional<Period> crash() {
-        if (result().status() != Status.CRASHED) {
+    /** Whether the trial has this failure beside a clearer one. */
+    private boolean isLesser(Signature failure) {
+        return FailureKind.of(result()).signatures().indexOf(failure) > 0;
+    }
+
+    private Stream<List<Op>> opsOf(Signature failure) {
+        return Stream.concat(
+                explanationsOf(failure).map(Explanation::ops),
+                result().anomalies().stream()
+                        .filter(anomaly -> FailureKind.signaturesOf(anomaly).contains(failure))
+                        .map(Anomaly::ops));
+    }
+
+    private Stream<Explanation> explanationsOf(Signature failure) {
+        return result().observed().stream().filter(each -> each.signature().equals(Optional.of(failure)));
+    }
+
+    /** About when this failure happened, if it is a crash: after the last op that its node survived. */
+    Optional<Period> crash(Signature failure) {
+        if (!failure.kind().equals(Status.CRASHED.label())) {
             return Optional.empty();
         }
-        String node =
-                result().first(Explanation.Kind.CRASH).map(Explanation::node).orElse("");
+        String node = explanationsOf(failure).findFirst().map(Explanation::node).orElse("");
         long lastNanos = ops.isEmpty() ? 0 : ops.get(ops.size() - 1).timeNanos();
         long fromNanos = aliveNanos.getOrDefault(node, lastNanos);
         long untilNanos = ops.stream()

@@ -1,5 +1,6 @@
 package dev.glomers.bench.hunt.shrink;
 
+import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.input.ScenarioFile;
 import dev.glomers.bench.input.UnshrunkTest;
 import dev.glomers.bench.plan.TestPlan;
@@ -7,6 +8,8 @@ import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.scenario.Scenario;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -15,6 +18,9 @@ import java.util.function.Consumer;
 public final class Shrinker {
     /** How often the result runs again on the wall clock, to measure how reliably it fails. */
     private static final int REAL_CLOCK_RERUNS = 5;
+
+    /** Each scenario has a budget of its own, and a test can have a hundred kinds of server errors. */
+    private static final int MAX_SCENARIOS = 8;
 
     private Shrinker() {}
 
@@ -55,12 +61,59 @@ public final class Shrinker {
                 search.kind(),
                 original,
                 smallest,
+                criterion.judge().apply(search.result()).signatures(),
                 search.trials(),
                 search.isComplete(),
                 control.isStopped() ? 0 : reruns(plan),
                 control.isStopped() ? 0 : failedReruns,
                 search.picture(),
                 preemptions);
+    }
+
+    /**
+     * Shrinks a test again for each of its other failures that no scenario so far serves for. The scenarios go to the
+     * {@linkplain #fileOfOther files beside} that of the options.
+     *
+     * @param first what {@link #shrink} has returned for the same arguments
+     * @param failures those of the test that deserve a scenario
+     */
+    public static List<ShrinkResult.Shrunk> shrinkOthers(
+            TestPlan plan,
+            Optional<Scenario> scenario,
+            ShrinkOptions options,
+            ShrinkListener listener,
+            ShrinkResult.Shrunk first,
+            List<Signature> failures) {
+        FailureCriterion criterion = options.criterion().orElse(FailureCriterion.defaultFor(plan.clock()));
+        List<ShrinkResult.Shrunk> all = new ArrayList<>(List.of(first));
+        for (Signature failure : failures) {
+            if (listener.isStopped()
+                    || all.size() == MAX_SCENARIOS
+                    || all.stream().anyMatch(shrunk -> shrunk.covers(failure))) {
+                continue;
+            }
+            ShrinkOptions own = new ShrinkOptions(
+                    options.budget(),
+                    Optional.of(criterion.onlyFor(failure)),
+                    options.file().map(file -> fileOfOther(file, all.size() - 1)));
+            own.file().ifPresent(listener::beginsOther);
+            try {
+                if (shrink(plan, scenario, own, listener) instanceof ShrinkResult.Shrunk shrunk) {
+                    all.add(shrunk);
+                }
+            } catch (UncheckedIOException e) {
+                // Stopping must not lose the scenarios so far.
+                if (!listener.isStopped()) {
+                    throw e;
+                }
+            }
+        }
+        return all.subList(1, all.size());
+    }
+
+    /** The file of a result of {@link #shrinkOthers}, by its index. After {@code shrunk.txt} comes {@code shrunk-2.txt}. */
+    public static Path fileOfOther(Path first, int index) {
+        return ScenarioRun.pictureOf(first, "-" + (index + 2) + ".txt");
     }
 
     private static int reruns(TestPlan plan) {

@@ -7,6 +7,7 @@ import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.FailureKind;
+import dev.glomers.bench.session.TestResult;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashSet;
@@ -89,7 +90,13 @@ public final class Shrinking {
         script.events().forEach(event -> forms.add(form(event)));
         this.corruptsMinority = DiskFaultShrinking.corruptsOnlyMinority(first);
         this.smallest = new SmallestRun(
-                first, trial, quietEnding, this::isEligible, next -> criterion.isMetBy(kind, next::play), control);
+                first,
+                trial,
+                kind,
+                quietEnding,
+                this::isEligible,
+                next -> criterion.isMetBy(kind, next::play),
+                control);
         this.sketches = new Sketches(smallest);
         this.passes = new Passes(quietEnding, smallest);
         this.failsOnce = next -> criterion.once().isMetBy(kind, next::play);
@@ -152,6 +159,11 @@ public final class Shrinking {
 
     public ScenarioRun smallest() {
         return smallest.get();
+    }
+
+    /** How the smallest run has ended. */
+    TestResult result() {
+        return smallest.evidence().result();
     }
 
     /** The diagram of the smallest run, which needs no further run. */

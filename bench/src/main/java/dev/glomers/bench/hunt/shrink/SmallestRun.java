@@ -4,6 +4,7 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.ParallelTests;
 import dev.glomers.bench.scenario.ScenarioException;
+import dev.glomers.bench.session.FailureKind;
 import dev.glomers.bench.session.SessionSetup;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.generator.OpRule;
@@ -47,6 +48,7 @@ final class SmallestRun {
     /** Processes take a hundred times as long to start as nodes in this JVM. */
     private static final int SKETCHES_OF_PROCESSES = 8;
 
+    private final FailureKind kind;
     private final QuietEnding quietEnding;
     private final OpRule rule;
     private final Predicate<ScenarioRun> isEligible;
@@ -95,6 +97,7 @@ final class SmallestRun {
     SmallestRun(
             ScenarioRun first,
             ShrinkTrial evidence,
+            FailureKind kind,
             QuietEnding quietEnding,
             Predicate<ScenarioRun> isEligible,
             Predicate<ShrinkTrial> fails,
@@ -102,6 +105,7 @@ final class SmallestRun {
         TestPlan plan = first.plan();
         this.smallest = first;
         this.evidence = evidence;
+        this.kind = kind;
         this.quietEnding = quietEnding;
         this.rule =
                 plan.workload().create(plan.forWorkload(new Seed(plan.seed()))).rule();
@@ -129,7 +133,7 @@ final class SmallestRun {
     /** The events of the smallest run, ranked for one of its findings. */
     RankedEvents ranked(int finding) {
         Timeline timeline = new Timeline(smallest, evidence.history(), rule, quietEnding);
-        return new RankedEvents(timeline, evidence, quietEnding, finding);
+        return new RankedEvents(timeline, evidence, kind.signature(), quietEnding, finding);
     }
 
     /** The first trial of the last {@link #take}, if it has passed. */

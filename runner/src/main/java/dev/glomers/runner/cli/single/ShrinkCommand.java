@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.single;
 
+import dev.glomers.bench.cli.common.ScenarioOut;
 import dev.glomers.bench.cli.common.ShrinkFlags;
 import dev.glomers.bench.cli.common.ShrinkSummary;
 import dev.glomers.bench.hunt.shrink.ShrinkOptions;
@@ -73,6 +74,7 @@ public final class ShrinkCommand extends SingleTestCommand {
 
     @Override
     ExitCode run(LoadedTest loaded) throws IOException {
+        ScenarioOut.checkIsNotInput(scenarioOut, loaded.test().scenario(), Path.of(""));
         TestPlan plan = loaded.test().plan();
         // Every trial changes the conditions of a limit, so a flag that also does is no reason to drop it.
         ShrinkOptions options = shrinking
@@ -80,13 +82,23 @@ public final class ShrinkCommand extends SingleTestCommand {
                 .withCriterion(shrinking.criterion(plan.clock()).withJudge(run -> kind(run, loaded.allExpectations())))
                 .savingTo(scenarioOut);
         ShrinkResult result;
+        List<ShrinkResult.Shrunk> others = List.of();
         try (ShrinkProgress progress = new ShrinkProgress(terminal(), this::isStopped)) {
             result = Shrinker.shrink(plan, loaded.test().scenario(), options, progress);
+            if (result instanceof ShrinkResult.Shrunk first) {
+                others = Shrinker.shrinkOthers(
+                        plan,
+                        loaded.test().scenario(),
+                        options,
+                        progress,
+                        first,
+                        first.kind().signatures());
+            }
         }
         if (format.isJson()) {
-            VerdictJson.print(toJson(result), out());
+            VerdictJson.print(toJson(result, others), out());
         } else if (result instanceof ShrinkResult.Shrunk shrunk) {
-            print(shrunk);
+            print(shrunk, others);
         } else {
             new ShrinkSummary(new VerdictScreen(terminal()))
                     .printNoFailure(plan, loaded.earlier().isPresent());
@@ -94,9 +106,12 @@ public final class ShrinkCommand extends SingleTestCommand {
         return result instanceof ShrinkResult.Shrunk ? ExitCode.MET : ExitCode.NOT_JUDGED;
     }
 
-    private void print(ShrinkResult.Shrunk shrunk) throws IOException {
+    private void print(ShrinkResult.Shrunk shrunk, List<ShrinkResult.Shrunk> others) throws IOException {
         VerdictScreen screen = new VerdictScreen(terminal());
-        new ShrinkSummary(screen).print(shrunk, scenarioOut, Path.of("").toAbsolutePath());
+        ShrinkSummary summary = new ShrinkSummary(screen);
+        Path here = Path.of("").toAbsolutePath();
+        summary.print(shrunk, scenarioOut, here);
+        summary.printOthers(others, scenarioOut, here);
         if (missedLimits.contains(shrunk.kind())) {
             String doubt =
                     "The limit is meant for the whole test, and a correct node may also miss it in a smaller one."
@@ -106,19 +121,28 @@ public final class ShrinkCommand extends SingleTestCommand {
         screen.next(NextStep.of("replay", scenarioOut));
     }
 
-    private ObjectNode toJson(ShrinkResult result) throws IOException {
+    private ObjectNode toJson(ShrinkResult result, List<ShrinkResult.Shrunk> others) throws IOException {
         ObjectNode json = Json.object().put("fails", result instanceof ShrinkResult.Shrunk);
         if (result instanceof ShrinkResult.Shrunk shrunk) {
-            json.put("failure", shrunk.kind().toString())
-                    .put("scenario", scenarioOut.toString())
-                    .put("picture", shrunk.draw(scenarioOut).toString())
-                    .put("ops", shrunk.smallest().ops())
-                    .put("faults", shrunk.smallest().faults())
-                    .put("smaller", shrunk.isSmaller())
-                    .put("trials", shrunk.trials())
-                    .put("complete", shrunk.isComplete());
+            describe(shrunk, scenarioOut, json.put("failure", shrunk.kind().toString()));
+        }
+        for (int i = 0; i < others.size(); i++) {
+            ObjectNode other = json.withArray("others")
+                    .addObject()
+                    .put("failure", others.get(i).kind().signature().toString());
+            describe(others.get(i), Shrinker.fileOfOther(scenarioOut, i), other);
         }
         return json;
+    }
+
+    private static void describe(ShrinkResult.Shrunk shrunk, Path file, ObjectNode json) throws IOException {
+        json.put("scenario", file.toString())
+                .put("picture", shrunk.draw(file).toString())
+                .put("ops", shrunk.smallest().ops())
+                .put("faults", shrunk.smallest().faults())
+                .put("smaller", shrunk.isSmaller())
+                .put("trials", shrunk.trials())
+                .put("complete", shrunk.isComplete());
     }
 
     /** How a run fails, whichever verdict its cell expects, or else the first limit of the cell that it misses. */

@@ -7,6 +7,7 @@ import dev.glomers.bench.session.FailureKind;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.cli.common.BarLine;
 import dev.glomers.runner.cli.common.Terminal;
+import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 
 /** Counts the trials of a search below its summary, and ends the search after Ctrl-C. */
@@ -23,7 +24,13 @@ final class ShrinkProgress implements ShrinkListener, AutoCloseable {
 
     @Override
     public void failed(FailureKind kind, ScenarioRun original) {
+        line.clear();
         summary.failed(kind, original);
+    }
+
+    @Override
+    public void beginsOther(Path file) {
+        summary.beginsOther(file);
     }
 
     @Override

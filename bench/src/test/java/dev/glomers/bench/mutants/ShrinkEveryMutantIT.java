@@ -1,0 +1,112 @@
+package dev.glomers.bench.mutants;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.glomers.bench.hunt.Hunt;
+import dev.glomers.bench.hunt.shrink.FailureCriterion;
+import dev.glomers.bench.hunt.shrink.ScenarioRun;
+import dev.glomers.bench.hunt.shrink.Shrinking;
+import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.simulation.Outcome;
+import dev.glomers.bench.simulation.Simulation;
+import dev.glomers.node.Fields;
+import dev.glomers.node.Protocol;
+import dev.glomers.wire.Json;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Shrinks the failure of every wrong node in clusters of several sizes. */
+@Tag("long")
+class ShrinkEveryMutantIT {
+    private static final List<Integer> NODE_COUNTS = List.of(2, 3, 5);
+    private static final int SEEDS = 3;
+    private static final int TRIALS = 30;
+
+    static Stream<Mutant> mutants() {
+        return Stream.concat(
+                WrongNodes.byChecker().values().stream().flatMap(List::stream),
+                RealMistakes.all().stream().map(Mistake::mutant));
+    }
+
+    @ParameterizedTest
+    @MethodSource("mutants")
+    void theShrunkScenarioFailsInTheSameWay(Mutant mutant) {
+        int shrunk = 0;
+        for (int nodes : NODE_COUNTS) {
+            Twin resized = mutant.twin().with(test -> test.nodes(nodes).clients(2 * nodes));
+            Optional<Outcome> failed = LongStream.rangeClosed(1, SEEDS)
+                    .mapToObj(seed -> resized.run(mutant.nodes(), Hunt.SWARM, seed))
+                    .filter(mutant::isCaughtIn)
+                    .findFirst();
+            if (failed.isPresent()) {
+                shrink(failed.get().plan(), TRIALS);
+                shrunk++;
+            }
+        }
+        if (shrunk == 0) {
+            // A rare bug needs the cluster that it was planted for, and a longer hunt.
+            shrink(
+                    LongStream.rangeClosed(1, 1000)
+                            .mapToObj(seed -> mutant.run(Hunt.SWARM, seed))
+                            .filter(mutant::isCaughtIn)
+                            .findFirst()
+                            .orElseThrow()
+                            .plan(),
+                    TRIALS);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5, 8})
+    void nodesAreRemovedOneAfterAnotherUntilTheFailureNeedsAll(int nodes) {
+        Simulation test = Simulation.of("broadcast", ShrinkEveryMutantIT::tellsOnlyItsLastPeer)
+                .nodes(nodes)
+                .timeLimit(Duration.ofSeconds(3));
+        for (long seed = 1; seed <= 10; seed++) {
+            assertTrue(shrink(test.seed(seed).run().plan(), 400).plan().nodes().size() <= 3);
+        }
+    }
+
+    private static Protocol tellsOnlyItsLastPeer() {
+        Set<Long> values = new TreeSet<>();
+        return node -> {
+            node.on("topology", request -> node.reply(request, Json.body("topology_ok")));
+            node.on("copy", copy -> values.add(Fields.any(copy, "message").longValue()));
+            node.on("broadcast", request -> {
+                values.add(Fields.any(request, "message").longValue());
+                node.send(
+                        node.nodeIds().get(node.nodeIds().size() - 1),
+                        request.body().deepCopy().put("type", "copy"));
+                node.reply(request, Json.body("broadcast_ok"));
+            });
+            node.on("read", request -> {
+                ObjectNode body = Json.body("read_ok");
+                values.forEach(body.putArray("messages")::add);
+                node.reply(request, body);
+            });
+        };
+    }
+
+    private static ScenarioRun shrink(TestPlan plan, int maxTrials) {
+        Shrinking search = new Shrinking(
+                plan, Optional.empty(), FailureCriterion.ONCE, smaller -> {}, trials -> trials < maxTrials);
+        String what = plan.nodes().size() + " nodes, seed " + plan.seed();
+        assertTrue(search.failure().isPresent(), what);
+
+        ScenarioRun smallest = search.run();
+
+        assertEquals(1, search.failsAgain(1), what);
+        return smallest;
+    }
+}
