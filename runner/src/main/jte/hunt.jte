@@ -17,6 +17,9 @@
 <section class="answer">
 <h1>${manifest.question()}</h1>
 <p class="headline"><b class="sign ${page.style()}">${page.sign()}</b> ${page.headline()}</p>
+@for(String gap : page.hunt().verdict().describeGaps())
+<p class="trouble">${gap}</p>
+@endfor
 @if(page.news() != null)
 <h2>Since ${page.news().since()}</h2>
 <ul class="changes">

@@ -9,6 +9,10 @@
 
 **${page.sign()} ${page.headline()}**
 
+@for(String gap : page.hunt().verdict().describeGaps())
+${gap}
+
+@endfor
 @if(page.news() != null)
 Since ${page.news().since()}:
 

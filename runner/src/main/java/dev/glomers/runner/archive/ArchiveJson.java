@@ -150,6 +150,10 @@ final class ArchiveJson {
         }
         if (content.has("failure")) {
             content.putIfAbsent("signatures", MAPPER.createArrayNode());
+            content.putIfAbsent("faults", MAPPER.createObjectNode());
+            if (content.path("small") instanceof ObjectNode small) {
+                small.putIfAbsent("others", MAPPER.createArrayNode());
+            }
         }
         if (content.has("course")) {
             content.putIfAbsent("impacts", MAPPER.createArrayNode());
@@ -158,6 +162,7 @@ final class ArchiveJson {
             content.putIfAbsent("isCpuBudget", MAPPER.valueToTree(false));
             if (content.path("outcome") instanceof ObjectNode outcome) {
                 outcome.putIfAbsent("evidence", tree(HuntEvidence.NONE));
+                outcome.putIfAbsent("hasGaps", MAPPER.valueToTree(false));
             }
         }
         for (String part : List.of("basis", "small")) {

@@ -3,6 +3,7 @@ package dev.glomers.runner.archive;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure the anomaly, as the checkers name it, or the missed limit
  * @param signatures those of the play that no earlier find of the cell has, with the one that was shrunk first. Older
  *     archives have only the failure's name
+ * @param faults the faults of the play, for each signature that a run without faults did not have
  * @param argv the harness's arguments, which repeat the play in virtual time
  * @param isVirtual whether it ran in virtual time; in real time, a failure may not repeat
  * @param known the reason given in {@code known-failures.yaml}; null if the failure is new
@@ -26,6 +28,7 @@ public record HuntFailure(
         String cell,
         String failure,
         List<String> signatures,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> faults,
         long seed,
         CellStatus status,
         String explanation,
@@ -40,6 +43,7 @@ public record HuntFailure(
         DirectoryName.check("cell id", cell);
         Objects.requireNonNull(status);
         signatures = signatures.isEmpty() ? List.of(failure) : List.copyOf(signatures);
+        faults = Collections.unmodifiableMap(new TreeMap<>(faults));
         argv = List.copyOf(argv);
         conditions = Collections.unmodifiableSortedMap(new TreeMap<>(conditions));
     }
@@ -54,7 +58,21 @@ public record HuntFailure(
             List<String> argv,
             boolean isVirtual,
             SortedMap<String, String> conditions) {
-        this(cell, failure, List.of(), seed, status, explanation, argv, isVirtual, conditions, null, null, null, null);
+        this(
+                cell,
+                failure,
+                List.of(),
+                Map.of(),
+                seed,
+                status,
+                explanation,
+                argv,
+                isVirtual,
+                conditions,
+                null,
+                null,
+                null,
+                null);
     }
 
     /**
@@ -63,6 +81,7 @@ public record HuntFailure(
      * limit, so that is empty.
      *
      * @param preemptions says where threads were paused; null if the failure needs no preemption
+     * @param others the scenarios of those further failures of the play for which this one does not serve
      */
     public record Small(
             String size,
@@ -70,7 +89,46 @@ public record HuntFailure(
             String test,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            String preemptions) {}
+            String preemptions,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Other> others) {}
+
+    /** A further failure of a play, with the size of its own scenario. See {@link #endingOfOther} for its files. */
+    public record Other(String signature, String size) {}
+
+    public List<Other> others() {
+        return small == null ? List.of() : small.others();
+    }
+
+    /** What the files of one of the {@link #others} have between the {@link #name} and their own ending. */
+    public String endingOfOther(Other other) {
+        return "-" + (others().indexOf(other) + 2);
+    }
+
+    /** The signatures with the faults that they need, as entries of known failures name them. */
+    public List<String> names() {
+        return signatures.stream()
+                .map(each -> new FailureName(each, faults.getOrDefault(each, List.of())).toString())
+                .toList();
+    }
+
+    public HuntFailure withFaults(Map<String, List<String>> needed) {
+        return new HuntFailure(
+                cell,
+                failure,
+                signatures,
+                needed,
+                seed,
+                status,
+                explanation,
+                argv,
+                isVirtual,
+                conditions,
+                known,
+                small,
+                again,
+                replay);
+    }
 
     /** Says how often the failure repeated; empty if that was not tried. */
     public String repetition() {
@@ -100,6 +158,7 @@ public record HuntFailure(
                 cell,
                 newFailure,
                 newSignatures,
+                faults,
                 seed,
                 status,
                 newExplanation,
@@ -134,6 +193,7 @@ public record HuntFailure(
                 cell,
                 failure,
                 signatures,
+                faults,
                 seed,
                 status,
                 explanation,
@@ -151,6 +211,7 @@ public record HuntFailure(
                 cell,
                 failure,
                 signatures,
+                faults,
                 seed,
                 status,
                 explanation,
@@ -168,6 +229,7 @@ public record HuntFailure(
                 cell,
                 failure,
                 signatures,
+                faults,
                 seed,
                 status,
                 explanation,

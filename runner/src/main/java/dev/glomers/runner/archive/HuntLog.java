@@ -25,10 +25,23 @@ import java.util.stream.IntStream;
 /** {@code plays.csv}, which gets a row when a test ends. An incomplete last row is ignored. */
 final class HuntLog implements Closeable {
     private static final List<String> COLUMNS = List.of(
-            "cell", "seed", "at-ms", "failure", "conditions", "signature", "has-evidence", "ops", "ok-ops", "cpu-ms");
+            "cell",
+            "seed",
+            "at-ms",
+            "failure",
+            "conditions",
+            "signature",
+            "has-evidence",
+            "ops",
+            "ok-ops",
+            "cpu-ms",
+            "missed-faults",
+            "passes-without-faults");
 
-    /** Older archives have only the columns up to conditions. */
-    private static final int FORMER_COLUMNS = 5;
+    /** The oldest archives have only the columns up to conditions, and later ones those up to cpu-ms. */
+    private static final int OLDEST_COLUMNS = 5;
+
+    private static final int FORMER_COLUMNS = 10;
 
     private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
 
@@ -74,7 +87,9 @@ final class HuntLog implements Closeable {
                 Boolean.toString(play.evidence().testsWithoutEvidence() == 0),
                 Long.toString(play.evidence().ops()),
                 Long.toString(play.evidence().okOps()),
-                Long.toString(play.cpuMs())));
+                Long.toString(play.cpuMs()),
+                String.join(" ", play.missedFaults()),
+                Boolean.toString(play.passesWithoutFaults())));
         ArchiveException.writing(file, () -> out.append(row).flush());
     }
 
@@ -87,11 +102,12 @@ final class HuntLog implements Closeable {
     static void read(Path file, Consumer<TestRecord> plays) {
         try (BufferedReader lines = Files.newBufferedReader(file)) {
             String line = lines.readLine();
-            int columns =
-                    line != null && line.split(",", -1).length == FORMER_COLUMNS ? FORMER_COLUMNS : COLUMNS.size();
+            int inHeader = line == null ? 0 : line.split(",", -1).length;
+            int columns = inHeader == OLDEST_COLUMNS || inHeader == FORMER_COLUMNS ? inHeader : COLUMNS.size();
             while ((line = lines.readLine()) != null) {
                 String[] row = RunTable.fields(line, 0, line.length(), columns);
-                if (row.length == columns) {
+                // A resumed hunt adds whole rows to the file of an older one.
+                if (row.length == columns || row.length == COLUMNS.size()) {
                     play(row).ifPresent(plays);
                 }
             }
@@ -109,13 +125,24 @@ final class HuntLog implements Closeable {
         }
         long seed = Long.parseLong(row[1]);
         long atMs = Long.parseLong(row[2]);
-        if (row.length == FORMER_COLUMNS) {
+        if (row.length == OLDEST_COLUMNS) {
             return Optional.of(new TestRecord(row[0], seed, atMs, row[3], read(row[4])));
         }
         boolean lacksEvidence = row[3].isEmpty() && row[6].equals("false");
         HuntEvidence evidence = new HuntEvidence(lacksEvidence ? 1 : 0, Long.parseLong(row[7]), Long.parseLong(row[8]));
-        return Optional.of(
-                new TestRecord(row[0], seed, atMs, row[3], read(row[4]), row[5], evidence, Long.parseLong(row[9])));
+        boolean hasFaults = row.length > FORMER_COLUMNS;
+        List<String> missed = hasFaults && !row[10].isEmpty() ? List.of(row[10].split(" ", -1)) : List.of();
+        return Optional.of(new TestRecord(
+                row[0],
+                seed,
+                atMs,
+                row[3],
+                read(row[4]),
+                row[5],
+                evidence,
+                Long.parseLong(row[9]),
+                missed,
+                hasFaults && row[11].equals("true")));
     }
 
     /** {@code nemesis=kill&nemesis-interval=3} */

@@ -104,14 +104,19 @@ public record HuntManifest(
         }
     }
 
-    /** The numbers of tests, of new failures, and of those that were known. */
-    public record HuntOutcome(HuntStop stop, long played, int found, int known, HuntEvidence evidence) {
+    /**
+     * The numbers of tests, of new failures, and of those that were known.
+     *
+     * @param hasGaps whether something was {@linkplain HuntVerdict#gaps left untested}
+     */
+    public record HuntOutcome(
+            HuntStop stop, long played, int found, int known, HuntEvidence evidence, boolean hasGaps) {
         public HuntOutcome {
             Objects.requireNonNull(stop);
         }
 
         public String describe() {
-            String news = found == 0 ? "nothing new" : found + " found";
+            String news = found > 0 ? found + " found" : hasGaps ? "not decided" : "nothing new";
             long undecided = evidence.testsWithoutEvidence();
             return news
                     + (known == 0 ? "" : ", " + known + " known")

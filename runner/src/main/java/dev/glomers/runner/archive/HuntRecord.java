@@ -33,9 +33,30 @@ public record HuntRecord(
      *
      * @param failures by signature
      * @param seeds those that were played, minus the hunt's first seed
+     * @param missedFaults those that affected no node in any play with evidence
+     * @param hasPass whether a play has passed, at least when it ran again without faults
      */
     public record Tally(
-            RunManifest.PlannedCell cell, Map<String, Integer> failures, BitSet seeds, HuntEvidence evidence) {
+            RunManifest.PlannedCell cell,
+            Map<String, Integer> failures,
+            BitSet seeds,
+            HuntEvidence evidence,
+            List<String> missedFaults,
+            boolean hasPass) {
+        /** Adds a play, whose seed and failure have been entered already. */
+        private Tally plus(TestRecord play) {
+            HuntEvidence sum = evidence.plus(play.evidence());
+            if (play.evidence().testsWithoutEvidence() > 0) {
+                return new Tally(cell, failures, seeds, sum, missedFaults, hasPass);
+            }
+            boolean isFirstWithEvidence = !hasPass && rate().total() == 1;
+            List<String> missed = play.missedFaults().stream()
+                    .filter(fault -> isFirstWithEvidence || missedFaults.contains(fault))
+                    .toList();
+            return new Tally(
+                    cell, failures, seeds, sum, missed, hasPass || !play.hasFailed() || play.passesWithoutFaults());
+        }
+
         public int played() {
             return seeds.cardinality();
         }
@@ -74,8 +95,9 @@ public record HuntRecord(
         Map<String, Tally> cells = new LinkedHashMap<>();
         manifest.run()
                 .plan()
-                .forEach(cell ->
-                        cells.put(cell.id(), new Tally(cell, new LinkedHashMap<>(), new BitSet(), HuntEvidence.NONE)));
+                .forEach(cell -> cells.put(
+                        cell.id(),
+                        new Tally(cell, new LinkedHashMap<>(), new BitSet(), HuntEvidence.NONE, List.of(), false)));
         AtomicLong spentMs = new AtomicLong();
         AtomicLong spentCpuMs = new AtomicLong();
         List<HuntFailure> finds = finds(directory);
@@ -91,8 +113,7 @@ public record HuntRecord(
             if (play.hasFailed()) {
                 cell.failures.merge(play.signature(), 1, Integer::sum);
             }
-            cells.put(
-                    play.cell(), new Tally(cell.cell, cell.failures, cell.seeds, cell.evidence.plus(play.evidence())));
+            cells.put(play.cell(), cell.plus(play));
         });
         return new HuntRecord(directory, manifest, List.copyOf(cells.values()), finds, spentMs.get(), spentCpuMs.get());
     }
@@ -118,11 +139,8 @@ public record HuntRecord(
         return cells.stream().map(Tally::evidence).reduce(HuntEvidence.NONE, HuntEvidence::plus);
     }
 
-    /** Whether the hunt can pass: some test had enough evidence, and so had one of each cell that was tested. */
-    public boolean hasEvidence() {
-        return played() > 0
-                && cells.stream()
-                        .noneMatch(tally -> tally.played() > 0 && tally.rate().isEmpty());
+    public HuntVerdict verdict() {
+        return new HuntVerdict(this, manifest.stop());
     }
 
     public int count(HuntFailure find) {
@@ -144,7 +162,9 @@ public record HuntRecord(
 
     /** The outcome if the hunt ends now. */
     public HuntManifest.HuntOutcome outcome(HuntManifest.HuntStop stop) {
-        return new HuntManifest.HuntOutcome(stop, played(), news().size(), finds.size() - news().size(), evidence());
+        boolean hasGaps = !new HuntVerdict(this, stop).gaps().isEmpty();
+        return new HuntManifest.HuntOutcome(
+                stop, played(), news().size(), finds.size() - news().size(), evidence(), hasGaps);
     }
 
     /** Skips damaged finds. Their plays don't count, so a resumed hunt repeats them. */
@@ -167,6 +187,8 @@ public record HuntRecord(
      * @param conditions the random options that differ from the cell's
      * @param signature that of the failure under which the play counts
      * @param cpuMs the CPU time of the whole hunt when the play had its verdict, before any replay
+     * @param missedFaults the faults of the cell that affected no node in this play
+     * @param passesWithoutFaults whether the play had only known failures, and passed when it ran again without their faults
      */
     public record TestRecord(
             String cell,
@@ -176,10 +198,12 @@ public record HuntRecord(
             SortedMap<String, String> conditions,
             String signature,
             HuntEvidence evidence,
-            long cpuMs) {
+            long cpuMs,
+            List<String> missedFaults,
+            boolean passesWithoutFaults) {
         /** A play of an older archive. */
         public TestRecord(String cell, long seed, long atMs, String failure, SortedMap<String, String> conditions) {
-            this(cell, seed, atMs, failure, conditions, failure, HuntEvidence.NONE, 0);
+            this(cell, seed, atMs, failure, conditions, failure, HuntEvidence.NONE, 0, List.of(), false);
         }
 
         public boolean hasFailed() {

@@ -1,6 +1,7 @@
 package dev.glomers.runner.archive;
 
 import dev.glomers.runner.archive.HuntManifest.KnownFailure;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -59,6 +60,12 @@ public final class HuntWriter {
 
     public void write(HuntFailure find) {
         ArchiveJson.write(finds().resolve(find.name() + ".json"), find);
+    }
+
+    /** Removes a find. Its plays then no longer count, so that a resumed hunt repeats them. */
+    public void remove(HuntFailure find) {
+        Path file = finds().resolve(find.name() + ".json");
+        ArchiveException.writing(file, () -> Files.deleteIfExists(file));
     }
 
     public synchronized void writeEnd(Instant end, HuntManifest.HuntOutcome outcome, List<KnownFailure> known) {

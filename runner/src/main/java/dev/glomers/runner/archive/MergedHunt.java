@@ -58,7 +58,12 @@ record MergedHunt(List<HuntRecord> shards) {
     }
 
     private static void copy(HuntFailure find, Path finds, HuntWriter writer) {
-        for (String ending : List.of("", ".txt", ".svg", ".html")) {
+        List<String> endings = new ArrayList<>(List.of(""));
+        for (String type : List.of(".txt", ".svg", ".html")) {
+            endings.add(type);
+            find.others().forEach(other -> endings.add(find.endingOfOther(other) + type));
+        }
+        for (String ending : endings) {
             Path file = finds.resolve(find.name() + ending);
             if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
                 CellDirectory.copy(file, writer.finds().resolve(find.name() + ending));

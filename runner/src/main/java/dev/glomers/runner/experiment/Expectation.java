@@ -1,10 +1,13 @@
 package dev.glomers.runner.experiment;
 
+import dev.glomers.bench.explain.Signature;
 import dev.glomers.runner.archive.CellRecord.ExpectationResult;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Metric;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** An expectation for a cell. */
@@ -17,17 +20,37 @@ public sealed interface Expectation {
     /** The expectation that an archived cell was graded by; empty if it is neither a verdict nor a limit. */
     static Optional<Expectation> of(ExpectationResult result) {
         if (result.metric().equals(Verdict.KEY)) {
+            List<String> parts = List.of(result.expected().split(Verdict.SEPARATOR, -1));
             return Stream.of(CellStatus.values())
-                    .filter(status -> status.label().equals(result.expected()))
+                    .filter(status -> status.label().equals(parts.get(0)))
                     .findFirst()
-                    .map(Verdict::new);
+                    .map(status -> new Verdict(status, parts.subList(1, parts.size())));
         }
         return Metric.of(result.metric())
                 .flatMap(metric -> Limit.parse(result.expected(), metric).map(limit -> new Figure(metric, limit)));
     }
 
-    record Verdict(CellStatus expected) implements Expectation {
+    /** @param failures the kinds and the patterns of signatures that the test may have; empty for any */
+    record Verdict(CellStatus expected, List<String> failures) implements Expectation {
         public static final String KEY = "verdict";
+
+        /** Stands before each failure in a result: {@code invalid, with lost-element}. */
+        private static final String SEPARATOR = ", with ";
+
+        public Verdict(CellStatus expected) {
+            this(expected, List.of());
+        }
+
+        public boolean allows(Signature failure) {
+            return failures.isEmpty()
+                    || failures.stream().anyMatch(each -> each.equals(failure.kind()) || failure.matches(each));
+        }
+
+        /** A status with its failures, as a result has it. */
+        public static String describe(CellStatus status, List<?> failures) {
+            return status.label()
+                    + failures.stream().map(each -> SEPARATOR + each).collect(Collectors.joining());
+        }
 
         @Override
         public String metric() {
@@ -36,7 +59,7 @@ public sealed interface Expectation {
 
         @Override
         public ExpectationResult check(CellStatus status, SortedMap<String, Double> metrics) {
-            return new ExpectationResult(KEY, expected.label(), status.label(), status == expected);
+            return new ExpectationResult(KEY, describe(expected, failures), status.label(), status == expected);
         }
     }
 

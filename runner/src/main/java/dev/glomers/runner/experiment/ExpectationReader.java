@@ -21,6 +21,7 @@ import java.util.TreeMap;
 record ExpectationReader(MatrixReader matrixReader, List<String> caseNames) {
     private static final String CASES = "cases";
     private static final String WHEN = "when";
+    private static final String FAILURE = "failure";
     private static final List<CellStatus> VERDICTS = List.of(
             CellStatus.VALID,
             CellStatus.INVALID,
@@ -71,9 +72,11 @@ record ExpectationReader(MatrixReader matrixReader, List<String> caseNames) {
             Set<String> cases = group.get(CASES).map(this::cases).orElse(Set.of());
             SortedMap<String, Set<String>> when =
                     group.get(WHEN).map(matrixReader::when).orElse(new TreeMap<>());
+            List<String> failures =
+                    group.get(FAILURE).map(given -> failures(given, group)).orElse(List.of());
             group.entries().forEach((key, entry) -> {
                 if (key.equals(Expectation.Verdict.KEY)) {
-                    verdict(entry.value())
+                    verdict(entry.value(), failures)
                             .ifPresent(verdict -> all.add(new Group(entry.key(), key, verdict, cases, when)));
                 } else if (!ExperimentKeys.EXPECTATION.has(key)) {
                     limit(key, entry)
@@ -83,11 +86,24 @@ record ExpectationReader(MatrixReader matrixReader, List<String> caseNames) {
         });
     }
 
+    private static List<String> failures(Yaml value, Yaml.Mapping group) {
+        String expected = "a kind of failure or a signature, such as lost-element";
+        List<Yaml> items = value instanceof Yaml.Sequence sequence ? sequence.items() : List.of(value);
+        if (items.isEmpty()) {
+            value.refuse(expected, "");
+        }
+        if (!(group.get(Expectation.Verdict.KEY).orElse(null) instanceof Yaml.Scalar verdict)
+                || !Set.of("invalid", "hung", "crashed").contains(verdict.text())) {
+            value.refuse("a failure without its verdict", "the verdict invalid, hung or crashed beside it", "");
+        }
+        return items.stream().flatMap(item -> item.asText(expected).stream()).toList();
+    }
+
     /** Empty for a mistake; an empty expectation for any verdict. */
-    private static Optional<Optional<Expectation>> verdict(Yaml value) {
+    private static Optional<Optional<Expectation>> verdict(Yaml value, List<String> failures) {
         String expected = "valid, invalid, unknown, hung, crashed, timed-out or any";
         return value.asText(expected).flatMap(text -> {
-            Optional<Expectation> verdict = verdictOf(text);
+            Optional<Expectation> verdict = verdictOf(text).map(status -> new Expectation.Verdict(status, failures));
             if (verdict.isEmpty() && !text.equals("any")) {
                 List<String> labels = VERDICTS.stream().map(CellStatus::label).toList();
                 return value.refuse(expected, Nearest.hint(text, labels));
@@ -96,11 +112,8 @@ record ExpectationReader(MatrixReader matrixReader, List<String> caseNames) {
         });
     }
 
-    private static Optional<Expectation> verdictOf(String label) {
-        return VERDICTS.stream()
-                .filter(status -> status.label().equals(label))
-                .<Expectation>map(Expectation.Verdict::new)
-                .findFirst();
+    private static Optional<CellStatus> verdictOf(String label) {
+        return VERDICTS.stream().filter(status -> status.label().equals(label)).findFirst();
     }
 
     private static Optional<Expectation> limit(String key, Yaml.Entry entry) {

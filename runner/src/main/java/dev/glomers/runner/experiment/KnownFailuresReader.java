@@ -62,7 +62,9 @@ public final class KnownFailuresReader {
         long ways = Stream.of("signature", "kind", "seed", "scenario")
                 .filter(entry::has)
                 .count();
-        if (ways != 1) {
+        // A signature beside a test says for which of the test's failures the entry was written.
+        boolean isTestWithSignature = ways == 2 && entry.has("signature") && !entry.has("kind");
+        if (ways != 1 && !isTestWithSignature) {
             String found = ways == 0 ? "nothing that says what fails" : "more than one way to say what fails";
             entry.place().refuseWhole(found, "one of signature, kind, seed and scenario", "");
         }
@@ -112,7 +114,7 @@ public final class KnownFailuresReader {
             return file + ":" + at.line();
         }
 
-        /** The signature or the kind; empty if the entry names a test. */
+        /** The signature or the kind; empty if the entry names only a test. */
         public Optional<String> failure() {
             // Older versions printed kinds with the apostrophe for spreadsheets.
             return signature.or(() -> kind.map(CsvText::unguarded));

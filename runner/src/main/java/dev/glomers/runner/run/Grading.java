@@ -55,7 +55,9 @@ public record Grading(CellResult result, List<ExpectationResult> results, Grade 
         for (Expectation expectation : expectations) {
             ExpectationResult checked = check(expectation, result);
             results.add(checked);
-            boolean isExplained = expectation instanceof Expectation.Verdict && status != CellStatus.VALID;
+            boolean isExplained = expectation instanceof Expectation.Verdict verdict
+                    && status != CellStatus.VALID
+                    && status != verdict.expected();
             if (expectation instanceof Expectation.Figure limit
                     && !result.metrics().containsKey(checked.metric())) {
                 missing.computeIfAbsent(status.whyIsMissing(limit.of()), why -> new ArrayList<>())
@@ -84,7 +86,18 @@ public record Grading(CellResult result, List<ExpectationResult> results, Grade 
         }
         ExpectationResult checked = verdict.check(result.status(), Collections.emptySortedMap());
         boolean isMet = checked.met() || result.status() == CellStatus.HUNG && isPartOfHang(verdict.expected(), result);
-        return new ExpectationResult(checked.metric(), checked.expected(), checked.found(), isMet);
+        List<Signature> others = isMet ? unexpected(verdict, result) : List.of();
+        String found = Expectation.Verdict.describe(result.status(), others);
+        return new ExpectationResult(checked.metric(), checked.expected(), found, isMet && others.isEmpty());
+    }
+
+    /** The failures of a test beside those that the expectation names. Empty if it names none. */
+    private static List<Signature> unexpected(Expectation.Verdict verdict, CellResult result) {
+        return verdict.failures().isEmpty()
+                ? List.of()
+                : FailureKind.of(result.test()).signatures().stream()
+                        .filter(each -> !verdict.allows(each))
+                        .toList();
     }
 
     /** An experiment may expect a hang by what the checkers make of it. It had to, before hangs had a status. */
@@ -135,7 +148,7 @@ public record Grading(CellResult result, List<ExpectationResult> results, Grade 
         boolean isStatusAllowed = !results.isEmpty() && !hasWrongStatus(results);
         FailureKind found = isStatusAllowed ? FailureKind.NONE : FailureKind.of(result.test());
         if (found.isFailure()) {
-            return found;
+            return withoutExpected(found);
         }
         List<String> missed = results.stream()
                 // A short test may not have all measurements.
@@ -146,6 +159,18 @@ public record Grading(CellResult result, List<ExpectationResult> results, Grade 
                 ? FailureKind.NONE
                 : FailureKind.missed(missed.get(0))
                         .and(missed.stream().map(Signature::of).toList());
+    }
+
+    private FailureKind withoutExpected(FailureKind found) {
+        for (ExpectationResult each : results) {
+            if (Expectation.of(each).orElse(null) instanceof Expectation.Verdict verdict) {
+                List<Signature> others = unexpected(verdict, result);
+                return others.isEmpty()
+                        ? found
+                        : found.about(others.get(0).toString()).with(others);
+            }
+        }
+        return found;
     }
 
     /** The kind of the failure of a test that misses this expectation, such as {@code misses msgs-per-op < 30}. */

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,7 +49,7 @@ final class HuntMergeTest {
         assertEquals(2, hunt.finds().get(0).seed());
         assertEquals(3, hunt.count(hunt.finds().get(0)));
         assertEquals(
-                new HuntOutcome(HuntStop.ALL_TRIED, 5, 2, 0, HuntEvidence.NONE),
+                new HuntOutcome(HuntStop.ALL_TRIED, 5, 2, 0, HuntEvidence.NONE, false),
                 hunt.manifest().outcome());
         assertEquals(null, hunt.manifest().run().shard());
     }
@@ -59,7 +60,7 @@ final class HuntMergeTest {
         Path second = shard(2, 2, SampleHunts.play("a", 2, "lost"));
         HuntWriter writer =
                 HuntWriter.resume(first, new Resumption(SampleCells.START.plusSeconds(9), List.of()), 100, 60_000);
-        HuntFailure.Small small = new HuntFailure.Small("1 op", true, "", null);
+        HuntFailure.Small small = new HuntFailure.Small("1 op", true, "", null, List.of());
         writer.write(SampleHunts.find("a", 5, "lost", "gone").with(small, null));
         Files.writeString(writer.finds().resolve("a,seed=5.txt"), "seed 5");
         writer.writeEnd(
@@ -130,5 +131,22 @@ final class HuntMergeTest {
         Merge merge = Merge.of(List.of(first, again, second));
         assertEquals(1, merge.passedOver().size());
         assertEquals(2, merged(first, again, second).played());
+    }
+
+    @Test
+    void shardsPassTogetherUnlessOneWasInterrupted() {
+        Path first = shard(1, 2, SampleHunts.play("a", 1, ""));
+        Path second = shard(
+                2, 2, new TestRecord("a", 2, 5, "", new TreeMap<>(), "", HuntEvidence.NONE, 9, List.of("kill"), false));
+        assertEquals(
+                HuntVerdict.Result.UNDECIDED, HuntRecord.read(second).verdict().result());
+        assertEquals(HuntVerdict.Result.PASSED, merged(first, second).verdict().result());
+
+        HuntWriter writer = HuntWriter.resume(second, new Resumption(SampleCells.START, List.of()), 100, 60_000);
+        writer.writeEnd(
+                SampleCells.START.plusSeconds(99), HuntRecord.read(second).outcome(HuntStop.INTERRUPTED), List.of());
+        writer.release();
+        assertEquals(
+                HuntVerdict.Result.UNDECIDED, merged(first, second).verdict().result());
     }
 }

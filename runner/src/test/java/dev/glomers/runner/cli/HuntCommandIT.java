@@ -170,8 +170,8 @@ final class HuntCommandIT {
                 folder.resolve("known-failures.yaml"), "- {kind: errors, why: issue 7, since: 1.0}\n");
         String wrong = echo("verdict: valid").replace("node: echo", "node: unique-ids");
         Printed printed = hunt(wrong, "--seeds", "3");
-        assertEquals(0, printed.exitCode(), printed.err());
-        assertTrue(printed.out().contains("Found: nothing new.\nKnown: errors, since 1.0.\n"), printed.out());
+        assertEquals(4, printed.exitCode(), "no test has passed");
+        assertTrue(printed.out().contains("\nKnown: errors, since 1.0.\n"), printed.out());
 
         Files.writeString(known, "- {seed: 7, why: issue 7, since: 1.0}\n");
         assertTrue(hunt(wrong, "--seeds", "3").out().contains("Known: seed 7, since 1.0."), "any play of its kind");
@@ -244,7 +244,23 @@ final class HuntCommandIT {
     void aHuntNamesTheCellThatItsBudgetDidNotReach() throws IOException {
         String twoCells = echo("verdict: valid") + "matrix: {latency: [0, 5]}\n";
         Printed printed = hunt(twoCells, "--budget", "1ms-cpu", "--jobs", "1");
-        assertTrue(printed.out().contains("This hunt says nothing about the cell latency=5,"), printed::toString);
+        assertTrue(printed.out().contains("Not decided for the cell latency=5:"), printed::toString);
+        assertEquals(4, printed.exitCode());
+    }
+
+    @Test
+    void theFilesForCiFollowTheVerdictOfEachHunt() throws IOException {
+        Path junit = folder.resolve("junit.xml");
+        Path summary = folder.resolve("summary.md");
+        String[] flags = {"--seeds", "1", "--no-shrink", "--junit", junit.toString(), "--summary", summary.toString()};
+
+        assertEquals(0, hunt(echo("verdict: valid"), flags).exitCode());
+        assertTrue(Files.readString(summary).startsWith("### ✓"));
+        assertFalse(Files.readString(junit).contains("<failure "));
+
+        assertEquals(1, hunt(echo("ops: '< 1'"), flags).exitCode());
+        assertTrue(Files.readString(summary).startsWith("### ✗"));
+        assertTrue(Files.readString(junit).contains("<failure "));
     }
 
     @Test

@@ -248,8 +248,8 @@ final class OneVerdictIT {
         // A hunt reports a fault that never took effect as its own shortcoming, and not as a failure of the nodes.
         boolean isFailure = ending != Ending.VALID && ending != Ending.MISSED_FAULT;
         expect(isFailure ? List.of(ending.status.label()) : List.of(), statuses, "hunt", printed);
-        expect(isFailure ? 1 : 0, printed.exitCode(), "hunt", printed);
-        expect(ending == Ending.MISSED_FAULT, printed.out().contains("Never reached in any test"), "hunt", printed);
+        expect(isFailure ? 1 : ending == Ending.VALID ? 0 : 4, printed.exitCode(), "hunt", printed);
+        expect(ending == Ending.MISSED_FAULT, printed.out().contains("Not decided for "), "hunt", printed);
         follow("hunt", printed);
     }
 

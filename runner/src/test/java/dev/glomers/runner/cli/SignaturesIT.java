@@ -109,7 +109,8 @@ final class SignaturesIT {
 
         known("kind: crashed");
         assertEquals(List.of(), news(hunt("--seeds", "6")));
-        assertEquals(0, printed.exitCode());
+        assertEquals(4, printed.exitCode(), "no test has passed");
+        assertTrue(printed.out().contains("known-failures.yaml:1: "), printed::toString);
     }
 
     @Test

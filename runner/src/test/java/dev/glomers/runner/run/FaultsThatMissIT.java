@@ -199,34 +199,29 @@ class FaultsThatMissIT {
         }
     }
 
-    private List<String> neverReached(String... tries) throws IOException {
+    private void hunt(String... tries) throws IOException {
         HuntRun.Limits limits = new HuntRun.Limits(1, tries.length, Duration.ofHours(1), 1, OptionalInt.of(1));
         HuntRun hunt = new HuntRun(
                 engine(tries), List.of(cell(3)), limits, HuntRun.HuntPart.WHOLE, HuntManifest.SEEDS, new Listener());
         assertEquals(0, hunt.execute().failed());
-        return hunt.neverReached();
     }
 
     @Test
-    void aHuntNamesAFaultThatHitNoNodeInAnyTest() throws IOException {
-        assertEquals(List.of("\"partition affects a node\" (a)"), neverReached(MISS, MISS));
-        assertEquals(List.of(), neverReached(MISS, HIT));
-        assertEquals(List.of(1L, 2L, 1L, 2L), seeds, "a hunt repeats no test");
+    void aHuntRecordsTheFaultsThatHitNoNode() throws IOException {
+        hunt(MISS, HIT);
+        assertEquals(
+                List.of(List.of("partition"), List.of()),
+                plays.stream().map(TestRecord::missedFaults).toList());
+        assertEquals(List.of(1L, 2L), seeds, "a hunt repeats no test");
     }
 
     @Test
     void aTestThatLeftClientsNoChanceHasNotPassed() throws IOException {
-        neverReached(HIT + " 2", HIT);
+        hunt(HIT + " 2", HIT);
         assertEquals(
                 List.of(1L, 0L),
                 plays.stream()
                         .map(play -> play.evidence().testsWithoutEvidence())
                         .toList());
-    }
-
-    @Test
-    void aTestThatLeftClientsNoChanceIsNoFailureOfAHunt() throws IOException {
-        assertEquals(List.of("\"nodes can respond between faults\" (a)"), neverReached(HIT + " 2", HIT + " 2"));
-        assertEquals(List.of(), neverReached(HIT + " 2", HIT));
     }
 }

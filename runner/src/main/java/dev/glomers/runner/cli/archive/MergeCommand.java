@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "merge", description = """
@@ -37,8 +38,12 @@ public final class MergeCommand extends ArchiveCommand {
                     + " the archive of a shard.")
     private List<Path> directories = new ArrayList<>();
 
+    @Mixin
+    private ReportCommand.CiOption ci = new ReportCommand.CiOption();
+
     @Override
     protected ExitCode run() {
+        ci.check();
         List<Path> runs = below(Archive::runsBelow);
         List<Path> hunts = below(Archive::huntsBelow);
         if (runs.isEmpty() == hunts.isEmpty()) {
@@ -60,10 +65,12 @@ public final class MergeCommand extends ArchiveCommand {
             HuntRecord hunt = HuntRecord.read(merged);
             new HuntSummary(terminal()).print(hunt);
             archive.printReports(HuntReport.write(hunt, archive.open()), out());
+            ci.write(hunt);
             return ExitCode.of(hunt);
         }
         Run run = Archive.read(merged);
         Path report = Reports.write(run);
+        ci.write(run);
         Summary summary = new Summary(terminal(), run);
         summary.print();
         archive.printReports(report, out());

@@ -2,7 +2,6 @@ package dev.glomers.runner.cli.common;
 
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Grade;
-import dev.glomers.runner.archive.HuntManifest.HuntStop;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.Run;
 import java.util.LinkedHashMap;
@@ -24,8 +23,8 @@ public enum ExitCode {
                     + " had an internal error."),
     NOT_JUDGED(
             4,
-            "Something was not decided: a single test or history has no verdict, a hunt had no evidence in any test"
-                    + " of a cell, a test that should be shrunk does not fail, or a run missed limits only while the"
+            "Something was not decided: a single test or history has no verdict, a hunt left a cell or a fault"
+                    + " untested, a test that should be shrunk does not fail, or a run missed limits only while the"
                     + " machine was busy."),
     INTERRUPTED(130, "Ctrl-C stopped the command. The report of a run covers the finished cells."),
     TERMINATED(143, "SIGTERM stopped the command. The report of a run covers the finished cells.");
@@ -56,14 +55,11 @@ public enum ExitCode {
     }
 
     public static ExitCode of(HuntRecord hunt) {
-        if (!hunt.news().isEmpty()) {
-            return MISSED;
-        }
-        // A shard gets no seed if there are more shards than seeds.
-        boolean hadNoWork = hunt.played() == 0
-                && hunt.manifest().run().shard() != null
-                && hunt.manifest().stop() == HuntStop.ALL_TRIED;
-        return hunt.hasEvidence() || hadNoWork ? MET : NOT_JUDGED;
+        return switch (hunt.verdict().result()) {
+            case PASSED -> MET;
+            case FAILED -> MISSED;
+            case UNDECIDED -> NOT_JUDGED;
+        };
     }
 
     public static ExitCode of(Run run) {

@@ -13,6 +13,7 @@ import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.HuntWriter;
 import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.archive.RunManifest;
+import dev.glomers.runner.cli.archive.ReportCommand;
 import dev.glomers.runner.cli.common.BarLine;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.Home;
@@ -98,8 +99,12 @@ public final class HuntCommand extends SearchCommand {
     @Mixin
     private ShardOption shards = new ShardOption();
 
+    @Mixin
+    private ReportCommand.CiOption ci = new ReportCommand.CiOption();
+
     @Override
     protected ExitCode run() {
+        ci.check();
         HuntRun.Limits limits = limitFlags.checked(jobs());
         boolean isMethod = method == null || byName().containsKey(method);
         UserError.require(isMethod, "--hunt", "\"" + method + "\"", "swarm or seeds");
@@ -172,6 +177,9 @@ public final class HuntCommand extends SearchCommand {
                         + " but not the timing. Each failure is tested again, to see how often it happens.");
             }
             if (unfinished.isPresent()) {
+                HuntRecord.read(writer.directory()).finds().stream()
+                        .filter(find -> find.known() != null && !known.stillAccepts(find))
+                        .forEach(writer::remove);
                 HuntRecord before = HuntRecord.read(writer.directory());
                 huntRun.resume(before);
                 terminal.println("Resuming " + writer.directory() + ", after " + Plural.of(before.played(), "test"));
@@ -252,13 +260,14 @@ public final class HuntCommand extends SearchCommand {
                 });
             }
         }
-        writer.writeEnd(Instant.now(), hunt.outcome(stop), watcher.known().standing(hunt));
+        writer.writeEnd(Instant.now(), hunt.outcome(stop), watcher.known().standing());
         HuntRecord ended = HuntRecord.read(writer.directory());
         huntRun.neverReached()
                 .forEach(event -> terminal().text("Never reached in any test: " + event, Terminal.Style.DOUBTFUL));
-        watcher.known().nearMisses(ended).forEach(this::warn);
+        watcher.known().warnings(ended).forEach(this::warn);
         summary.printResult(ended);
         archive.printReports(HuntReport.write(ended, archive.open()), out());
+        ci.write(ended);
         return ExitCode.of(ended);
     }
 
@@ -309,6 +318,11 @@ public final class HuntCommand extends SearchCommand {
         @Override
         public Optional<String> whyKnown(TestFailure test, Signature signature) {
             return known.reason(test, signature);
+        }
+
+        @Override
+        public List<String> faultsOfKnown(TestFailure test) {
+            return known.faultsOf(test);
         }
 
         @Override

@@ -9,9 +9,9 @@ import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.BehaviourCurve;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.HuntFailure;
-import dev.glomers.runner.archive.HuntManifest.HuntStop;
 import dev.glomers.runner.archive.HuntManifest.KnownFailure;
 import dev.glomers.runner.archive.HuntRecord;
+import dev.glomers.runner.archive.HuntVerdict;
 import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
@@ -79,6 +79,11 @@ public record HuntSummary(Terminal terminal) {
         if (find.again() != null) {
             terminal.println("    " + find.repetition());
         }
+        for (HuntFailure.Other other : find.others()) {
+            terminal.println("    Also shrunk to " + other.size() + ": " + Terminal.printable(other.signature()));
+            terminal.println(
+                    "    Its scenario: " + fromHere(finds.resolve(find.name() + find.endingOfOther(other) + ".txt")));
+        }
     }
 
     private static String fromHere(Path file) {
@@ -96,17 +101,16 @@ public record HuntSummary(Terminal terminal) {
         Optional<BehaviourCurve> curve = BehaviourCurve.of(hunt).filter(BehaviourCurve::showsATrend);
         curve.ifPresent(seen -> terminal.text("Behaviours: " + seen.describe()));
         List<HuntFailure> news = hunt.news();
-        if (!news.isEmpty()) {
-            terminal.println(terminal.styled("Found: " + Plural.of(news.size(), "failure") + ".", Style.BAD));
-        } else if (hunt.played() == hunt.evidence().testsWithoutEvidence()) {
-            String lack = hunt.played() == 0 ? "finished" : "had enough evidence";
-            terminal.println(terminal.styled(
-                    "No test " + lack + ", so this hunt says nothing about the nodes.", Style.DOUBTFUL));
-        } else {
-            terminal.println(terminal.styled("Found: nothing new.", hunt.hasEvidence() ? Style.GOOD : Style.DOUBTFUL));
-        }
+        HuntVerdict verdict = hunt.verdict();
+        terminal.println(
+                switch (verdict.result()) {
+                    case FAILED -> terminal.styled("Found: " + Plural.of(news.size(), "failure") + ".", Style.BAD);
+                    case UNDECIDED ->
+                        terminal.styled("Found: nothing new, but the hunt has not passed.", Style.DOUBTFUL);
+                    case PASSED -> terminal.styled("Found: nothing new.", Style.GOOD);
+                });
         news.forEach(find -> printFound(hunt, find));
-        printUnjudgedCells(hunt);
+        verdict.describeGaps().forEach(gap -> terminal.text(Terminal.printable(gap), Style.DOUBTFUL));
         for (KnownFailure known : hunt.manifest().known()) {
             String what = Terminal.printable(known.failure());
             terminal.println(
@@ -126,30 +130,12 @@ public record HuntSummary(Terminal terminal) {
         }
     }
 
-    /** Names the cells in which no test has passed or failed, if other cells have such tests. */
-    private void printUnjudgedCells(HuntRecord hunt) {
-        // A cell can also lack tests because other cells have run the very same ones.
-        boolean isComplete = hunt.manifest().stop() == HuntStop.ALL_TRIED;
-        List<String> cells = hunt.cells().stream()
-                .filter(tally -> tally.rate().isEmpty() && (tally.played() > 0 || !isComplete))
-                .map(tally -> tally.cell().id())
-                .toList();
-        if (!cells.isEmpty() && hunt.played() > hunt.evidence().testsWithoutEvidence()) {
-            String which = cells.size() == 1
-                    ? "the cell " + cells.get(0)
-                    : cells.size() + " of " + hunt.cells().size() + " cells";
-            terminal.text(
-                    "This hunt says nothing about " + Terminal.printable(which)
-                            + ", in which no test has passed or failed.",
-                    Style.DOUBTFUL);
-        }
-    }
-
     private void printFound(HuntRecord hunt, HuntFailure find) {
-        terminal.println("    " + find.cell() + ": " + Terminal.printable(find.signature()) + ", in "
-                + Plural.of(hunt.count(find), "test")
-                + (ReplayRecord.hasDiffered(find.replay()) ? "; its seed does not reproduce it" : ""));
-        find.signatures().stream().skip(1).forEach(other -> terminal.println("      and " + Terminal.printable(other)));
+        terminal.println(
+                "    " + find.cell() + ": " + Terminal.printable(find.names().get(0)) + ", in "
+                        + Plural.of(hunt.count(find), "test")
+                        + (ReplayRecord.hasDiffered(find.replay()) ? "; its seed does not reproduce it" : ""));
+        find.names().stream().skip(1).forEach(other -> terminal.println("      and " + Terminal.printable(other)));
         Path evidence = hunt.findsFolder().resolve(find.name());
         if (Files.isDirectory(evidence.resolve("store"))) {
             terminal.println("      files of the test: " + fromHere(evidence));
@@ -174,19 +160,17 @@ public record HuntSummary(Terminal terminal) {
         if (!hunt.news().isEmpty()) {
             return "reproduce a failure with its command.";
         }
+        Optional<HuntVerdict.Gap> gap = hunt.verdict().gaps().keySet().stream().findFirst();
+        if (gap.isPresent()) {
+            return gap.get().advice() + ".";
+        }
         if (2 * hunt.evidence().testsWithoutEvidence() > hunt.played()) {
             return "raise time-limit or nemesis-interval, since most tests had too little evidence. glomers run says what a test lacks.";
         }
-        if (hunt.played() > 0 && !hunt.hasEvidence()) {
-            return "glomers run says what the tests without evidence lack.";
-        }
+
         if (isRepeating) {
             return "try other faults, node counts or workloads. More seeds (--resume) can still find a rare bug.";
         }
-        HuntStop stop = hunt.manifest().stop();
-        return "continue with --resume"
-                + (stop == HuntStop.ALL_TRIED
-                        ? " and more --seeds."
-                        : stop == HuntStop.OUT_OF_TIME ? " and a longer --budget." : ".");
+        return hunt.verdict().howToContinue() + ".";
     }
 }

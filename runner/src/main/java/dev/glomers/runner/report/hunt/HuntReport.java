@@ -76,6 +76,14 @@ public record HuntReport(
         return file;
     }
 
+    /** Markdown without pictures and links, for a comment on a pull request. */
+    public static String summary(HuntRecord hunt) {
+        List<ReportedFailure> finds = hunt.finds().stream()
+                .map(find -> new ReportedFailure(hunt, find))
+                .toList();
+        return Markdown.render("huntSummary.jte", new HuntReport(hunt, null, finds, null, "", null, null));
+    }
+
     /** The failure rate of each cell, with its 95 % interval. */
     private static @Nullable Picture rates(HuntRecord hunt) {
         List<RowPanel.Row> rows = new ArrayList<>();
@@ -113,14 +121,18 @@ public record HuntReport(
 
     /** The class of the headline's sign. */
     public String style() {
-        return !hunt.news().isEmpty() ? "bad" : hunt.hasEvidence() ? "good" : "absent";
+        return switch (hunt.verdict().result()) {
+            case PASSED -> "good";
+            case FAILED -> "bad";
+            case UNDECIDED -> "absent";
+        };
     }
 
     public String sign() {
-        return switch (style()) {
-            case "bad" -> "✗";
-            case "good" -> "✓";
-            default -> "?";
+        return switch (hunt.verdict().result()) {
+            case PASSED -> "✓";
+            case FAILED -> "✗";
+            case UNDECIDED -> "?";
         };
     }
 

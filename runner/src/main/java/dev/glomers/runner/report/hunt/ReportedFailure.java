@@ -32,7 +32,7 @@ public record ReportedFailure(HuntRecord hunt, HuntFailure find) {
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9][A-Za-z0-9 ._,=<>/()%+*-]*(?<! )");
 
     public String title() {
-        return find.cell() + ": " + String.join("; ", find.signatures());
+        return find.cell() + ": " + String.join("; ", find.names());
     }
 
     public String met() {
@@ -94,6 +94,11 @@ public record ReportedFailure(HuntRecord hunt, HuntFailure find) {
         if (find.small() != null) {
             commands.put("The shrunk test", TestHints.replay(file(".txt")));
         }
+        for (HuntFailure.Other other : find.others()) {
+            commands.put(
+                    "Shrunk to " + other.size() + " for " + other.signature(),
+                    TestHints.replay(file(find.endingOfOther(other) + ".txt")));
+        }
         commands.put(
                 find.isVirtual()
                         ? "The original test" + (find.mayReproduce() ? "" : ", whose result may differ")
@@ -108,7 +113,7 @@ public record ReportedFailure(HuntRecord hunt, HuntFailure find) {
     public String entry() {
         LocalDate since = hunt.manifest().run().start().atZone(ZoneOffset.UTC).toLocalDate();
         String key = hunt.spentCpuMs() == 0 ? "kind" : "signature";
-        return find.signatures().stream()
+        return find.names().stream()
                 .map(signature -> "- cell: %s%n  %s: %s%n  why: the reason, or a link to it%n  since: %s%n"
                         .formatted(yaml(find.cell()), key, yaml(signature), since))
                 .collect(Collectors.joining());

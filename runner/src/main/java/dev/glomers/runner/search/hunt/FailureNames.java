@@ -1,11 +1,13 @@
 package dev.glomers.runner.search.hunt;
 
 import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.session.FailureKind;
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.FailureName;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.run.Grading;
 import java.util.Collection;
@@ -61,7 +63,12 @@ public final class FailureNames {
 
     /** @param text a kind, or a signature in which * stands for anything */
     public Optional<Mistake> check(String text) {
-        String name = text.strip();
+        String name = FailureName.parse(text).signature();
+        // Only the words of an error, which follow a colon, can have such brackets for another reason.
+        if (name.contains("(after ") && !name.contains(":")) {
+            return Optional.of(
+                    new Mistake("faults, as in (after kill or pause): " + String.join(", ", Fault.labels()), true));
+        }
         Matcher ofRole = OF_ROLE.matcher(name);
         if (ofRole.matches() && !roles.contains(ofRole.group(1))) {
             String expected = roles.isEmpty()

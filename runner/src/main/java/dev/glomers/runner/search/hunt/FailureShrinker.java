@@ -1,5 +1,6 @@
 package dev.glomers.runner.search.hunt;
 
+import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.hunt.shrink.FailureCriterion;
 import dev.glomers.bench.hunt.shrink.ScenarioRun;
 import dev.glomers.bench.hunt.shrink.ShrinkListener;
@@ -26,8 +27,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -111,6 +115,11 @@ public final class FailureShrinker {
             Uncheck.run(() -> Files.deleteIfExists(file));
             return Optional.empty();
         }
+        List<Signature> unseen = shrunk.kind().signatures().stream()
+                .filter(each -> find.signatures().contains(each.toString()))
+                .toList();
+        List<ShrinkResult.Shrunk> others =
+                Shrinker.shrinkOthers(test.plan(), test.scenario(), options, new Progress(find), shrunk, unseen);
         ScenarioRun smallest = shrunk.smallest();
         List<String> preemptions = shrunk.preemptions();
         String whyNotSmaller =
@@ -122,10 +131,31 @@ public final class FailureShrinker {
                 Uncheck.get(() -> shrunk.draw(file)).toString().endsWith(".svg"),
                 // A unit test can't check the limits of an experiment.
                 find.status() == CellStatus.VALID ? "" : smallest.unitTest(file),
-                preemptions.isEmpty() ? null : String.join(" ", preemptions));
+                preemptions.isEmpty() ? null : String.join(" ", preemptions),
+                drawn(others, file));
         boolean isMeasured = find.isVirtual() ? shrunk.failedReruns() < shrunk.reruns() : shrunk.reruns() > 0;
-        return Optional.of(
-                find.with(small, isMeasured ? new HuntFailure.Again(shrunk.failedReruns(), shrunk.reruns()) : null));
+        Map<String, List<String>> faults = new TreeMap<>(find.faults());
+        Stream.concat(Stream.of(shrunk), others.stream()).forEach(each -> removeNeedless(faults, each));
+        return Optional.of(find.withFaults(faults)
+                .with(small, isMeasured ? new HuntFailure.Again(shrunk.failedReruns(), shrunk.reruns()) : null));
+    }
+
+    private static List<HuntFailure.Other> drawn(List<ShrinkResult.Shrunk> others, Path firstFile) {
+        List<HuntFailure.Other> drawn = new ArrayList<>();
+        for (ShrinkResult.Shrunk other : others) {
+            Uncheck.run(() -> other.draw(Shrinker.fileOfOther(firstFile, drawn.size())));
+            drawn.add(new HuntFailure.Other(
+                    other.kind().signature().toString(), other.smallest().size()));
+        }
+        return drawn;
+    }
+
+    /** A failure does not need the faults that its scenario lacks. */
+    private static void removeNeedless(Map<String, List<String>> faults, ShrinkResult.Shrunk shrunk) {
+        List<String> left = HuntTest.faultsOf(shrunk.smallest().scenario());
+        faults.computeIfPresent(
+                shrunk.kind().signature().toString(),
+                (signature, all) -> all.stream().filter(left::contains).toList());
     }
 
     /** Whether a test was ended by something other than a node, such as a mistake in its workload. Shrinking cannot explain that. */
@@ -148,12 +178,18 @@ public final class FailureShrinker {
     /** Reports the seed, the time, the number of trials and the size so far, and stops the search when the user does. */
     private final class Progress implements ShrinkListener {
         private final HuntFailure find;
-        private final Supplier<Duration> elapsed = SearchBudget.stopwatch();
+        private Supplier<Duration> elapsed = SearchBudget.stopwatch();
         private String limit = "";
         private String size = "";
 
         Progress(HuntFailure find) {
             this.find = find;
+        }
+
+        @Override
+        public void beginsOther(Path file) {
+            // Each failure has a budget of its own.
+            elapsed = SearchBudget.stopwatch();
         }
 
         @Override

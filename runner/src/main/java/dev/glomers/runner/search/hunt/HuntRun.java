@@ -1,6 +1,7 @@
 package dev.glomers.runner.search.hunt;
 
 import dev.glomers.bench.explain.Signature;
+import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.process.os.ProcessCpu;
 import dev.glomers.runner.archive.BehaviourFile;
 import dev.glomers.runner.archive.FirstSeeds;
@@ -98,6 +99,11 @@ public final class HuntRun {
         /** Why the user accepts one of a test's failures; empty if it is not known. */
         Optional<String> whyKnown(TestFailure test, Signature signature);
 
+        /** The faults without which a test that has only known failures should pass. */
+        default List<String> faultsOfKnown(TestFailure test) {
+            return Fault.labels();
+        }
+
         /** The directory for the files of a failed test. Empty if the test can be repeated instead. */
         Optional<Path> evidence(HuntFailure find);
 
@@ -153,7 +159,7 @@ public final class HuntRun {
                 .orElseThrow();
     }
 
-    /** What must happen sometimes, and did in no test: what nodes say, and that each fault hits a node. */
+    /** What the nodes say must happen sometimes, and did in no test. */
     public List<String> neverReached() {
         return reached.never();
     }
@@ -238,7 +244,9 @@ public final class HuntRun {
                 }
                 Cell cell = cells.get((int) (place % cells.size()));
                 long seed = limits.firstSeed + part.place(place / cells.size());
-                if (!hasRun(cell, seed) && !repeatsAnother(cell, seed)) {
+                // Each cell needs a test of its own to pass.
+                boolean isFirst = place < cells.size();
+                if (!hasRun(cell, seed) && (isFirst || !repeatsAnother(cell, seed))) {
                     runTest(place, cell, seed);
                 }
             }
@@ -255,16 +263,39 @@ public final class HuntRun {
         HuntTestRunner runner = new HuntTestRunner(pool, isNew);
         pool.inDirectory(directory -> {
             HuntTestResult test = runner.run(cell, seed, method, directory);
-            if (test.failed().filter(found -> isNew.test(found.failure())).isPresent()) {
-                test = runner.replay(test, cell, method, directory);
+            // A new bug can look like a known one, but then it also shows without the faults that the known one needs.
+            Optional<HuntTest> control = controlOf(test);
+            boolean passesWithoutFaults = false;
+            if (control.isPresent()) {
+                HuntTestResult second = runner.run(cell, control.get(), directory.resolve("control"));
+                passesWithoutFaults = second.hasPassed();
+                test = second.failed().isEmpty() || isKnown(second) ? test : second;
             }
-            ended(cell, seed, test);
+            if (test.failed().filter(found -> isNew.test(found.failure())).isPresent()) {
+                test = runner.findNeededFaults(runner.replay(test, cell, directory), cell, directory);
+            }
+            ended(cell, seed, test, passesWithoutFaults);
             return test;
         });
         synchronized (this) {
             placesWithNews.remove(place);
             endIfOutOfTime();
         }
+    }
+
+    /** For a test that has only known failures, the same test without their faults. */
+    private synchronized Optional<HuntTest> controlOf(HuntTestResult test) {
+        return isKnown(test)
+                ? test.planned()
+                        .without(watcher.faultsOfKnown(
+                                test.failed().orElseThrow().failure()))
+                : Optional.empty();
+    }
+
+    private synchronized boolean isKnown(HuntTestResult test) {
+        return test.failed()
+                .flatMap(failing -> triage.decide(failing.failure()).known())
+                .isPresent();
     }
 
     /** Returns whether a failure is new. Only such a failure is reported, with its seed. The others are counted. */
@@ -297,20 +328,18 @@ public final class HuntRun {
                         .anyMatch(other -> HuntTest.of(other, seed, method).isSameTest(planned));
     }
 
-    private void ended(Cell cell, long seed, HuntTestResult test) throws IOException {
+    private void ended(Cell cell, long seed, HuntTestResult test, boolean passesWithoutFaults) throws IOException {
         reached.addAssertions(test.reached().assertions());
-        if (!before.containsKey(cell.id())) {
-            reached.addFaults(cell, test.reached());
-        }
+
         synchronized (this) {
             if (stop != HuntStop.ENOUGH_FOUND) {
-                count(cell, seed, test);
+                count(cell, seed, test, passesWithoutFaults);
             }
             // Else, another thread has just reached the limit.
         }
     }
 
-    private void count(Cell cell, long seed, HuntTestResult test) throws IOException {
+    private void count(Cell cell, long seed, HuntTestResult test, boolean passesWithoutFaults) throws IOException {
         played++;
         sinceNews++;
         String failure = "";
@@ -335,7 +364,16 @@ public final class HuntRun {
         long cpuMs = spentCpuMs + test.cpuAtVerdict().toMillis();
         watcher.played(
                 new HuntRecord.TestRecord(
-                        cell.id(), seed, elapsedMs(), failure, test.conditions(), signature, test.evidence(), cpuMs),
+                        cell.id(),
+                        seed,
+                        elapsedMs(),
+                        failure,
+                        test.planned().conditions(),
+                        signature,
+                        test.evidence(),
+                        cpuMs,
+                        test.reached().missedFaults(),
+                        passesWithoutFaults),
                 played,
                 failed);
         if (isWanted || failed >= limits.failures || sinceNews >= limits.patience) {

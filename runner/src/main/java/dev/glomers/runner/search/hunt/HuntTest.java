@@ -3,16 +3,29 @@ package dev.glomers.runner.search.hunt;
 import dev.glomers.bench.hunt.Hunt;
 import dev.glomers.bench.input.PlanFlags;
 import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.nemesis.FaultEffects;
+import dev.glomers.bench.plan.FaultPlan;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.scenario.Event;
+import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.FailureKind;
+import dev.glomers.bench.session.Recovery;
+import dev.glomers.bench.session.TestResult;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
+import dev.glomers.runner.run.CellTask;
 import dev.glomers.runner.run.Grading;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The test that a hunt runs for a cell and a seed.
@@ -20,8 +33,10 @@ import java.util.SortedMap;
  * @param conditions the options that the hunt has changed; empty if it runs the cell as it is
  * @param expected the cell whose expectations apply. It has no limits if the conditions differ
  * @param mayTimeOut whether the changed conditions can keep a correct node from responding in time
+ * @param load the number of ops, as a multiple of that of the cell
  */
-record HuntTest(PreparedTest test, SortedMap<String, String> conditions, Cell expected, boolean mayTimeOut) {
+public record HuntTest(
+        PreparedTest test, SortedMap<String, String> conditions, Cell expected, boolean mayTimeOut, double load) {
 
     /** @param method how to choose the conditions; {@code seeds} to use those of the cell */
     static HuntTest of(Cell cell, long seed, String method) {
@@ -30,20 +45,95 @@ record HuntTest(PreparedTest test, SortedMap<String, String> conditions, Cell ex
                 ? Objects.requireNonNull(Hunt.byName().get(method), method).play(usual.plan(), seed)
                 : usual.plan();
         if (drawn.equals(usual.plan())) {
-            return new HuntTest(usual, Collections.emptySortedMap(), cell, false);
+            return unvaried(cell, usual);
         }
         boolean mayTimeOut = !drawn.equals(usual.plan().with(TestOption.PREEMPT, true));
-        return new HuntTest(usual.withPlan(drawn), PlanFlags.hunted(drawn), cell.withoutLimits(), mayTimeOut);
+        double load = ops(drawn) / Math.max(1, ops(usual.plan()));
+        return new HuntTest(usual.withPlan(drawn), PlanFlags.hunted(drawn), cell.withoutLimits(), mayTimeOut, load);
+    }
+
+    static HuntTest unvaried(Cell cell, PreparedTest test) {
+        return new HuntTest(test, Collections.emptySortedMap(), cell, false, 1);
+    }
+
+    private static double ops(TestPlan plan) {
+        return plan.rate() * plan.timeLimitSeconds();
+    }
+
+    /**
+     * The same test without these faults, which shows whether a failure needs them. Empty if it has none of them, or if
+     * its scenario or its expected failure rests on them.
+     */
+    Optional<HuntTest> without(Collection<String> faults) {
+        FaultPlan all = test.plan().faults();
+        List<Fault> left = all.kinds().stream()
+                .filter(fault -> !faults.contains(fault.label()))
+                .toList();
+        if (left.equals(all.kinds()) || test.scenario().isPresent() || mustFail(expected)) {
+            return Optional.empty();
+        }
+        TestPlan plan = test.plan().withFaults(all.withKinds(left));
+        SortedMap<String, String> changed = new TreeMap<>(PlanFlags.hunted(plan));
+        changed.putIfAbsent(TestOption.NEMESIS.label(), "none");
+        return Optional.of(new HuntTest(test.withPlan(plan), changed, expected.withoutLimits(), mayTimeOut, load));
+    }
+
+    /** The same test with more time to settle. Empty unless the hunt's own load may have caused the failure. */
+    Optional<HuntTest> withTimeForBacklog(FailureKind failure) {
+        return load <= 1
+                ? Optional.empty()
+                : Recovery.withTimeFor(load, test.plan(), failure)
+                        .map(plan -> new HuntTest(test.withPlan(plan), conditions, expected, mayTimeOut, load));
+    }
+
+    /** The faults that have affected a node. If the test ended early and left no history, all of its faults may have. */
+    List<String> faultsIn(TestResult result) {
+        TestPlan plan = test.plan();
+        List<String> faults = new ArrayList<>(plan.faults().labels());
+        test.scenario().ifPresent(scenario -> faults.addAll(faultsOf(scenario)));
+        List<String> missed = result.history().stream()
+                .flatMap(history ->
+                        new FaultEffects(history).missed(faults, plan.nodes().size()).stream())
+                .map(FaultEffects.Missed::name)
+                .toList();
+        return faults.stream()
+                .distinct()
+                .filter(fault -> !missed.contains(fault))
+                .toList();
+    }
+
+    static List<String> faultsOf(Scenario scenario) {
+        return scenario.events().stream()
+                .filter(Event::isFault)
+                .flatMap(event -> Fault.begunBy(event.f()).stream())
+                .map(Fault::label)
+                .distinct()
+                .toList();
+    }
+
+    /** The faults of the cell that have affected no node. A scenario has faults of its own. */
+    List<String> missedFaults(TestResult result) {
+        List<String> struck = faultsIn(result);
+        return test.scenario().isPresent()
+                ? List.of()
+                : CellTask.faults(expected).stream()
+                        .filter(fault -> Fault.of(fault).isPresent() && !struck.contains(fault))
+                        .distinct()
+                        .toList();
     }
 
     /** Limits apply only to unchanged cells. If there are any, every second test leaves the cell unchanged. */
     private static boolean mayVary(Cell cell, long seed) {
         boolean isScenario = cell.parameters().containsKey("scenario");
-        boolean mustFail = cell.expectations().stream()
+
+        boolean hasLimits = !cell.withoutLimits().equals(cell);
+        return !isScenario && !mustFail(cell) && !(hasLimits && seed % 2 == 1);
+    }
+
+    private static boolean mustFail(Cell cell) {
+        return cell.expectations().stream()
                 .anyMatch(
                         each -> each instanceof Expectation.Verdict verdict && verdict.expected() != CellStatus.VALID);
-        boolean hasLimits = !cell.withoutLimits().equals(cell);
-        return !isScenario && !mustFail && !(hasLimits && seed % 2 == 1);
     }
 
     /** A hunt reports only what it can blame on the nodes, and not on the machine or on its own conditions. */

@@ -2,7 +2,6 @@ package dev.glomers.runner.search.hunt;
 
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.input.StoredPlan;
-import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.session.AssertionCoverage;
 import dev.glomers.bench.session.TestResult;
 import dev.glomers.runner.archive.HuntEvidence;
@@ -15,18 +14,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import org.apache.commons.io.file.PathUtils;
 
 /**
  * The result of one test of a hunt.
  *
- * @param conditions the options that differ from the cell's
  * @param failed empty unless the test failed
  * @param cpuAtVerdict the CPU time of the whole process and its nodes when the test had its verdict
  */
 public record HuntTestResult(
-        SortedMap<String, String> conditions,
+        HuntTest planned,
         Reached reached,
         HuntEvidence evidence,
         Optional<Failed> failed,
@@ -50,17 +47,37 @@ public record HuntTestResult(
         return failed.map(Failed::find);
     }
 
+    boolean hasPassed() {
+        return failed.isEmpty() && evidence.testsWithoutEvidence() == 0;
+    }
+
+    /** Those of all failures of the test; empty if it did not fail. */
+    List<Signature> signatures() {
+        return failed.map(each -> each.failure.signatures()).orElse(List.of());
+    }
+
     HuntTestResult withFind(HuntFailure find) {
-        Optional<Failed> changed = failed.map(old -> new Failed(find, old.failure, old.test));
-        return new HuntTestResult(conditions, reached, evidence, changed, cpuAtVerdict, output);
+        return with(failed.map(old -> new Failed(find, old.failure, old.test)));
+    }
+
+    /** The result with only these of its failures, of which there must be one. */
+    HuntTestResult withOnly(List<Signature> kept) {
+        Failed old = failed.orElseThrow();
+        HuntFailure find = old.about(kept);
+        TestFailure failure = new TestFailure(find.cell(), find.failure(), kept, old.failure.faults());
+        return with(Optional.of(new Failed(find, failure, old.test)));
+    }
+
+    private HuntTestResult with(Optional<Failed> other) {
+        return new HuntTestResult(planned, reached, evidence, other, cpuAtVerdict, output);
     }
 
     /**
      * What happened in the test, of all that has to happen in some test of the hunt.
      *
-     * @param hasGrounds whether clients had a chance between the faults
+     * @param missedFaults the faults of the cell that have affected no node
      */
-    public record Reached(FaultEffects faults, boolean hasGrounds, AssertionCoverage assertions) {}
+    public record Reached(List<String> missedFaults, AssertionCoverage assertions) {}
 
     /** The files of the test. They exist until the test's directory is removed. */
     public record Output(WatchedTest test, Path console) {

@@ -1,6 +1,7 @@
 package dev.glomers.runner.search.hunt;
 
 import dev.glomers.bench.explain.Signature;
+import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.process.os.ProcessCpu;
 import dev.glomers.bench.session.FailureKind;
 import dev.glomers.checkers.history.History;
@@ -26,8 +27,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
@@ -51,8 +54,56 @@ public record HuntTestRunner(TestPool pool, Predicate<TestFailure> needsFiles) {
      */
     public HuntTestResult run(Cell cell, long seed, String method, Path directory)
             throws IOException, InterruptedException {
+        return run(cell, HuntTest.of(cell, seed, method), directory);
+    }
+
+    /** Runs a test. If what it misses may only be the backlog of the hunt's own load, a run with more time decides. */
+    HuntTestResult run(Cell cell, HuntTest planned, Path directory) throws IOException, InterruptedException {
+        HuntTestResult first = runOnce(cell, planned, directory);
+        Optional<HuntTest> patient = first.failed()
+                .filter(failed -> failed.find().isVirtual() && needsFiles.test(failed.failure()))
+                .flatMap(failed -> planned.withTimeForBacklog(FailureKind.of(failed.test())));
+        if (patient.isEmpty()) {
+            return first;
+        }
+        HuntTestResult second = withoutFiles().runOnce(cell, patient.get(), directory.resolve("patient"));
+        if (second.failed().isEmpty()) {
+            return second;
+        }
+        List<Signature> lasting = first.signatures().stream()
+                .filter(second.signatures()::contains)
+                .toList();
+        return lasting.isEmpty() ? first : first.withOnly(lasting);
+    }
+
+    /** Runs a failed test again without faults, and adds its faults to each failure that has vanished then. */
+    HuntTestResult findNeededFaults(HuntTestResult first, Cell cell, Path directory)
+            throws IOException, InterruptedException {
+        HuntFailure find = first.find().orElseThrow();
+        List<String> faults = first.failed().orElseThrow().failure().faults();
+        Optional<HuntTest> calm = first.planned().without(Fault.labels());
+        // A missed limit would always vanish, since limits hold only for the conditions of the cell.
+        if (calm.isEmpty() || faults.isEmpty() || !find.mayReproduce() || find.status() == CellStatus.VALID) {
+            return first;
+        }
+        List<Signature> remaining = withoutFiles()
+                .runOnce(cell, calm.get(), directory.resolve("calm"))
+                .signatures();
+        Map<String, List<String>> needed = new TreeMap<>();
+        first.signatures().stream()
+                .filter(each -> !remaining.contains(each))
+                .forEach(each -> needed.put(each.toString(), faults));
+        return first.withFind(find.withFaults(needed));
+    }
+
+    private HuntTestRunner withoutFiles() {
+        return new HuntTestRunner(pool, failure -> false);
+    }
+
+    private HuntTestResult runOnce(Cell cell, HuntTest planned, Path directory)
+            throws IOException, InterruptedException {
         Engine engine = pool.engine();
-        HuntTest planned = HuntTest.of(cell, seed, method);
+        long seed = planned.test().plan().seed();
         Attempt attempt = Attempt.in(directory, cell.id() + ",seed=" + seed, "hunt", Timing.limit(cell, engine));
         AtomicReference<Duration> cpuAtVerdict = new AtomicReference<>();
         if (CellTask.isVirtual(cell, engine) && isSettledByTheVerdict(planned.expected())) {
@@ -62,7 +113,7 @@ public record HuntTestRunner(TestPool pool, Predicate<TestFailure> needsFiles) {
                         || result.lacksEvidence()
                         || planned.excuses(FailureKind.of(result))
                         || !needsFiles.test(TestFailure.of(
-                                cell.id(), Grading.of(planned.expected().expectations(), CellResult.of(result))));
+                                planned, Grading.of(planned.expected().expectations(), CellResult.of(result))));
             });
         }
         WatchedTest test = pool.run(cell, planned.test(), attempt);
@@ -70,7 +121,7 @@ public record HuntTestRunner(TestPool pool, Predicate<TestFailure> needsFiles) {
         CellResult result = test.result(cell, attempt);
         HuntTestResult.Output output = new HuntTestResult.Output(test, attempt.console());
         HuntTestResult.Reached reached = new HuntTestResult.Reached(
-                result.faults(), result.test().hasGrounds(), result.test().coverage());
+                planned.missedFaults(result.test()), result.test().coverage());
         Grading grading = Grading.of(planned.expected(), result, test.disturbance());
         boolean hasPassed = !planned.isFailure(grading);
         Optional<ReplayRecord> replay = test.outcome() instanceof HarnessOutcome.Completed completed
@@ -78,8 +129,7 @@ public record HuntTestRunner(TestPool pool, Predicate<TestFailure> needsFiles) {
                 : Optional.empty();
         if (hasPassed && !ReplayRecord.hasDiffered(replay.orElse(null))) {
             boolean hasEvidence = grading.hasPassed() || result.test().hasFoundNothing();
-            return new HuntTestResult(
-                    planned.conditions(), reached, evidence(result, hasEvidence), Optional.empty(), cpu, output);
+            return new HuntTestResult(planned, reached, evidence(result, hasEvidence), Optional.empty(), cpu, output);
         }
         HuntFailure find = new HuntFailure(
                 cell.id(),
@@ -93,12 +143,11 @@ public record HuntTestRunner(TestPool pool, Predicate<TestFailure> needsFiles) {
                 CellTask.isRepeatable(cell, engine),
                 planned.conditions());
         TestFailure failure = hasPassed
-                ? new TestFailure(cell.id(), NOT_REPRODUCIBLE, List.of(Signature.of(NOT_REPRODUCIBLE)))
-                : TestFailure.of(cell.id(), grading);
+                ? new TestFailure(cell.id(), NOT_REPRODUCIBLE, List.of(Signature.of(NOT_REPRODUCIBLE)), List.of())
+                : TestFailure.of(planned, grading);
         HuntTestResult.Failed failed =
                 new HuntTestResult.Failed(replay.map(find::withReplay).orElse(find), failure, result.test());
-        return new HuntTestResult(
-                planned.conditions(), reached, evidence(result, true), Optional.of(failed), cpu, output);
+        return new HuntTestResult(planned, reached, evidence(result, true), Optional.of(failed), cpu, output);
     }
 
     private static HuntEvidence evidence(CellResult result, boolean isEnough) {
@@ -114,8 +163,7 @@ public record HuntTestRunner(TestPool pool, Predicate<TestFailure> needsFiles) {
      *
      * @param directory the one that the first run had
      */
-    HuntTestResult replay(HuntTestResult first, Cell cell, String method, Path directory)
-            throws IOException, InterruptedException {
+    HuntTestResult replay(HuntTestResult first, Cell cell, Path directory) throws IOException, InterruptedException {
         HuntFailure find = first.find().orElseThrow();
         HarnessOutcome outcome = first.output().test().outcome();
         if (find.replay() != null || !find.isVirtual() || !SecondRun.isAdvisable(outcome)) {
@@ -123,8 +171,7 @@ public record HuntTestRunner(TestPool pool, Predicate<TestFailure> needsFiles) {
         }
         Attempt attempt =
                 Attempt.in(directory.resolve("replay"), find.name(), "hunt", Timing.limit(cell, pool.engine()));
-        WatchedTest second =
-                pool.run(cell, HuntTest.of(cell, find.seed(), method).test(), attempt.asReplay());
+        WatchedTest second = pool.run(cell, first.planned().test(), attempt.asReplay());
         HuntFailure replayed = SecondRun.compare(outcome.store().orElseThrow(), second.outcome())
                 .map(comparison -> find.withReplay(SecondRun.toReplay(comparison)))
                 .orElse(find);

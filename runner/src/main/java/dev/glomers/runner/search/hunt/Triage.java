@@ -1,26 +1,32 @@
 package dev.glomers.runner.search.hunt;
 
 import dev.glomers.bench.explain.Signature;
+import dev.glomers.runner.archive.FailureName;
 import dev.glomers.runner.archive.HuntFailure;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Sorts the failures of a hunt into those that the user knows, those that the hunt has already found, and new ones. A
  * test is known only if all of its failures are. Thread-safe.
  */
 final class Triage {
+    /** A message with random words would otherwise make a new failure of each test. */
+    private static final int MAX_MESSAGES_PER_PLACE = 3;
+
     private final BiFunction<TestFailure, Signature, Optional<String>> whyKnown;
     private final List<String> wanted;
     /** The cell and the signature of each failure that has a find. */
     private final Set<List<String>> found = new HashSet<>();
 
-    /** Those of them whose find is not known. An entry may accept a failure only beside another one, and not alone. */
+    /** Those of them whose find is not known. An entry may accept a failure only after some fault. */
     private final Set<List<String>> reported = new HashSet<>();
 
     /**
@@ -60,8 +66,8 @@ final class Triage {
                 .toList();
         Set<List<String>> seen = unknown.isEmpty() ? found : reported;
         Predicate<Signature> isSeen = signature -> seen.contains(List.of(test.cell(), signature.toString()));
-        List<Signature> relevant = (unknown.isEmpty() ? test.signatures() : unknown)
-                .stream()
+        List<Signature> relevant =
+                withFewMessages(unknown.isEmpty() ? test.signatures() : unknown, test.cell(), seen).stream()
                         .sorted(Comparator.comparing(isSeen::test)
                                 .thenComparing(signature -> !isWanted(test, signature)))
                         .toList();
@@ -69,16 +75,38 @@ final class Triage {
         return new Decision(
                 main,
                 relevant.stream().filter(isSeen.negate()).toList(),
-                whyKnown.apply(test, main),
+                unknown.isEmpty()
+                        ? whyKnown.apply(test, main)
+                                .or(() -> whyKnown.apply(test, test.signatures().get(0)))
+                        : Optional.empty(),
                 unknown.stream().anyMatch(signature -> isWanted(test, signature)));
+    }
+
+    /** Once a place has had enough different messages, a further one counts as the first of them. */
+    private static List<Signature> withFewMessages(List<Signature> signatures, String cell, Set<List<String>> seen) {
+        Set<Signature> counted = new LinkedHashSet<>();
+        List<Signature> earlier = seen.stream()
+                .filter(each -> each.get(0).equals(cell))
+                .map(each -> each.get(1))
+                .sorted()
+                .map(Signature::parse)
+                .toList();
+        for (Signature signature : signatures) {
+            List<Signature> alike = Stream.concat(earlier.stream(), counted.stream())
+                    .distinct()
+                    .filter(other -> other.withoutMessage().equals(signature.withoutMessage()))
+                    .toList();
+            counted.add(alike.size() < MAX_MESSAGES_PER_PLACE || alike.contains(signature) ? signature : alike.get(0));
+        }
+        return List.copyOf(counted);
     }
 
     private boolean isWanted(TestFailure test, Signature signature) {
         Signature anywhere = new Signature(signature.kind(), signature.subject(), "");
         return wanted.stream()
-                .map(String::strip)
-                .anyMatch(text -> test.hasKind(signature, text)
-                        || TestFailure.matches(signature.toString(), text)
-                        || TestFailure.matches(anywhere.toString(), text));
+                .map(FailureName::parse)
+                .filter(name -> test.followsAnyOf(name.faults()))
+                .map(FailureName::signature)
+                .anyMatch(text -> test.hasKind(signature, text) || signature.matches(text) || anywhere.matches(text));
     }
 }

@@ -67,8 +67,8 @@ final class HuntReportTest {
 
     @Test
     void aTestWithoutEvidenceIsNoPass() throws IOException {
-        HuntRecord.TestRecord starved =
-                new HuntRecord.TestRecord("a", 1, 5, "", new TreeMap<>(), "", new HuntEvidence(1, 40, 2), 900);
+        HuntRecord.TestRecord starved = new HuntRecord.TestRecord(
+                "a", 1, 5, "", new TreeMap<>(), "", new HuntEvidence(1, 40, 2), 900, List.of(), false);
         Path hunt = SampleHunts.write(
                 Archive.open(folder), SampleHunts.manifest(SampleCells.START, null, "a"), List.of(starved));
 
@@ -82,7 +82,8 @@ final class HuntReportTest {
     @Test
     void aCellWithoutEvidenceIsNoPassBesideOneThatPasses() throws IOException {
         List<HuntRecord.TestRecord> tests = List.of(
-                new HuntRecord.TestRecord("a", 1, 5, "", new TreeMap<>(), "", new HuntEvidence(1, 40, 2), 900),
+                new HuntRecord.TestRecord(
+                        "a", 1, 5, "", new TreeMap<>(), "", new HuntEvidence(1, 40, 2), 900, List.of(), false),
                 new HuntRecord.TestRecord("b", 1, 6, "", new TreeMap<>()));
         Path hunt =
                 SampleHunts.write(Archive.open(folder), SampleHunts.manifest(SampleCells.START, null, "a", "b"), tests);
@@ -114,5 +115,41 @@ final class HuntReportTest {
         writer.release();
         assertTrue(page(writer.directory()).contains("Nothing new in 0 tests; it has not ended."));
         assertEquals(1, Archive.open(folder).hunts().size());
+    }
+
+    private static HuntRecord.TestRecord missing(long seed, String... faults) {
+        return new HuntRecord.TestRecord(
+                "a", seed, 5, "", new TreeMap<>(), "", HuntEvidence.NONE, 9, List.of(faults), false);
+    }
+
+    private HuntRecord hunt(List<HuntRecord.TestRecord> tests, String... cells) {
+        return HuntRecord.read(
+                SampleHunts.write(Archive.open(folder), SampleHunts.manifest(SampleCells.START, null, cells), tests));
+    }
+
+    private void assertUndecidedEverywhere(HuntRecord hunt, String reason) throws IOException {
+        assertEquals(ExitCode.NOT_JUDGED, ExitCode.of(hunt));
+        String html = page(hunt.directory());
+        String markdown = Files.readString(hunt.directory().resolve("report.md"));
+        for (String text : List.of(html, markdown, HuntReport.summary(hunt), HuntJUnitXml.of(hunt))) {
+            assertTrue(text.contains(reason), text);
+        }
+        assertTrue(HuntJUnitXml.of(hunt).contains("failures=\"0\" errors=\"1\""));
+    }
+
+    @Test
+    void aCellWithoutATestIsNoPassBesideOneThatPasses() throws IOException {
+        assertUndecidedEverywhere(hunt(List.of(missing(1)), "a", "b"), "no test has finished");
+    }
+
+    @Test
+    void eachFaultMustStrikeInSomeTestWithEvidence() throws IOException {
+        HuntRecord.TestRecord starved = new HuntRecord.TestRecord(
+                "a", 1, 5, "", new TreeMap<>(), "", new HuntEvidence(1, 40, 2), 9, List.of(), false);
+
+        assertUndecidedEverywhere(
+                hunt(List.of(starved, missing(2, "kill", "pause"), missing(3, "kill")), "a"),
+                "kill never affected a node");
+        assertEquals(ExitCode.MET, ExitCode.of(hunt(List.of(missing(1, "pause"), missing(2, "kill")), "a")));
     }
 }

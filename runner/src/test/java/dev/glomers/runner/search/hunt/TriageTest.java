@@ -40,7 +40,7 @@ final class TriageTest {
     }
 
     private static TestFailure test(Signature... signatures) {
-        return new TestFailure("a", signatures[0].kind(), List.of(signatures));
+        return new TestFailure("a", signatures[0].kind(), List.of(signatures), List.of());
     }
 
     @Test
@@ -63,26 +63,55 @@ final class TriageTest {
     }
 
     @Test
-    void aKindAcceptsTheWholeVerdictOfItsCheckButASignatureDoesNot() {
+    void neitherAKindNorASignatureAcceptsAnotherAnomalyOfItsCheck() {
         TestFailure both = test(LOST, Signature.of("duplicate-value"));
 
-        assertFalse(accepting(false, "lost-element").decide(both).isNew());
+        assertTrue(accepting(false, "lost-element").decide(both).isNew());
         assertTrue(accepting(true, "lost-element").decide(both).isNew());
     }
 
     @Test
-    void anAnomalyThatWasAcceptedBesideAKnownOneIsNewWhenItComesAlone() {
-        Triage triage = accepting(false, "lost-element");
-        Signature duplicate = Signature.of("duplicate-value");
-        triage.add(SampleHunts.find("a", 1, "lost-element", "")
-                .about("lost-element", List.of("lost-element", "duplicate-value"), "")
+    void aWeakerCycleIsAcceptedBesideAKnownOneButIsNewWhenItComesAlone() {
+        Triage triage = accepting(false, "G1c");
+        Signature weaker = Signature.of("G2-item");
+        triage.add(SampleHunts.find("a", 1, "G1c", "")
+                .about("G1c", List.of("G1c", "G2-item"), "")
                 .asKnown("why"));
 
-        assertEquals(List.of(), triage.decide(test(LOST, duplicate)).unseen());
-        assertTrue(triage.decide(test(duplicate)).isNew());
+        assertEquals(List.of(), triage.decide(test(Signature.of("G1c"), weaker)).unseen());
+        assertTrue(triage.decide(test(weaker)).isNew());
 
-        triage.add(SampleHunts.find("a", 2, "duplicate-value", ""));
-        assertFalse(triage.decide(test(duplicate)).isNew());
+        triage.add(SampleHunts.find("a", 2, "G2-item", ""));
+        assertFalse(triage.decide(test(weaker)).isNew());
+    }
+
+    @Test
+    void anEntryThatNamesFaultsAcceptsNothingAfterOthers() {
+        Triage triage = accepting(true, "lost-element (after kill or pause)");
+
+        assertFalse(triage.decide(new TestFailure("a", "", List.of(LOST), List.of("pause")))
+                .isNew());
+        assertTrue(triage.decide(new TestFailure("a", "", List.of(LOST), List.of("partition")))
+                .isNew());
+        assertTrue(triage.decide(test(LOST)).isNew());
+    }
+
+    private static Signature saying(String words) {
+        return Signature.parse(HARMFUL + ", saying: " + words);
+    }
+
+    @Test
+    void aMessageWithRandomWordsMakesOnlyAFewFailuresAndIsNeverKnownForThat() {
+        Triage triage = accepting(true, saying("full").toString());
+        for (String words : List.of("abc", "xyz", "qrs")) {
+            assertTrue(triage.decide(test(saying(words))).isNew());
+            triage.add(SampleHunts.find("a", 1, saying(words).toString(), ""));
+        }
+
+        assertEquals(
+                new Triage.Decision(saying("abc"), List.of(), Optional.empty(), false),
+                triage.decide(test(saying("klm"))));
+        assertTrue(triage.decide(test(saying("full"))).known().isPresent());
     }
 
     @Test
