@@ -48,10 +48,10 @@ final class ArchitectureIT {
             "input.system.{CommandReader,SystemDescription}",
             "input.workload.{CaseWorkload,WorkloadLoader}",
             "nemesis.{Fault,FaultScopes}",
-            "scenario.{FaultScript,Scenario,ScenarioException}",
+            "scenario.{Event,FaultScript,Scenario,ScenarioException}",
             "workload.{NamedWorkload,WorkloadOptions,Workloads}",
             // Running it.
-            "session.{Session,SessionObserver}",
+            "session.{Recovery,Session,SessionObserver}",
             "session.output",
             "session.recording.Recording",
             "simulation",

@@ -11,6 +11,7 @@ import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.engine.store.StoreReader;
 import dev.glomers.runner.report.ArchiveReport;
 import dev.glomers.runner.report.Reports;
+import dev.glomers.runner.report.hunt.HuntJUnitXml;
 import dev.glomers.runner.report.hunt.HuntReport;
 import dev.glomers.runner.support.UserError;
 import java.nio.file.Files;
@@ -46,7 +47,9 @@ public final class ReportCommand extends ArchiveCommand {
         Path experiment = directory.toAbsolutePath().normalize().resolveSibling("");
         Archive around = Archive.open(experiment.resolveSibling(""));
         if (HuntRecord.isHunt(directory)) {
-            out().println("Report: " + HuntReport.write(HuntRecord.read(directory), around));
+            HuntRecord hunt = HuntRecord.read(directory);
+            ci.write(hunt);
+            out().println("Report: " + HuntReport.write(hunt, around));
             out().println("All runs: " + ArchiveReport.write(around));
             return ExitCode.MET;
         }
@@ -83,15 +86,15 @@ public final class ReportCommand extends ArchiveCommand {
         @Option(
                 names = "--junit",
                 paramLabel = "FILE",
-                description = "Also write the results of the run to this file as JUnit XML, with a test case for"
-                        + " each cell.")
+                description = "Also write the results to this file as JUnit XML, with a test case for each cell.")
         private @Nullable Path junit;
 
         @Option(
                 names = "--summary",
                 paramLabel = "FILE",
-                description = "Also write a Markdown summary of the run to this file, for example for a comment on a"
-                        + " pull request.")
+                description =
+                        "Also write a Markdown summary of the results to this file, for example for a comment on a"
+                                + " pull request.")
         private @Nullable Path summary;
 
         /** Checks before the run that the files can be written after it. */
@@ -107,6 +110,15 @@ public final class ReportCommand extends ArchiveCommand {
                         .normalize()
                         .equals(summary.toAbsolutePath().normalize());
                 UserError.require(!isSame, "--summary " + summary, "the file of --junit", "another file");
+            }
+        }
+
+        public void write(HuntRecord hunt) {
+            if (junit != null) {
+                OutputFile.write(junit, HuntJUnitXml.of(hunt));
+            }
+            if (summary != null) {
+                OutputFile.write(summary, HuntReport.summary(hunt));
             }
         }
 
