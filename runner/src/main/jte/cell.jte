@@ -15,6 +15,8 @@
 @import dev.glomers.runner.archive.CellRecord
 @import dev.glomers.runner.archive.Metric
 @import dev.glomers.runner.report.format.Numbers
+@import dev.glomers.runner.archive.EngineNames
+@import dev.glomers.runner.report.format.ProvenanceLines
 @param CellPage page
 !{CellRecord cell = page.cell();}
 !{RunManifest manifest = page.run().manifest();}
@@ -212,8 +214,8 @@ $unsafe{Chart.shapes()}
 <section id="provenance">
 <h2>Provenance</h2>
 <dl class="facts">
-<div><dt>engine</dt><dd>${cell.engine()}</dd></div>
-<div><dt>harness</dt><dd>${cell.harness()}</dd></div>
+<div><dt>engine</dt><dd>${EngineNames.shown(cell.engine())}</dd></div>
+<div><dt>harness</dt><dd>${ProvenanceLines.harness(cell.harness())}</dd></div>
 <div><dt>seed</dt><dd>${cell.seed() == null ? "–" : cell.seed().toString()}</dd></div>
 <div><dt>exit code</dt><dd>${cell.exitCode() == null ? "–" : cell.exitCode().toString()}</dd></div>
 <div><dt>started</dt><dd>${cell.start().truncatedTo(java.time.temporal.ChronoUnit.SECONDS).toString()}</dd></div>

@@ -5,6 +5,7 @@
 @import dev.glomers.runner.report.ArchiveReport.Trend
 @import dev.glomers.runner.report.format.ProvenanceLines
 @import dev.glomers.runner.report.format.StatusMark
+@import dev.glomers.runner.archive.EngineNames
 @param ArchiveReport page
 @template.page(assets = page.isLive() ? Assets.LIVE_INDEX : Assets.INDEX, title = "Glomers: all runs", isLive = page.isLive(), content = @`
 <header class="bar">
@@ -24,17 +25,31 @@
 @if(page.isLive())
 <div id="now"></div>
 @endif
+<ul class="questions">
+@for(ArchiveReport.Section section : page.experiments())
+<li>
+<h2>${section.question()} <span class="quiet">${section.name()}</span></h2>
+@for(ArchiveReport.Answer answer : section.answers())
+<p><b class="sign ${answer.mark().label()}">${answer.mark().sign()}</b> @if(answer.link().isEmpty())${answer.verdict()}@else<a href="${answer.link()}">${answer.verdict()}</a>@endif <span class="quiet">${answer.origin()}</span></p>
+@endfor
+@if(!section.comparisons().isEmpty())
+<p class="compared quiet">Compared:
+@for(var link : section.comparisons())
+<span>@if(link.href().isEmpty())${link.text()}@else<a href="${link.href()}">${link.text()}</a>@endif</span>
+@endfor
+</p>
+@endif
+</li>
+@endfor
+</ul>
 @for(ArchiveReport.Section section : page.experiments())
 <section class="experiment">
 <h2>${section.name()}</h2>
-<p>${section.question()}</p>
 @if(!section.trends().isEmpty())
 <ul class="trends">
 @for(Trend trend : section.trends())
 <li>
-@if(trend.isLine())
 <svg viewBox="0 0 ${Trend.WIDTH} ${Trend.HEIGHT}" width="${Trend.WIDTH}" height="${Trend.HEIGHT}" role="img" aria-label="${trend.words()}"><polyline points="${trend.line()}"></polyline><circle cx="${trend.endX()}" cy="${trend.endY()}" r="3"></circle></svg>
-@endif
 <b>${trend.newest()}</b> <span class="quiet">${trend.name()}</span>
 </li>
 @endfor
@@ -43,14 +58,14 @@
 @endif
 @if(!section.rows().isEmpty())
 <table class="runs">
-<thead><tr><th scope="col">began (UTC)</th><th scope="col">met</th><th scope="col">engine</th><th scope="col">harness</th><th scope="col">commit</th><th scope="col"><span class="hidden">remark</span></th></tr></thead>
+<thead><tr><th scope="col">began (UTC)</th><th scope="col">as expected</th><th scope="col">engine</th><th scope="col">harness</th><th scope="col">commit</th><th scope="col"><span class="hidden">remark</span></th></tr></thead>
 <tbody>
 @for(ArchiveReport.Row row : section.rows())
 <tr data-run="${row.name()}">
 <th scope="row">@if(row.link().isEmpty())${ArchiveReport.date(row.summary().start())}@else<a href="${row.link()}">${ArchiveReport.date(row.summary().start())}</a>@endif</th>
 <td class="${row.mark().label()}"><b>${row.mark().sign()}</b> ${row.grade()}</td>
-<td>${row.summary().engine()}</td>
-<td>${row.summary().harness()}</td>
+<td>${EngineNames.shown(row.summary().engine())}</td>
+<td>${ProvenanceLines.harness(row.summary().harness())}</td>
 <td class="commit">${ProvenanceLines.version(row.summary().provenance())}</td>
 <td class="quiet">@if(row.summary().isQuick())<span class="quick" title="--quick shortened the tests of this run">quick</span> @endif${row.remark()}
 @for(var step : row.steps())
@@ -71,12 +86,12 @@
 <tbody>
 @for(ArchiveReport.HuntRow hunt : section.hunts())
 !{HuntOutcome outcome = hunt.hunt().outcome();}
-!{StatusMark mark = outcome == null ? StatusMark.ABSENT : outcome.found() == 0 ? StatusMark.GOOD : StatusMark.BAD;}
+!{StatusMark mark = hunt.mark();}
 <tr>
 <th scope="row">@if(hunt.link().isEmpty())${ArchiveReport.date(hunt.hunt().run().start())}@else<a href="${hunt.link()}">${ArchiveReport.date(hunt.hunt().run().start())}</a>@endif</th>
 <td class="${mark.label()}"><b>${mark.sign()}</b> ${outcome == null ? "" : outcome.describe()}</td>
 <td>${outcome == null ? "" : UnitFormat.count(outcome.played()) + " tests"}</td>
-<td>${hunt.hunt().run().harness()}</td>
+<td>${ProvenanceLines.harness(hunt.hunt().run().harness())}</td>
 <td class="commit">${ProvenanceLines.version(hunt.hunt().run().provenance())}</td>
 <td class="quiet">${outcome == null ? "incomplete" : ""}</td>
 </tr>

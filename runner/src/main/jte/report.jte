@@ -3,7 +3,10 @@
 @import dev.glomers.checkers.drawing.Chart
 @import dev.glomers.runner.report.format.Numbers
 @import dev.glomers.runner.report.PublishedComparison
-@import dev.glomers.runner.report.analysis.EffectSummary
+@import dev.glomers.runner.report.ChartSection
+@import dev.glomers.runner.report.FailedTests
+@import dev.glomers.runner.report.RunConclusion
+@import dev.glomers.runner.report.chart.Dots
 @import dev.glomers.runner.report.chart.Figure
 @import dev.glomers.runner.report.analysis.VerdictGrid
 @import dev.glomers.runner.report.format.CheckedExpectation
@@ -29,20 +32,30 @@
 </header>
 <main>
 $unsafe{Chart.shapes()}
+<svg style="display:none">$unsafe{Dots.SHAPES}</svg>
 <section class="answer">
 <h1>${manifest.question()}</h1>
-<p class="headline" title="A cell is one test: a combination of the experiment's parameters, with one seed.">${page.answer().headline()} <span class="measured">${page.measuredOn()}</span></p>
-<div class="tally" role="img" aria-label="cells by outcome">
-@for(var entry : page.answer().marks().entrySet())
-<span class="${entry.getKey().label()}" style="flex-grow:${entry.getValue()}"></span>
-@endfor
+<div class="verdict">
+<p class="headline"><b class="sign ${page.answer().mark().label()}">${page.answer().mark().sign()}</b> ${page.answer().headline()}</p>
+<nav aria-label="parts of the report">@if(!page.faults().notes().isEmpty())<a href="#faults">Faults</a> @endif@if(!page.scaled().isEmpty())<a href="#reaches">Scaling limits</a> @endif<a href="#cells">All cells</a> <a href="cells.csv">cells.csv</a>@if(!page.effects().isEmpty()) <a href="effects.csv">effects.csv</a>@endif</nav>
 </div>
+<p class="setup quiet">${page.setup()}</p>
 @for(String sentence : page.answer().sentences())
 <p>${sentence}</p>
 @endfor
+@if(!page.answer().failures().isEmpty())
+<ul class="failures">
+@for(FailedTests failed : page.answer().firstFailures())
+<li><b class="sign ${failed.mark().label()}">${failed.mark().sign()}</b> <a href="${page.link(failed.first())}">${failed.label()}</a>: ${failed.words()}</li>
+@endfor
+@if(!page.answer().furtherFailures().isEmpty())
+<li>${page.answer().furtherFailures()}</li>
+@endif
+</ul>
+@endif
 @if(!page.answer().misses().isEmpty())
-<details class="misses" open="${page.answer().misses().size() <= 12}">
-<summary>Missed expectations</summary>
+<details class="misses" open="${page.answer().misses().size() + page.answer().failures().size() <= RunConclusion.MAX_LINES}">
+<summary>Missed expectations: ${page.answer().misses().size()}</summary>
 <ul>
 @for(MissedExpectation miss : page.answer().misses())
 <li><a href="${page.link(miss.cell())}">${page.variation().label(miss.cell())}</a>: ${miss.words()}</li>
@@ -62,46 +75,30 @@ $unsafe{Chart.shapes()}
 @endif
 !{RunWarnings warnings = page.warnings();}
 @if(!warnings.all().isEmpty())
-<div class="warnings" id="warnings">
-<h2>${warnings.heading()}</h2>
-@template.warnings(page = page, warnings = warnings.first())
-@if(!warnings.further().isEmpty())
-<details>
-<summary>${warnings.furtherInWords()}</summary>
-@template.warnings(page = page, warnings = warnings.further())
-</details>
+<details class="warnings" id="warnings" open="${warnings.all().size() == 1}">
+<summary>${warnings.heading()}</summary>
+<ul>
+@for(RunWarnings.Warning warning : warnings.listed())
+<li><a href="${page.link(warning.cells().get(0))}">${page.variation().label(warning.cells().get(0))}</a>${warning.others()}: ${warning.text()}</li>
+@endfor
+@if(warnings.listed().size() < warnings.all().size())
+<li>cells.csv has the other warnings.</li>
 @endif
-</div>
+</ul>
+</details>
 @endif
 </section>
 
-@if(!page.effects().isEmpty() || !page.effectFigures().isEmpty())
-<section id="effects">
-@if(!page.effects().isEmpty())
-<h2>${EffectSummary.HEADING}</h2>
-@for(EffectSummary.Paragraph paragraph : page.effects().paragraphs())
-@if(!paragraph.label().isEmpty())
-<h3>${paragraph.label()}</h3>
-@endif
-<ul class="lead">
-@for(String sentence : paragraph.lead())
-<li>${sentence}</li>
-@endfor
-</ul>
-@if(!paragraph.further().isEmpty())
-<ul class="further">
-@for(String sentence : paragraph.further())
-<li>${sentence}</li>
-@endfor
-</ul>
-@endif
-@endfor
-<p class="quiet">${String.join(" ", page.effects().notes())}@if(page.effects().hasTable()) <a href="effects.csv">effects.csv</a> has all values.@endif</p>
-@endif
-@for(Figure figure : page.effectFigures())
-@template.figure(figure = figure)
+@if(!page.sections().isEmpty())
+<section id="overview" class="opens">
+@for(ChartSection section : page.sections())
+@template.chartSection(section = section, isFirst = section.equals(page.sections().get(0)))
 @endfor
 </section>
+@endif
+
+@if(!page.faults().notes().isEmpty())
+@template.faultTable(table = page.faults())
 @endif
 
 @if(page.tuned() != null)
@@ -132,7 +129,7 @@ $unsafe{Chart.shapes()}
 @template.nodeTable(nodes = page.nodes(), legend = page.answer().marks().keySet())
 @else
 <section id="verdicts">
-<h2>${page.grid() == null ? "Cases" : "Verdicts"}</h2>
+<h2>${page.grid() == null && page.variation().named() ? "Cases" : "Verdicts"}</h2>
 @if(page.grid() != null)
 !{VerdictGrid grid = page.grid();}
 <div class="controls" id="axes" hidden></div>
@@ -187,7 +184,7 @@ $unsafe{Chart.shapes()}
 @for(CellRecord cell : page.run().cells())
 !{StatusMark mark = StatusMark.of(cell);}
 <li class="${mark.label()}">
-<a href="${page.link(cell)}"><b class="sign ${mark.label()}">${mark.sign()}</b> <strong>${page.variation().label(cell)}</strong> <span>${cell.parameters().getOrDefault("workload", "–")}</span> <em>${cell.status().label()}</em></a>
+<a href="${page.link(cell)}"><b class="sign ${mark.label()}">${mark.sign()}</b> <strong>${page.variation().label(cell)}</strong> <span>${cell.parameters().getOrDefault("workload", "–")}</span> <em>${cell.status().label()}${mark == StatusMark.EXPECTED ? ", as expected" : ""}</em></a>
 @if(!cell.expectations().isEmpty())
 <ul>
 @for(CellRecord.ExpectationResult expectation : cell.expectations())
@@ -273,7 +270,7 @@ $unsafe{Chart.shapes()}
 <section id="provenance">
 <h2>Provenance</h2>
 <dl class="facts">
-@for(var fact : ProvenanceLines.of(manifest).entrySet())
+@for(var fact : ProvenanceLines.forPage(manifest).entrySet())
 <div><dt>${fact.getKey()}</dt><dd>${fact.getValue()}</dd></div>
 @endfor
 </dl>

@@ -3,7 +3,10 @@
 @import dev.glomers.runner.archive.RunManifest
 @import dev.glomers.runner.archive.RunManifest.PublishedRecord
 @import dev.glomers.runner.report.format.CheckedExpectation
-@import dev.glomers.runner.report.analysis.EffectSummary
+@import dev.glomers.runner.report.ChartSection
+@import dev.glomers.runner.report.FailedTests
+@import dev.glomers.runner.report.FaultTable
+@import dev.glomers.runner.report.RunConclusion
 @import dev.glomers.runner.report.chart.Figure.Picture
 @import dev.glomers.runner.report.chart.Figure
 @import dev.glomers.runner.report.format.Markdown
@@ -20,21 +23,31 @@
 @param Page page
 !{RunManifest manifest = page.run().manifest();}
 !{List<MissedExpectation> misses = page.answer().misses();}
-!{VerdictGrid grid = page.repeats().isEmpty() ? page.grid() : null;}
+!{VerdictGrid grid = page.grid();}
 # ${manifest.question()}
 
-**${page.answer().headline()} ${page.measuredOn()}**@for(String sentence : page.answer().sentences()) ${sentence}@endfor
+**${page.answer().mark().sign()} ${page.answer().headline()}**@for(String sentence : page.answer().sentences()) ${sentence}@endfor
 
+${page.setup()}
+
+@for(FailedTests failed : page.answer().firstFailures())
+${failed.mark().sign()} **${failed.label()}**: ${failed.words()}
+
+@endfor
+@if(!page.answer().furtherFailures().isEmpty())
+${page.answer().furtherFailures()}
+
+@endif
 @if(!misses.isEmpty())
 Missed:
 
-@for(MissedExpectation miss : misses.subList(0, Math.min(50, misses.size())))
+@for(MissedExpectation miss : misses.subList(0, Math.min(RunConclusion.MAX_LINES, misses.size())))
 - **${page.variation().label(miss.cell())}**: ${miss.words()}
 @endfor
 
 
-@if(misses.size() > 50)
-And ${UnitFormat.count(misses.size() - 50)} more, in [cells.csv](cells.csv).
+@if(misses.size() > RunConclusion.MAX_LINES)
+And ${UnitFormat.count(misses.size() - RunConclusion.MAX_LINES)} more, in [cells.csv](cells.csv).
 
 @endif
 @endif
@@ -47,42 +60,57 @@ Warnings about the experiment:
 
 
 @endif
-@if(!page.effects().isEmpty())
-## ${EffectSummary.HEADING}
-
-@for(EffectSummary.Paragraph paragraph : page.effects().paragraphs())
-@if(!paragraph.label().isEmpty())
-### ${paragraph.label()}
+@for(ChartSection section : page.sections())
+@if(!section.heading().isEmpty())
+## ${section.heading()}
 
 @endif
-@for(String sentence : paragraph.lead())
+@if(!section.ownSetup().isEmpty())
+${section.ownSetup()}
+
+@endif
+@for(List<ChartSection.Entry> pair : section.pairs())
+@for(ChartSection.Entry entry : pair)
+![${entry.chart().title()}]($unsafe{entry.file()})
+@endfor
+
+
+@for(ChartSection.Entry entry : pair)
+@for(String sentence : entry.sentences())
 - ${sentence}
+
 @endfor
-
-
-@if(!paragraph.further().isEmpty())
-Further findings:
-
-@for(String sentence : paragraph.further())
-- ${sentence}
+@endfor
+@endfor
+@if(section.listsSetups())
+| case | set-up |
+| --- | --- |
+@for(var setup : section.setups().entrySet())
+| ${setup.getKey()} | ${setup.getValue()} |
 @endfor
 
 
 @endif
 @endfor
-@if(page.effects().hasTable())
-@for(String note : page.effects().notes())${note} @endfor[effects.csv](effects.csv) has all values.
+@if(!page.sections().isEmpty())
+A dot is one test, and lines mark the means of valid tests. The data are in [cells.csv](cells.csv)$unsafe{page.effects().isEmpty() ? "" : " and [effects.csv](effects.csv)"}.
 
 @endif
-@endif
-@for(Picture picture : Figure.files(page.effectFigures()))
-## ${picture.heading()}
+@if(!page.faults().notes().isEmpty())
+## ${FaultTable.HEADING}
 
-![${picture.chart().title()}]($unsafe{picture.file()})
-
-${picture.caption()}
-
+@if(!page.faults().rows().isEmpty())
+| system | fault | connected majority |@for(String column : page.faults().columns()) ${column} |@endfor
+| --- | --- | --- |@for(String column : page.faults().columns()) --- |@endfor
+@for(FaultTable.Row row : page.faults().rows())
+| ${row.system()} | ${row.kind()} | ${row.majority()} |@for(FaultTable.Count count : row.counts()) $unsafe{count.link().isEmpty() ? count.words() : "**" + count.words() + "**"} |@endfor
 @endfor
+
+
+@endif
+${String.join(" ", page.faults().notes())}
+
+@endif
 @if(page.nodes() != null)
 ## Nodes
 
@@ -92,14 +120,6 @@ $unsafe{page.legend()}
 For a spreadsheet: [grades.csv](grades.csv). All metrics: [cells.csv](cells.csv). [report.html](report.html) can sort the table, and links to a page for the author of each node.
 
 @else
-@if(!page.repeats().isEmpty())
-## Pass rates
-
-$unsafe{page.repeats()}
-
-Each row is a group of cells that differ only in their seed. A cell passes if it meets all of its expectations. The interval is Wilson's, for the true pass rate. Metrics are medians, with the first and the third quartile in brackets. [groups.csv](groups.csv) also has the extremes.
-
-@endif
 @if(grid != null)
 ## Verdicts
 
@@ -123,6 +143,14 @@ The numbers are msgs-per-op, the messages between servers for each client operat
 
 
 $unsafe{page.legend()}
+
+@endif
+@if(!page.repeats().isEmpty())
+## Pass rates
+
+$unsafe{page.repeats()}
+
+Each row is a group of cells that differ only in their seed. A cell passes if it meets all of its expectations. The interval is Wilson's, for the true pass rate. Metrics are medians, with the first and the third quartile in brackets. [groups.csv](groups.csv) also has the extremes.
 
 @endif
 @endif
@@ -181,6 +209,6 @@ A cell is one test: a combination of the experiment's parameters, with one seed.
 
 | what | value |
 | --- | --- |
-@for(var fact : ProvenanceLines.of(manifest).entrySet())
+@for(var fact : ProvenanceLines.forPage(manifest).entrySet())
 | ${fact.getKey()} | $unsafe{Markdown.code(fact.getValue())} |
 @endfor

@@ -2,12 +2,14 @@
 @import dev.glomers.runner.archive.CellRecord
 @import dev.glomers.runner.report.MarkdownTables
 @import dev.glomers.runner.report.Page
+@import dev.glomers.runner.report.RunWarnings
 @import java.util.List
 @param Page page
 !{var manifest = page.run().manifest();}
 !{int most = page.nodes() == null ? 50 : 15;}
+!{int mostWarnings = 20;}
 !{List<CellRecord> cells = MarkdownTables.summarized(page);}
-### ${(page.isGood() ? "✓ " : "✗ ") + manifest.experiment() + ": " + page.answer().headline()}
+### ${page.sign() + " " + manifest.experiment() + ": " + page.answer().headline()}
 
 ${manifest.question()}
 
@@ -22,4 +24,18 @@ $unsafe{MarkdownTables.summary(page, cells.subList(0, Math.min(most, cells.size(
 And ${Plural.of(cells.size() - most, "cell")} more, in the report.
 
 @endif
-${page.measuredOn() + " Run " + manifest.runId() + ", engine " + manifest.engine() + "."}
+!{RunWarnings warnings = page.warnings();}
+@if(!warnings.all().isEmpty())
+${warnings.heading()}:
+
+@for(RunWarnings.Warning warning : warnings.all().stream().limit(mostWarnings).toList())
+- **${page.variation().label(warning.cells().get(0)) + warning.others()}**: ${warning.text()}
+@endfor
+
+
+@if(warnings.all().size() > mostWarnings)
+And ${Plural.of(warnings.all().size() - mostWarnings, "warning")} more, in the report.
+
+@endif
+@endif
+${page.setup() + " · run " + manifest.runId()}

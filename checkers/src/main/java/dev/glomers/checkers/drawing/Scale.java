@@ -16,7 +16,6 @@ import java.util.stream.IntStream;
 public record Scale(boolean logarithmic, boolean atMost, double low, double high, List<Double> ticks) {
     private static final double FACTOR_FOR_LOG = 20;
     private static final int TICKS = 6;
-    private static final int MAX_VALUES = 8;
     private static final double ROUNDING = 1e-9;
 
     /**
@@ -33,30 +32,6 @@ public record Scale(boolean logarithmic, boolean atMost, double low, double high
         boolean haveZeros = positive.size() < values.size();
         boolean logarithmic = max / min >= FACTOR_FOR_LOG && (time || !haveZeros);
         return logarithmic ? logarithmic(min, max, haveZeros) : linear(max);
-    }
-
-    /** Creates a scale for fractions. It begins just below the smallest one, and ends at 1. */
-    public static Scale ofShares(List<Double> shares) {
-        double missing = 1 - shares.stream().min(Double::compare).orElse(0.9);
-        double step = roundUp((missing <= 0 ? 0.1 : missing) / TICKS);
-        int steps = (int) Math.min(Math.round(1 / step), Math.floor(missing / step + ROUNDING) + 1);
-        List<Double> ticks = IntStream.rangeClosed(0, steps)
-                .mapToObj(i -> Math.max(0, 1 - (steps - i) * step))
-                .toList();
-        return new Scale(false, false, ticks.get(0), 1, ticks);
-    }
-
-    /** Creates a scale for the values of a parameter. If there are only a few, each one has a tick. */
-    public static Scale at(List<Double> values) {
-        List<Double> ticks = values.stream().distinct().sorted().toList();
-        Scale usual = over(ticks, false);
-        if (ticks.size() < 2 || ticks.size() > MAX_VALUES || ticks.get(0) < 0) {
-            return usual;
-        }
-        double last = ticks.get(ticks.size() - 1);
-        return usual.logarithmic()
-                ? new Scale(true, false, ticks.get(0) / 1.15, last * 1.15, ticks)
-                : new Scale(false, false, 0, last * 1.04, ticks);
     }
 
     /** Creates a scale from zero to exactly this value, such as the length of a test. */

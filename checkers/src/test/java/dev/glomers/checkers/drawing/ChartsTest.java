@@ -220,7 +220,7 @@ final class ChartsTest {
             panels.add(new PointPanel(
                     "",
                     210,
-                    new Axis("node-count", Scale.at(List.of(5.0, 25.0))),
+                    new Axis("node-count", Scale.over(List.of(5.0, 25.0), false)),
                     new Axis("msgs-per-op", Scale.over(List.of(most / 3000, most), true)),
                     List.of(Layer.curve(0, points, CellReference.NONE), Layer.marks(0, "", points)),
                     List.of(

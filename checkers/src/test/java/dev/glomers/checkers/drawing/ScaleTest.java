@@ -23,26 +23,6 @@ final class ScaleTest {
     }
 
     @Test
-    void allSharesAreOnTheirScale() {
-        List<List<Double>> samples =
-                List.of(List.of(0.9999), List.of(0.0), List.of(0.5, 1.0), List.of(1.0), List.of(0.1, 0.999), List.of());
-        for (List<Double> shares : samples) {
-            Scale scale = Scale.ofShares(shares);
-            assertHolds(scale, shares);
-            assertEquals(1, scale.place(1), "1 stands at the end, since nothing is better");
-        }
-    }
-
-    @Test
-    void aParameterWithFewValuesHasThemAsTicks() {
-        for (List<Double> values : List.of(List.of(0.0, 10.0, 200.0), List.of(5.0, 10.0, 25.0, 100.0))) {
-            assertEquals(values, Scale.at(values).ticks());
-            assertHolds(Scale.at(values), values);
-        }
-        assertTrue(Scale.at(List.of(5.0, 10.0, 25.0, 100.0)).logarithmic(), "a factor of twenty");
-    }
-
-    @Test
     void halfAndTwiceAreEquallyFarFromOne() {
         Scale scale = Scale.ofMultiples(List.of(0.6, 1.0, 1.9));
         assertEquals(scale.place(1) - scale.place(0.5), scale.place(2) - scale.place(1), 1e-9);

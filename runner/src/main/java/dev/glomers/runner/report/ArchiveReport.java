@@ -7,6 +7,7 @@ import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.AtomicFile;
 import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.HarnessKind;
 import dev.glomers.runner.archive.HuntManifest;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.IfReadable;
@@ -14,6 +15,7 @@ import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.OutputFile;
 import dev.glomers.runner.archive.RunSummary;
 import dev.glomers.runner.archive.RunTable;
+import dev.glomers.runner.report.analysis.CaseMetrics;
 import dev.glomers.runner.report.analysis.RunSteps;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.ProvenanceLines;
@@ -49,18 +51,24 @@ public record ArchiveReport(
     private static final int HUNTS_SHOWN = 30;
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
+    /** The latency of ops is not among them, since the harness determines it wherever a node answers at once. */
     private static final List<Metric> KEY_METRICS =
-            List.of(Metric.MSGS_PER_OP, Metric.STABLE_P50, Metric.STABLE_MAX, Metric.OP_P95, Metric.OK_FRACTION);
+            List.of(Metric.MSGS_PER_OP, Metric.STABLE_P50, Metric.STABLE_MAX, Metric.OK_FRACTION);
 
     /** The newest runs and hunts of an experiment, with the newest run's question, and the key metrics over time. */
     public record Section(
             String name,
             String question,
+            List<Answer> answers,
+            List<RunComparisons.Link> comparisons,
             List<Trend> trends,
             String comparable,
             List<Row> rows,
             int older,
             List<HuntRow> hunts) {}
+
+    /** The verdict of the newest run on one harness, or of the newest hunt. The link may be empty. */
+    public record Answer(StatusMark mark, String verdict, String origin, String link) {}
 
     /**
      * A run. The link leads to its report, or on a server to its directory; without either, it is empty.
@@ -77,7 +85,20 @@ public record ArchiveReport(
             List<RunSteps.Shown> steps) {}
 
     /** @param link to the report, or to the directory on a server; may be empty */
-    public record HuntRow(String link, HuntManifest hunt) {}
+    public record HuntRow(String link, HuntManifest hunt) {
+        public StatusMark mark() {
+            HuntManifest.HuntOutcome outcome = hunt.outcome();
+            return outcome == null ? StatusMark.ABSENT : outcome.found() == 0 ? StatusMark.GOOD : StatusMark.BAD;
+        }
+
+        private Answer answer() {
+            HuntManifest.HuntOutcome outcome = hunt.outcome();
+            String verdict = outcome == null
+                    ? "The hunt is incomplete."
+                    : "A hunt of " + Plural.of(outcome.played(), "test") + ": " + outcome.describe() + ".";
+            return new Answer(mark(), verdict, date(hunt.run().start()), link);
+        }
+    }
 
     /** The same archive always gives the same bytes. */
     public static Path write(Archive archive) {
@@ -119,7 +140,8 @@ public record ArchiveReport(
                 .collect(joining(" and "))
                 .replaceFirst("^one", "One");
         ArchiveReport page = new ArchiveReport(archive, isLive, title, new ArrayList<>(), new ArrayList<>());
-        byExperiment.forEach(page::add);
+        RunComparisons comparisons = new RunComparisons(archive, isLive);
+        byExperiment.forEach((name, directories) -> page.add(name, directories, comparisons));
         return Assets.render("index.jte", page);
     }
 
@@ -127,7 +149,7 @@ public record ArchiveReport(
         return count == 0 ? "" : count == 1 ? "one " + what : Plural.of(count, what);
     }
 
-    private void add(String name, List<Path> directories) {
+    private void add(String name, List<Path> directories, RunComparisons comparisons) {
         List<RunMetrics> runs = new ArrayList<>();
         RunSteps runSteps = new RunSteps();
         for (Path directory : directories.subList(0, Math.min(SHOWN, directories.size()))) {
@@ -157,11 +179,51 @@ public record ArchiveReport(
             List<Trend> trends = trends(comparable);
             String made = trends.isEmpty() ? "" : origin(comparable.get(0), comparable.size());
             int older = Math.max(0, directories.size() - SHOWN);
-            experiments.add(new Section(name, newest.summary().question(), trends, made, rows, older, hunts));
+            experiments.add(new Section(
+                    name,
+                    newest.summary().question(),
+                    answers(runs, hunts),
+                    comparisons(runs, comparisons),
+                    trends,
+                    made,
+                    rows,
+                    older,
+                    hunts));
         } else if (!hunts.isEmpty()) {
             String question = hunts.get(0).hunt().run().question();
-            experiments.add(new Section(name, question, List.of(), "", rows, 0, hunts));
+            experiments.add(
+                    new Section(name, question, answers(runs, hunts), List.of(), List.of(), "", rows, 0, hunts));
         }
+    }
+
+    /** The newest run on the simulator and the newest one on Maelstrom, the newer one first. */
+    private static List<RunMetrics> newestOfEachHarness(List<RunMetrics> runs) {
+        return CellGroup.by(runs, RunMetrics::harness).values().stream()
+                .map(same -> same.get(0))
+                .toList();
+    }
+
+    private static List<Answer> answers(List<RunMetrics> runs, List<HuntRow> hunts) {
+        List<Answer> answers = new ArrayList<>();
+        for (RunMetrics run : newestOfEachHarness(runs)) {
+            RunVerdict verdict = RunVerdict.of(run.table());
+            String origin = (run.summary().isQuick() ? "quick run on " : "on ") + run.harness() + ", "
+                    + date(run.summary().start());
+            answers.add(new Answer(verdict.mark(), verdict.words(), origin, run.link()));
+        }
+        hunts.stream().limit(1).map(HuntRow::answer).forEach(answers::add);
+        return answers;
+    }
+
+    private static List<RunComparisons.Link> comparisons(List<RunMetrics> runs, RunComparisons comparisons) {
+        RunMetrics newest = runs.get(0);
+        List<RunComparisons.Link> links = new ArrayList<>(comparisons.saved(
+                newestOfEachHarness(runs).stream().map(RunMetrics::table).toList()));
+        for (RunMetrics base : newestOfEachHarness(runs.subList(1, runs.size()))) {
+            String words = base.harness().equals(newest.harness()) ? "the run before" : base.harness();
+            comparisons.between(base.table(), words, newest.table()).ifPresent(links::add);
+        }
+        return links;
     }
 
     /** Empty if the directory can't be read, which is then a problem on the page. */
@@ -170,14 +232,9 @@ public record ArchiveReport(
     }
 
     private static String origin(RunMetrics newest, int comparable) {
-        boolean areCases = !newest.cases().isEmpty();
-        int cells = newest.cells().size();
-        String what = areCases
-                ? "Of each case"
-                : cells == 1 ? "Of its one cell" : "Median over its " + UnitFormat.count(cells) + " cells";
-        String on = " on " + newest.summary().engine() + (newest.summary().isQuick() ? " with --quick" : "");
-        String runs = UnitFormat.count(comparable) + (areCases ? " runs" : " runs of these");
-        return comparable == 1 ? what + "," + on + "." : what + ", over " + runs + on + ", oldest on the left.";
+        String on = " on " + newest.harness() + (newest.summary().isQuick() ? " with --quick" : "");
+        return "Medians of " + Plural.of(comparable, "run") + " with the same cells" + on + ", oldest on the left."
+                + " Where only some tests have faults, the others count.";
     }
 
     /** Each case has its own trend, since a median over different cases would mean nothing. */
@@ -196,6 +253,7 @@ public record ArchiveReport(
                     .findFirst()
                     .ifPresent(metric -> trends.add(trend(name, metric, newestFirst)));
         }
+        trends.removeIf(trend -> !trend.isLine());
         return trends;
     }
 
@@ -210,10 +268,7 @@ public record ArchiveReport(
         long missed = run.table().count("grade", "missed");
         long notRun = run.table().count("status", "not-run");
         boolean isComplete = run.isComplete();
-        StatusMark mark = met > 0 && isComplete ? StatusMark.GOOD : StatusMark.ABSENT;
-        if (missed > 0) {
-            mark = run.isOnlyBeyondLimits() ? StatusMark.OVER : StatusMark.BAD;
-        }
+        StatusMark mark = RunVerdict.of(run.table()).mark();
         List<String> remarks = new ArrayList<>();
         String grade = met + missed == 0 ? Numbers.NOTHING : met + "/" + (met + missed);
         if (!isComplete) {
@@ -246,6 +301,15 @@ public record ArchiveReport(
             return table.summary();
         }
 
+        /** The harness without its version. */
+        String harness() {
+            return switch (HarnessKind.of(summary().harness())) {
+                case SIMULATOR -> "the simulator";
+                case MAELSTROM -> "Maelstrom";
+                case UNKNOWN -> summary().harness();
+            };
+        }
+
         /** The ids of the planned cells. Only runs with the same cells are comparable. */
         Set<String> cells() {
             return new TreeSet<>(table.column("cell"));
@@ -261,13 +325,6 @@ public record ArchiveReport(
                     && cells().equals(other.cells());
         }
 
-        /** Whether all cells with missed expectations are valid. */
-        boolean isOnlyBeyondLimits() {
-            int grade = table.place("grade");
-            int status = table.place("status");
-            return table.rows().stream().allMatch(row -> !row[grade].equals("missed") || row[status].equals("valid"));
-        }
-
         List<String> cases() {
             return table.column("name").stream()
                     .filter(name -> !name.isEmpty())
@@ -278,11 +335,19 @@ public record ArchiveReport(
         Optional<Double> median(Metric metric, String name) {
             int place = table.place(metric.label());
             int names = table.place("name");
-            return Spread.of(table.rows().stream()
-                            .filter(row -> row[names].equals(name) && !row[place].isEmpty())
-                            .map(row -> RunTable.figure(row[place]))
-                            .toList())
-                    .map(Spread::median);
+            int nemesis = table.place("nemesis");
+            List<String[]> ofCase =
+                    table.rows().stream().filter(row -> row[names].equals(name)).toList();
+            List<String[]> withoutFaults = ofCase.stream()
+                    .filter(row -> nemesis < 0 || row[nemesis].isEmpty() || row[nemesis].equals("none"))
+                    .toList();
+            return Spread.of((withoutFaults.isEmpty() ? ofCase : withoutFaults)
+                            .stream()
+                                    .filter(row -> !row[place].isEmpty())
+                                    .map(row -> RunTable.figure(row[place]))
+                                    .toList())
+                    .map(Spread::median)
+                    .filter(median -> metric.unit() != Metric.Unit.MILLIS || median >= CaseMetrics.HARNESS_DELAY_MS);
         }
     }
 

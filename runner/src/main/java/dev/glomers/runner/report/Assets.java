@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** The style sheets and scripts of a page, by name. The page contains them, so it needs no network. */
 public enum Assets {
-    REPORT("report charts", "page run theme commands detail grid nodes table charts focus start"),
+    REPORT("report charts chart/dots overview", "page run theme commands detail grid nodes table charts focus start"),
     CELL("report charts", "page theme charts commands cell"),
     NODE("report node", ""),
     HUNT("report charts hunt", "page theme charts hunt"),

@@ -125,7 +125,11 @@ public record CellPage(
             return verdict;
         }
         return switch (cell.grade()) {
-            case MET -> verdict + " All expectations are met.";
+            case MET ->
+                verdict
+                        + (cell.status() == CellStatus.VALID
+                                ? " All expectations are met."
+                                : " The experiment expects this failure.");
             case MISSED -> verdict + " Some expectations are missed.";
             case DISTURBED ->
                 verdict + (cell.status() == CellStatus.VALID ? " Some limits are" : " That is")

@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -51,14 +52,15 @@ public final class MarkdownTables {
         columns.put("group", group -> "**" + Markdown.escape(variation.groupLabel(group)) + "**");
         columns.put("passed", group -> {
             PassRate rate = group.passRate();
-            return (rate.isEmpty() ? "" : rate.hasFailures() ? "✗ " : "✓ ") + rate.ofTotal();
+            return FailedTests.asExpected(group)
+                    .map(words -> StatusMark.EXPECTED.sign() + " " + rate.ofTotal() + " " + words)
+                    .orElse((rate.isEmpty() ? "" : rate.hasFailures() ? "✗ " : "✓ ") + rate.ofTotal());
         });
-        columns.put("rate", group -> group.passRate().ratePercent());
+        Predicate<CellGroup> hasRate = group ->
+                !group.passRate().isEmpty() && FailedTests.asExpected(group).isEmpty();
+        columns.put("rate", group -> hasRate.test(group) ? group.passRate().ratePercent() : Numbers.NOTHING);
         columns.put(
-                "95 % interval",
-                group -> group.passRate().isEmpty()
-                        ? Numbers.NOTHING
-                        : group.passRate().intervalPercent());
+                "95 % interval", group -> hasRate.test(group) ? group.passRate().intervalPercent() : Numbers.NOTHING);
         columns.put("otherwise", group -> {
             String others = group.statuses().entrySet().stream()
                     .filter(entry -> entry.getKey() != CellStatus.VALID)
@@ -101,7 +103,8 @@ public final class MarkdownTables {
     public static List<CellRecord> summarized(Page page) {
         return page.run().cells().stream()
                 // The sort is stable, so good cells and others both keep the order of the experiment.
-                .sorted(comparing(cell -> StatusMark.of(cell) == StatusMark.GOOD))
+                .sorted(comparing((CellRecord cell) -> StatusMark.of(cell).isAsExpected())
+                        .thenComparing(cell -> StatusMark.of(cell) == StatusMark.GOOD))
                 .filter(cell -> page.nodes() == null
                         || !CellGroup.passes(cell) && !StatusMark.of(cell).isAbsent())
                 .toList();
@@ -112,7 +115,9 @@ public final class MarkdownTables {
         Map<String, Function<CellRecord, String>> columns = new LinkedHashMap<>();
         columns.put(" ", cell -> StatusMark.of(cell).sign());
         columns.put("cell", cell -> Markdown.escape(page.variation().label(cell)));
-        columns.put("status", cell -> cell.status().label());
+        columns.put(
+                "status",
+                cell -> cell.status().label() + (StatusMark.of(cell) == StatusMark.EXPECTED ? ", as expected" : ""));
         columns.put("limits", MarkdownTables::expectations);
         columns.put("why", cell -> StatusMark.of(cell) == StatusMark.GOOD ? "" : Markdown.escape(cell.explanation()));
         return table(cells, columns, "");

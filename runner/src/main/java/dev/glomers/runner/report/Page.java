@@ -7,52 +7,95 @@ import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.FileToRead;
 import dev.glomers.runner.archive.Run;
-import dev.glomers.runner.archive.RunClock;
-import dev.glomers.runner.report.analysis.EffectSummary;
+import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.analysis.ScalingSeries;
 import dev.glomers.runner.report.analysis.TunedRun;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.analysis.VerdictGrid;
+import dev.glomers.runner.report.chart.ChartData;
 import dev.glomers.runner.report.chart.ChartFocus;
 import dev.glomers.runner.report.chart.Figure;
+import dev.glomers.runner.report.chart.MarginPicture;
+import dev.glomers.runner.report.chart.TradeoffPicture;
+import dev.glomers.runner.report.effects.EffectTable;
 import dev.glomers.runner.report.format.Markdown;
 import dev.glomers.runner.report.format.SafeText;
 import dev.glomers.runner.report.format.StatusMark;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * {@code report.html}, which needs neither a network nor the run's directory. Parts that a run does not have are null.
  *
- * @param effectFigures the pictures that follow the summary of the effects
+ * @param sections the charts of the first screen
+ * @param figures the pictures that follow the grid
+ * @param effects the text of {@code effects.csv}; empty if the run has none
  */
 public record Page(
         Variation variation,
         RunConclusion answer,
-        EffectSummary effects,
-        List<Figure> effectFigures,
+        String setup,
+        List<ChartSection> sections,
+        FaultTable faults,
         List<Figure> figures,
+        String effects,
         @Nullable TunedRun tuned,
         @Nullable NodeTable nodes,
         @Nullable VerdictGrid grid) {
-    static Page of(Variation variation, EffectSummary effects, List<Figure> effectFigures, List<Figure> measurements) {
+    static Page of(Variation variation) {
+        return of(variation, variation.suitsCharts());
+    }
+
+    /** A page without measurements, for a summary. */
+    static Page ofVerdicts(Variation variation) {
+        return of(variation, false);
+    }
+
+    private static Page of(Variation variation, boolean hasCharts) {
+        Run run = variation.run();
         NodeTable nodes = NodeTable.of(variation).orElse(null);
-        VerdictGrid grid = nodes == null ? VerdictGrid.of(variation).orElse(null) : null;
-        TunedRun tuned = TunedRun.of(variation.run()).orElse(null);
+        TunedRun tuned = TunedRun.of(run).orElse(null);
+        Setup setup = new Setup(variation);
+        boolean isMatrix = hasCharts && tuned == null;
         return new Page(
-                variation, RunConclusion.of(variation), effects, effectFigures, measurements, tuned, nodes, grid);
+                variation,
+                RunConclusion.of(variation),
+                setup.ofRun(),
+                isMatrix ? ChartSection.of(variation, setup) : List.of(),
+                isMatrix ? FaultTable.of(run) : new FaultTable(List.of(), List.of(), List.of()),
+                hasCharts ? figures(ChartData.of(variation)) : List.of(),
+                isMatrix ? EffectTable.csv(run.manifest(), CaseSummary.effects(variation)) : "",
+                tuned,
+                nodes,
+                nodes == null ? VerdictGrid.of(variation).orElse(null) : null);
+    }
+
+    private static List<Figure> figures(ChartData data) {
+        return data.variation().named() && data.tuned().isEmpty()
+                ? new MarginPicture(data).figures()
+                : TradeoffPicture.of(data);
+    }
+
+    /** The SVG files that {@code report.md} shows, by name. */
+    Map<String, String> pictures() {
+        Map<String, String> files = new TreeMap<>();
+        for (ChartSection section : sections) {
+            section.entries()
+                    .forEach(entry -> files.put(entry.file(), entry.chart().file(section.heading())));
+        }
+        Figure.files(figures)
+                .forEach(picture -> files.put(picture.file(), picture.chart().file()));
+        return files;
     }
 
     public Run run() {
         return variation.run();
-    }
-
-    /** {@code Measured on Maelstrom 0.2.4, in virtual time.} Follows the headline. */
-    public String measuredOn() {
-        return "Measured on " + RunClock.withHarness(run().manifest()) + ".";
     }
 
     public RunWarnings warnings() {
@@ -91,9 +134,13 @@ public record Page(
 
     // For the reports in Markdown.
 
-    /** Whether nothing is wrong. Nodes that were not handed in are not wrong. */
-    public boolean isGood() {
-        return answer.marks().keySet().stream().allMatch(mark -> mark.isAsExpected() || mark == StatusMark.MISSING);
+    /** The sign of a summary. Nodes that were not handed in are not wrong. */
+    public String sign() {
+        Set<StatusMark> marks = answer.marks().keySet();
+        if (!marks.stream().allMatch(mark -> mark.isAsExpected() || mark == StatusMark.MISSING)) {
+            return StatusMark.BAD.sign();
+        }
+        return (marks.contains(StatusMark.EXPECTED) ? StatusMark.EXPECTED : StatusMark.GOOD).sign();
     }
 
     public String linked(CellRecord cell) {
@@ -112,7 +159,7 @@ public record Page(
         return CellGroup.areRepeated(variation.groups());
     }
 
-    /** The pass rates of the groups of repeats. They replace the grid, which would have hundreds of verdicts in one place. */
+    /** The pass rates of the groups of repeats. */
     public String repeats() {
         return isRepeated() ? MarkdownTables.groups(variation) : "";
     }

@@ -7,22 +7,12 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.OutputFile;
 import dev.glomers.runner.archive.Removal;
 import dev.glomers.runner.archive.Run;
-import dev.glomers.runner.report.analysis.EffectSummary;
 import dev.glomers.runner.report.analysis.Variation;
-import dev.glomers.runner.report.chart.CellCharts;
-import dev.glomers.runner.report.chart.ChartData;
-import dev.glomers.runner.report.chart.CurveCharts;
-import dev.glomers.runner.report.chart.EffectPicture;
-import dev.glomers.runner.report.chart.FaultTimelines;
-import dev.glomers.runner.report.chart.Figure;
-import dev.glomers.runner.report.chart.GrowthCharts;
-import dev.glomers.runner.report.chart.TradeoffPicture;
 import dev.glomers.runner.report.effects.EffectTable;
 import dev.glomers.runner.report.format.Markdown;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
 
 /**
  * Writes all reports of an archived run: HTML, Markdown, CSV tables and JUnit XML. This is the entry to the package.
@@ -45,17 +35,10 @@ public final class Reports {
     public static Path write(Run run) {
         Path directory = run.directory();
         Variation variation = Variation.of(run);
-        EffectSummary effects = EffectSummary.of(variation);
-        List<Figure> besideSummary = Stream.of(
-                        FaultTimelines.of(variation), EffectPicture.of(effects), CurveCharts.of(variation, effects))
-                .flatMap(List::stream)
-                .toList();
-        Page page = Page.of(variation, effects, besideSummary, measurements(variation));
-        List<Figure> measurements = new ArrayList<>(page.effectFigures());
-        measurements.addAll(page.figures());
-        write(directory, Figure.files(measurements));
-        if (effects.hasTable()) {
-            AtomicFile.write(directory.resolve(EffectTable.FILE), EffectTable.csv(run.manifest(), effects.variants()));
+        Page page = Page.of(variation);
+        write(directory, page.pictures());
+        if (!page.effects().isEmpty()) {
+            AtomicFile.write(directory.resolve(EffectTable.FILE), page.effects());
         }
         AtomicFile.write(directory.resolve("report.md"), Markdown.render("report.jte", page));
         CellPage.write(variation, run.cells().stream().filter(CellPage::has).toList());
@@ -84,39 +67,14 @@ public final class Reports {
 
     /** Writes Markdown for a comment on a pull request. */
     public static void writeSummary(Run run, Path file) {
-        Variation variation = Variation.of(run);
-        Page page = Page.of(variation, EffectSummary.of(variation), List.of(), List.of());
-        OutputFile.write(file, Markdown.render("summary.jte", page));
-    }
-
-    /** The figures that are not empty, in the order of the page. */
-    private static List<Figure> measurements(Variation variation) {
-        if (!variation.suitsCharts()) {
-            return List.of();
-        }
-        ChartData chartData = ChartData.of(variation);
-        if (chartData.tuned().isPresent()) {
-            return TradeoffPicture.of(chartData);
-        }
-        CellCharts ofCells = new CellCharts(chartData);
-        return Stream.of(
-                        ofCells.margins(),
-                        GrowthCharts.ofCases(chartData),
-                        TradeoffPicture.of(chartData),
-                        GrowthCharts.of(chartData),
-                        ofCells.latencies(),
-                        ofCells.availability(),
-                        ofCells.spreads())
-                .flatMap(List::stream)
-                .toList();
+        AtomicFile.write(file, Markdown.render("summary.jte", Page.ofVerdicts(Variation.of(run))));
     }
 
     /** Writes the files of these pictures, and deletes those of an earlier report that are no longer needed. */
-    private static void write(Path directory, List<Figure.Picture> pictures) {
+    private static void write(Path directory, Map<String, String> pictures) {
         CellDirectory.list(directory, "report-*.svg").stream()
-                .filter(file -> pictures.stream().noneMatch(picture -> file.endsWith(picture.file())))
+                .filter(file -> !pictures.containsKey(String.valueOf(file.getFileName())))
                 .forEach(Removal::remove);
-        pictures.forEach(picture -> AtomicFile.write(
-                directory.resolve(picture.file()), picture.chart().file()));
+        pictures.forEach((name, svg) -> AtomicFile.write(directory.resolve(name), svg));
     }
 }

@@ -1,17 +1,13 @@
 package dev.glomers.runner.report;
 
-import static java.util.Comparator.comparing;
+import static java.util.stream.Collectors.joining;
 
+import dev.glomers.checkers.text.Cut;
 import dev.glomers.checkers.text.Plural;
-import dev.glomers.checkers.text.UnitFormat;
-import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
-import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.RunSummary;
-import dev.glomers.runner.report.analysis.BestValues;
-import dev.glomers.runner.report.analysis.ScalingSeries;
 import dev.glomers.runner.report.analysis.TunedRun;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.format.CheckedExpectation;
@@ -21,9 +17,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The results of a run in words, the most important first, and how many cells have which mark. */
+/**
+ * The verdict of a run, what limits it, which tests failed, and how many cells have which mark.
+ *
+ * @param misses the missed expectations, without the verdicts that the failures name
+ */
 public record RunConclusion(
-        String headline, List<String> sentences, List<MissedExpectation> misses, Map<StatusMark, Integer> marks) {
+        StatusMark mark,
+        String headline,
+        List<String> sentences,
+        List<FailedTests> failures,
+        List<MissedExpectation> misses,
+        Map<StatusMark, Integer> marks) {
+    /** More lines than this would push the charts off the first screen. */
+    public static final int MAX_LINES = 6;
+
     public record MissedExpectation(CellRecord cell, String words) {}
 
     static RunConclusion of(Variation variation) {
@@ -31,7 +39,7 @@ public record RunConclusion(
         Optional<NodeTable> nodes = NodeTable.of(variation);
         Optional<TunedRun> tuned = TunedRun.of(variation.run());
         // The page of each node shows what it missed, and a tuning tries what lies beyond the limits.
-        List<MissedExpectation> misses = nodes.isPresent() || tuned.isPresent() ? List.of() : misses(cells);
+        List<CellRecord> listed = nodes.isPresent() || tuned.isPresent() ? List.of() : cells;
         List<String> sentences = new ArrayList<>(tuned.map(TunedRun::sentences).orElse(List.of()));
         if (variation.run().manifest().end() == null) {
             sentences.add("This run is incomplete: it was interrupted, or is still running.");
@@ -39,8 +47,6 @@ public record RunConclusion(
         if (variation.run().manifest().argv().contains(RunSummary.QUICK)) {
             sentences.add("This is a quick run: --quick shortened its tests.");
         }
-        Map<StatusMark, Integer> marks = StatusMark.count(cells);
-        sentences.add(statusCounts(cells, marks));
         long disturbed =
                 cells.stream().filter(cell -> cell.grade() == Grade.DISTURBED).count();
         if (disturbed > 0) {
@@ -48,67 +54,46 @@ public record RunConclusion(
                     "Other programs kept the machine busy during %s, so limits that were missed there are not judged."
                             .formatted(Plural.of(disturbed, "cell")));
         }
-        if (tuned.isEmpty()) {
-            sentences.add(repetitions(variation));
-            sentences.add(BestValues.sentence(variation, Metric.MSGS_PER_OP, "Fewest messages between servers"));
-            sentences.add(BestValues.sentence(variation, Metric.STABLE_P50, "Lowest median stable latency"));
-            sentences.add(BestValues.sentence(variation, Metric.STABLE_MAX, "Lowest maximum stable latency"));
-            sentences.add(ScalingSeries.sentence(variation));
+        RunVerdict verdict = RunVerdict.of(cells);
+        Optional<String> ownHeadline = tuned.map(TunedRun::headline).or(() -> nodes.map(NodeTable::headline));
+        if (ownHeadline.isPresent()) {
+            sentences.add(verdict.words());
         }
-        sentences.removeIf(String::isEmpty);
-        String headline;
-        if (tuned.isPresent()) {
-            headline = tuned.get().headline();
-        } else if (nodes.isPresent()) {
-            headline = nodes.get().headline();
-        } else {
-            headline = headline(cells, misses.size());
-        }
-        return new RunConclusion(headline, sentences, misses, marks);
+        StatusMark mark = tuned.flatMap(TunedRun::best).isPresent() ? StatusMark.GOOD : verdict.mark();
+        return new RunConclusion(
+                mark,
+                ownHeadline.orElse(verdict.words()),
+                sentences,
+                FailedTests.of(listed),
+                misses(listed),
+                StatusMark.count(cells));
     }
 
-    /** Counts the cells by status: {@code 5 cells: 4 valid (1 misses its expectations), 1 invalid.} */
-    private static String statusCounts(List<CellRecord> cells, Map<StatusMark, Integer> marks) {
-        List<String> counts = new ArrayList<>();
-        new CellGroup(cells).statuses().forEach((status, count) -> {
-            String note = status == CellStatus.VALID ? missed(marks) : "";
-            counts.add(UnitFormat.count(count) + " " + status.label().replace('-', ' ') + note);
-        });
-        return "%s: %s.".formatted(Plural.of(cells.size(), "cell"), String.join(", ", counts));
+    public List<FailedTests> firstFailures() {
+        return failures.subList(0, Math.min(MAX_LINES, failures.size()));
     }
 
-    private static String missed(Map<StatusMark, Integer> marks) {
-        int over = marks.getOrDefault(StatusMark.OVER, 0);
-        return over == 0 ? "" : " (" + over + (over == 1 ? " misses its" : " miss their") + " expectations)";
-    }
-
-    private static String headline(List<CellRecord> cells, int missed) {
-        int all = cells.stream().mapToInt(cell -> cell.expectations().size()).sum();
-        long withoutResults = cells.stream()
-                .filter(cell -> cell.expectations().isEmpty())
-                .filter(cell -> cell.status() == CellStatus.NOT_RUN || cell.status() == CellStatus.UNREADABLE)
-                .count();
-        long met = cells.stream().filter(cell -> cell.grade() == Grade.MET).count();
-        long graded = cells.stream().filter(cell -> cell.grade() != Grade.NONE).count();
-        // The bar below it shows cells, too.
-        String meet = graded == 1 ? " meets its expectations." : " meet their expectations.";
-        String headline = UnitFormat.count(met) + " of " + Plural.of(graded, "cell") + meet;
-        if (all == 0) {
-            headline = "This experiment has no expectations.";
-        } else if (missed == 0) {
-            headline = all == 1
-                    ? "The one expectation is met."
-                    : (all == 2 ? "Both" : "All " + UnitFormat.count(all)) + " expectations are met.";
-        }
-        String verb = withoutResults == 1 ? " has" : " have";
-        return headline + (withoutResults == 0 ? "" : " " + Plural.of(withoutResults, "cell") + verb + " no results.");
+    /** Names the failures that have no line of their own; empty if there are none. */
+    public String furtherFailures() {
+        return failures.size() <= MAX_LINES
+                ? ""
+                : Cut.at(
+                        failures.stream()
+                                .skip(MAX_LINES)
+                                .map(FailedTests::label)
+                                .distinct()
+                                .collect(joining("; ", "Tests also failed in: ", ".")),
+                        300);
     }
 
     private static List<MissedExpectation> misses(List<CellRecord> cells) {
         List<MissedExpectation> misses = new ArrayList<>();
         for (CellRecord cell : cells) {
             for (CellRecord.ExpectationResult expectation : cell.expectations()) {
-                if (!expectation.met()) {
+                boolean isFailure = cell.status().isStarted()
+                        && cell.status() != CellStatus.VALID
+                        && expectation.found().equals(cell.status().label());
+                if (!expectation.met() && !isFailure) {
                     String words = CheckedExpectation.of(cell, expectation).describe();
                     misses.add(new MissedExpectation(
                             cell, cell.grade() == Grade.DISTURBED ? words + ", not judged" : words));
@@ -116,23 +101,5 @@ public record RunConclusion(
             }
         }
         return misses;
-    }
-
-    /** {@code 2 of 3 groups of repeats passed every time; least often 3c: 5/6, 83 % (44–97).} Empty without any. */
-    private static String repetitions(Variation variation) {
-        List<CellGroup> repeated = variation.groups().stream()
-                .filter(group -> group.isRepeated() && !group.passRate().isEmpty())
-                .toList();
-        List<CellGroup> failed = new ArrayList<>(repeated);
-        failed.removeIf(group -> !group.passRate().hasFailures());
-        String count = UnitFormat.count(repeated.size() - failed.size());
-        String leastOften = failed.stream()
-                .min(comparing(group -> group.passRate().fraction()))
-                .map(worst -> "; least often " + variation.groupLabel(worst) + ": " + worst.passRate())
-                .orElse("");
-        return CellGroup.areRepeated(variation.groups())
-                ? "%s of %s of repeats passed every time%s."
-                        .formatted(count, Plural.of(repeated.size(), "group"), leastOften)
-                : "";
     }
 }

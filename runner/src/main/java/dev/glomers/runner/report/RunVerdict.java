@@ -58,7 +58,7 @@ public record RunVerdict(List<Outcome> outcomes) {
         return count(hasFailed) > 0 ? StatusMark.EXPECTED : StatusMark.GOOD;
     }
 
-    /** {@code All 162 tests are valid.} or {@code Of 27 tests, 15 are invalid, as expected, and 12 are valid.} */
+    /** {@code Of 27 tests, 15 are invalid, as expected, and 12 are valid.} */
     public String words() {
         List<CellStatus> statuses = outcomes.stream()
                 .map(Outcome::status)
@@ -75,7 +75,9 @@ public record RunVerdict(List<Outcome> outcomes) {
                 case 2 -> "Both tests";
                 default -> "All " + Plural.of(outcomes.size(), "test");
             };
-            return all + " " + predicateWithGrades(statuses.get(0)) + ".";
+            boolean areMet = outcomes.stream().allMatch(new Outcome(CellStatus.VALID, Grade.MET)::equals);
+            String met = outcomes.size() == 1 ? " and meets its expectations." : " and meet their expectations.";
+            return all + " " + predicateWithGrades(statuses.get(0)) + (areMet ? met : ".");
         }
         List<String> clauses = statuses.stream()
                 .map(status -> UnitFormat.count(count(it -> it.status() == status)) + " " + predicateWithGrades(status))

@@ -17,9 +17,6 @@ import java.util.Map;
  * @param cellCount the number of cells with a warning
  */
 public record RunWarnings(List<Warning> all, long cellCount) {
-    /** The overview shows this many at once, and the others on request. */
-    private static final int SHOWN = 3;
-
     private static final int MAX_LISTED = 200;
     private static final int MAX_LENGTH = 600;
 
@@ -54,17 +51,7 @@ public record RunWarnings(List<Warning> all, long cellCount) {
         return Plural.of(cellCount, "cell") + (cellCount == 1 ? " has a warning" : " have warnings");
     }
 
-    public List<Warning> first() {
-        return all.subList(0, Math.min(SHOWN, all.size()));
-    }
-
-    public List<Warning> further() {
-        return all.subList(first().size(), Math.min(MAX_LISTED, all.size()));
-    }
-
-    /** {@code 5 more warnings} */
-    public String furtherInWords() {
-        String count = Plural.of(further().size(), "more warning");
-        return all.size() > MAX_LISTED ? count + "; cells.csv has the rest" : count;
+    public List<Warning> listed() {
+        return all.subList(0, Math.min(MAX_LISTED, all.size()));
     }
 }

@@ -161,6 +161,15 @@ final class KeyboardIT {
     }
 
     @Test
+    void aDotIsReadAndOpenedByKeysAlone() throws InterruptedException {
+        browser.open(report, 1280);
+        tabTo("#overview .panels");
+        assertTrue(browser.the(".tip").getText().contains("flood"), browser.the(".tip")::getText);
+        browser.focused().sendKeys(Keys.ENTER);
+        browser.await("the cell's page", () -> browser.address().endsWith("flood/cell.html"));
+    }
+
+    @Test
     void aKeyOfALegendHidesItsMarksAndShowsThemAgain() {
         browser.open(report, 1280);
         tabTo("#tradeoff .keys span");

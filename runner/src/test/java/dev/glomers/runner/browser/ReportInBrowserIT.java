@@ -230,9 +230,9 @@ final class ReportInBrowserIT {
                 + "input.dispatchEvent(new Event('input')); return true;");
         choose("#focus select", "any");
         assertEquals(7, marks("#tradeoff"), "with and without latency, but for a cell without figures");
-        choose("#growth select", "median stable latency");
-        assertTrue(marks("#growth") > 0, "the other drawing");
-        assertEquals(1, browser.all("#growth .chart:not([hidden])").size(), "one at a time");
+        choose("#tradeoff select", "maximum stable latency");
+        assertTrue(marks("#tradeoff") > 0, "the other drawing");
+        assertEquals(1, browser.all("#tradeoff .chart:not([hidden])").size(), "one at a time");
     }
 
     @Test
@@ -242,6 +242,25 @@ final class ReportInBrowserIT {
         browser.the("#tradeoff .plot use:not(.faint)").click();
         browser.await("the cell at a glance", () -> browser.the("#detail").isDisplayed());
         assertTrue(browser.the("#detail-title").getText().contains("flood"), browser.the("#detail-title")::getText);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1280, 390})
+    void aDotOpensThePageOfItsTest(int width) throws InterruptedException {
+        report(cases, width);
+        String page = String.valueOf(browser.the("#overview .plot a").getDomAttribute("href"));
+        browser.the("#overview .plot use").click();
+        browser.await("the cell's page", () -> browser.address().endsWith(page));
+        assertEquals(List.of("partition: ring"), browser.texts("#faults tbody th"));
+    }
+
+    @Test
+    void theChartsAreOnTheFirstScreenAndTheFaultsAndTheGridFollow() {
+        report(broadcast, 1280);
+        assertTrue(browser.all("#overview .plot").get(0).getRect().getY() < 600);
+        assertEquals(
+                List.of("overview", "faults", "verdicts"),
+                browser.script("return [...document.querySelectorAll('main > [id]')].slice(0, 3).map(it => it.id)"));
     }
 
     @Test

@@ -319,6 +319,7 @@ final class ContinuousIntegrationIT {
 
         assertEquals(ExitCode.MET.code(), printed.exitCode(), printed.err());
         assertTrue(Files.readString(folder.resolve("left--junit")).contains("<testcase "));
-        assertTrue(Files.readString(folder.resolve("left--summary")).contains("The one expectation is met."));
+        assertTrue(Files.readString(folder.resolve("left--summary"))
+                .contains("The test is valid and meets its expectations."));
     }
 }

@@ -89,8 +89,8 @@ final class ArchiveReportIT {
                 "Do our node programs pass the fly.io challenges within their limits?",
                 "<a href=\"gossip-glomers/20261123T103000Z/report.html\">2026-11-23 10:30</a>",
                 "<td class=\"over\"><b>▲</b> incomplete</td>",
-                "<td>embedded</td>",
-                "<td>bench 1.0.0</td>",
+                "<td>simulator</td>",
+                "<td>simulator 1.0.0</td>",
                 "<td class=\"commit\">896a71c</td>",
                 "7 of 8 cells ran, 1 missed")) {
             assertTrue(page.contains(part), part + " is not in " + page);
@@ -107,7 +107,7 @@ final class ArchiveReportIT {
         String page = page();
 
         assertTrue(page.contains("messages per operation, oldest run first: 4, 3, 2\""), page);
-        assertTrue(page.contains("Median over its 2 cells, over 3 runs of these on embedded"), page);
+        assertTrue(page.contains("Medians of 3 runs with the same cells on the simulator"), page);
     }
 
     @Test
@@ -135,14 +135,40 @@ final class ArchiveReportIT {
     }
 
     @Test
-    void casesThatAskDifferentThingsHaveAFigureEach() throws IOException {
-        Reports.write(Archive.read(SampleRuns.gossipGlomers(archive())));
+    void eachCaseHasATrendAndNoneIsTheDelayOfTheHarness() throws IOException {
+        List<SampleCells> cells = List.of(
+                SampleCells.cell("echo").named("echo").with(Metric.OP_P95, 0.266),
+                SampleCells.cell("3a").named("3a").with(Metric.STABLE_MAX, 1),
+                SampleCells.cell("3d").named("3d").with(Metric.MSGS_PER_OP, 7));
+        for (int run = 0; run < 2; run++) {
+            SampleRuns.write(archive(), "trial", "?", cells, cells.size());
+        }
 
         String page = page();
 
         assertTrue(page.contains("3d: messages per operation</span>"), page);
-        assertTrue(page.contains("Of each case, on embedded."), page);
-        assertFalse(page.contains("Median over"), page);
+        assertFalse(page.contains(" ms<"), page);
+    }
+
+    @Test
+    void eachQuestionComesFirstWithItsVerdictAndItsComparisons() throws IOException {
+        run("trial", "Does it hold?", 1, "a", "b");
+        Path newest = run("trial", "Does it hold?", 1, "a", "b", "c");
+        Reports.write(Archive.read(newest));
+        Files.writeString(folder.resolve("my comparison.html"), "trial/" + newest.getFileName());
+        Files.writeString(folder.resolve("compare.md"), "other/" + newest.getFileName());
+
+        String page = page();
+
+        String opening = page.substring(page.indexOf("<main>"), page.indexOf("class=\"experiment\""));
+        for (String part : List.of(
+                "Does it hold?",
+                "-2/report.html\">All 3 tests are valid and meet their expectations.</a>",
+                "href=\"./my%20comparison.html\"",
+                "the run before in 2 of 2 common tests")) {
+            assertTrue(opening.contains(part), part + " is not in " + opening);
+        }
+        assertFalse(page.contains("compare.md"), "it compares other runs");
     }
 
     @Test

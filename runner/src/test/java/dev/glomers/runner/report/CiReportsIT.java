@@ -117,7 +117,7 @@ final class CiReportsIT {
         Reports.writeSummary(oneOfEach(), file);
         assertEquals(
                 """
-                ### ✗ trial: 1 of 5 cells meet their expectations. 1 cell has no results.
+                ### ✗ trial: Of 6 tests, 1 is invalid, 1 crashed, 1 was not run, and 3 are valid, but 1 of them misses an expectation.
 
                 Does it hold?
 

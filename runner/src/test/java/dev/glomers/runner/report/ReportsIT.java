@@ -96,10 +96,7 @@ final class ReportsIT {
             Golden.check("gossip-glomers-margins.svg", cases.resolve("report-margins.svg"));
             Path repeated = reported(SampleRuns.repeated(archive()));
             Golden.check("repeated-report.md", repeated.resolve("report.md"));
-            for (String picture : List.of("growth-msgs-per-op", "latencies-stable", "availability")) {
-                Golden.check("broadcast-" + picture + ".svg", matrix.resolve("report-" + picture + ".svg"));
-            }
-            Golden.check("repeated-spread.svg", repeated.resolve("report-spread-msgs-per-op.svg"));
+            Golden.check("broadcast-dots.svg", matrix.resolve("report-1-msgs-per-op.svg"));
             Golden.check("repeated-groups.csv", repeated.resolve("groups.csv"));
         } finally {
             Locale.setDefault(locale);
@@ -174,9 +171,9 @@ final class ReportsIT {
         SampleCells cell = SampleCells.cell("a").with(Map.of("strategy", "star"));
         Path run = reported(SampleRuns.write(archive(), "trial", "Does it hold?", List.of(cell), 0));
         String page = Files.readString(run.resolve("report.html"));
-        assertFalse(page.contains("class=\"chart\""), "an empty chart");
+        assertFalse(page.contains("class=\"chart"), "an empty chart");
         assertFalse(Files.exists(run.resolve("report-tradeoff.svg")), "an empty picture");
-        assertTrue(page.contains("1 cell: 1 not run."), "what there is");
+        assertTrue(page.contains("The test was not run."), "what there is");
     }
 
     @Test
@@ -185,13 +182,13 @@ final class ReportsIT {
                 archive(),
                 "trial",
                 "Does it hold?",
-                List.of(SampleCells.cell("a").with(Metric.OP_P50, 3)),
+                List.of(SampleCells.cell("a").with(Metric.OP_P50, 30)),
                 1));
         Files.writeString(run.resolve("report-growth-msgs-per-op.svg"), "of an earlier report");
         Files.writeString(run.resolve("mine.svg"), "somebody's own");
         reported(run);
         assertFalse(Files.exists(run.resolve("report-growth-msgs-per-op.svg")), "nothing grows here");
-        assertTrue(Files.exists(run.resolve("report-latencies-op.svg")), "this there is");
+        assertTrue(Files.exists(run.resolve("report-1-op-latency.p50.svg")), "this there is");
         assertTrue(Files.exists(run.resolve("mine.svg")), "not ours to delete");
     }
 
@@ -229,8 +226,7 @@ final class ReportsIT {
 
         String page = Files.readString(run.resolve("report.html"));
         assertTrue(page.contains("This run is incomplete: it was interrupted, or is still running."), "it says so");
-        assertTrue(page.contains("Both expectations are met. 1 cell has no results."), "what counts");
-        assertTrue(page.contains("3 cells: 2 valid, 1 not run."), "what there is");
+        assertTrue(page.contains("Of 3 tests, 1 was not run, and 2 are valid."), "what there is");
         assertTrue(page.contains("href=\"cells/b/cell.html\"") && page.contains("href=\"#c2\""), "where to look");
         assertFalse(Files.exists(run.resolve("cells/c/cell.html")), "a page of nothing");
     }
@@ -238,37 +234,14 @@ final class ReportsIT {
     @Test
     void aRunWithoutCellsHasAReportToo() throws IOException {
         Path run = reported(SampleRuns.write(archive(), "trial", "Does it hold?", List.of(), 0));
-        assertTrue(Files.readString(run.resolve("report.md")).contains("0 cells"));
+        assertTrue(Files.readString(run.resolve("report.md")).contains("This run has no tests."));
     }
 
     @Test
     void onlyTheChartsThatHaveSomethingToShowAreThere() throws IOException {
         String page = pageOf(SampleCells.cell("a").with(Metric.MSGS_PER_OP, 1));
         assertFalse(page.contains("id=\"tradeoff\""), "no cell has a latency");
-        assertFalse(page.contains("id=\"latencies\""), "no cell has a latency");
-        assertFalse(page.contains("id=\"growth\""), "nothing varies");
-    }
-
-    @Test
-    void repeatsOfACellAreOneGroupAndHaveAChartOfTheirSpread() throws IOException {
-        String page = pageOf(
-                repeat("star", "1").with(Metric.MSGS_PER_OP, 1),
-                repeat("star", "2").with(Metric.MSGS_PER_OP, 2),
-                repeat("tree", "1").with(Metric.MSGS_PER_OP, 3));
-        assertTrue(page.contains("id=\"spread\""), "cells are repeated");
-        assertTrue(page.contains(">star (n=2)<"), "a row for both");
-        assertFalse(page.contains(">tree (n="), "one sample says nothing of a spread");
-    }
-
-    private static SampleCells repeat(String strategy, String repeat) {
-        return SampleCells.at(Map.of("strategy", strategy, "repeat", repeat));
-    }
-
-    @Test
-    void cellsThatAreNotRepeatedHaveNoChartOfTheirSpread() throws IOException {
-        String page = Files.readString(reported(SampleRuns.broadcast(archive())).resolve("report.html"));
-        assertFalse(page.contains("id=\"spread\""), "nothing is repeated");
-        assertTrue(page.contains("id=\"availability\""), "every cell says which share of its requests succeeded");
+        assertEquals(2, page.split("<figure", -1).length, "one metric has one chart");
     }
 
     @Test
@@ -283,9 +256,9 @@ final class ReportsIT {
     @Test
     void aPageHasTheSamePicturesThatLieBesideTheReportInMarkdown() throws IOException {
         Path run = reported(SampleRuns.broadcast(archive()));
-        Pattern mark = Pattern.compile("href=\"#m\\d+\" x=\"[\\d.%]+\" y=\"[\\d.]+\"");
+        Pattern mark = Pattern.compile("href=\"#\\w+\" x=\"[\\d.%]+\" y=\"[\\d.]+\"");
         String page = Files.readString(run.resolve("report.html"));
-        for (String picture : List.of("tradeoff", "growth-msgs-per-op", "latencies-stable", "availability")) {
+        for (String picture : List.of("tradeoff", "1-msgs-per-op", "1-stable-latency.p50")) {
             String svg = Files.readString(run.resolve("report-" + picture + ".svg"));
             List<String> marks = mark.matcher(svg.substring(svg.lastIndexOf("</defs>") + 1))
                     .results()

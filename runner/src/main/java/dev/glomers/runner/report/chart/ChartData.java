@@ -1,5 +1,7 @@
 package dev.glomers.runner.report.chart;
 
+import dev.glomers.checkers.drawing.Chart;
+import dev.glomers.checkers.drawing.MarkStyle;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
@@ -17,32 +19,12 @@ import java.util.stream.Stream;
 /** The data of a run's pictures: results of others, by cell, and the setting that is shown first. */
 public record ChartData(
         Variation variation, Map<String, List<PublishedRecord>> published, ChartFocus focus, Optional<TunedRun> tuned) {
-    /** The metrics that readers can choose among. */
-    private static final List<Metric> COSTS = List.of(
-            Metric.MSGS_PER_OP,
-            Metric.STABLE_P50,
-            Metric.STABLE_MAX,
-            Metric.OP_P50,
-            Metric.OP_P95,
-            Metric.REALTIME_LAG,
-            Metric.THROUGHPUT,
-            Metric.DOWNTIME,
-            Metric.LONGEST_GAP);
+    static final Chart.Entry PUBLISHED = new Chart.Entry(MarkStyle.PUBLISHED, "published by others");
 
     public static ChartData of(Variation variation) {
         Map<String, List<PublishedRecord>> published = new HashMap<>();
         variation.run().manifest().plan().forEach(planned -> published.put(planned.id(), planned.records()));
         return new ChartData(variation, published, ChartFocus.of(variation), TunedRun.of(variation.run()));
-    }
-
-    List<Metric> costs() {
-        return COSTS.stream().filter(metric -> !groups(metric).isEmpty()).toList();
-    }
-
-    /** Whether {@code report.md} shows the metric. In the HTML report, readers can choose any. */
-    boolean isForemost(Metric metric) {
-        Metric latency = groups(Metric.STABLE_P50).isEmpty() ? Metric.OP_P50 : Metric.STABLE_P50;
-        return metric == Metric.MSGS_PER_OP || metric == latency;
     }
 
     String leadingValueOf(CellRecord cell) {

@@ -71,22 +71,11 @@ public record ChartFocus(SortedMap<String, String> setting, Map<String, Integer>
         return rest;
     }
 
-    private List<String> differences(CellRecord cell) {
+    /** A key that is the same for all cells of a setting. */
+    List<String> settingOf(CellRecord cell) {
         return setting.keySet().stream()
-                .filter(name -> !Parameter.valueOf(cell, name).equals(setting.get(name)))
-                .toList();
-    }
-
-    int distance(CellRecord cell) {
-        return differences(cell).size();
-    }
-
-    /** A key that is the same for all cells whose settings differ at most in this parameter. */
-    String settingOf(CellRecord cell, String except) {
-        return setting.keySet().stream()
-                .filter(name -> !name.equals(except))
                 .map(name -> Parameter.valueOf(cell, name))
-                .collect(joining("\n"));
+                .toList();
     }
 
     /** A reference to these cells that is always in focus, for charts that show all settings side by side. */
@@ -104,9 +93,9 @@ public record ChartFocus(SortedMap<String, String> setting, Map<String, Integer>
                 .toList();
     }
 
-    /** A reference to these cells, in focus if one is. The chart may have an axis for a parameter, to except. */
-    CellReference reference(List<CellRecord> cells, String except) {
-        boolean isInFocus = cells.stream().anyMatch(cell -> List.of(except).containsAll(differences(cell)));
+    /** A reference to these cells, in focus if one is. */
+    CellReference reference(List<CellRecord> cells) {
+        boolean isInFocus = cells.stream().map(this::settingOf).anyMatch(List.copyOf(setting.values())::equals);
         return new CellReference(names(cells), isInFocus);
     }
 

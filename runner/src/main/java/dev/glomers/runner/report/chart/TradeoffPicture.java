@@ -11,6 +11,7 @@ import dev.glomers.checkers.drawing.PointPanel;
 import dev.glomers.checkers.drawing.PointPanel.Line;
 import dev.glomers.checkers.drawing.PointPanel.Point;
 import dev.glomers.checkers.drawing.Scale;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
@@ -119,7 +120,7 @@ public final class TradeoffPicture {
 
     private Point point(CellGroup cell) {
         boolean isFilled = chartData.tuned().isPresent() ? cell.passRate().isPerfect() : isValid(cell);
-        CellReference reference = chartData.focus().reference(cell.cells(), "");
+        CellReference reference = chartData.focus().reference(cell.cells());
         return new Point(measurement(cell, x), measurement(cell, y), isFilled, "", reference);
     }
 
@@ -128,7 +129,7 @@ public final class TradeoffPicture {
         List<Layer> layers = new ArrayList<>();
         List<List<PointPanel.Name>> names = new ArrayList<>();
         for (List<CellGroup> members :
-                CellGroup.by(cells, cell -> focus.settingOf(cell.first(), "")).values()) {
+                CellGroup.by(cells, cell -> focus.settingOf(cell.first())).values()) {
             if (!focus.setting().isEmpty() || chartData.tuned().isPresent()) {
                 layers.add(frontier(members));
             }
@@ -145,14 +146,16 @@ public final class TradeoffPicture {
             layers.add(Layer.marks(legend.size(), "", members.map(this::point).toList()));
             legend.add(new Chart.Entry(MarkStyle.ofSeries(legend.size(), true), name));
         }
-        legend.add(CellRows.PUBLISHED);
+        legend.add(ChartData.PUBLISHED);
         if (!stars.isEmpty()) {
             layers.add(Layer.marks(series.size(), "", stars));
         }
         Axis across = new Axis(Numbers.nameWithUnit(x), Scale.over(measurements(true), true));
         Axis upwards = new Axis(Numbers.nameWithUnit(y), Scale.over(measurements(false), false));
         PointPanel panel = new PointPanel("", HEIGHT, across, upwards, layers, lines, names, "");
-        String words = "%s against %s of %s".formatted(y.words(), x.words(), CellCharts.count(cells));
+        String words = "%s against %s of %s"
+                .formatted(
+                        y.words(), x.words(), Plural.of(cells.size(), CellGroup.areRepeated(cells) ? "group" : "cell"));
         return new Picture(
                 isFirst ? "report-tradeoff.svg" : "",
                 title(chartData),
@@ -172,7 +175,7 @@ public final class TradeoffPicture {
                 .map(this::point)
                 .sorted(comparingDouble(Point::x).thenComparingDouble(Point::y))
                 .toList();
-        return new Layer(Layer.Kind.FRONTIER, -1, "", best, chartData.focus().reference(ChartData.cells(members), ""));
+        return new Layer(Layer.Kind.FRONTIER, -1, "", best, chartData.focus().reference(ChartData.cells(members)));
     }
 
     private boolean beats(CellGroup rival, CellGroup cell) {
@@ -193,7 +196,7 @@ public final class TradeoffPicture {
     private void addBounds() {
         List<Bound> bounds = chartData.bounds(ChartData.cells(cells), List.of(x, y));
         for (Bound bound : bounds) {
-            CellReference reference = chartData.focus().reference(bound.cells(), "");
+            CellReference reference = chartData.focus().reference(bound.cells());
             boolean isAcross = bound.metric() == x;
             Optional<Bound> other = bounds.stream()
                     .filter(it -> bound.isPublished() && it.by().equals(bound.by()) && it.metric() != bound.metric())

@@ -95,7 +95,7 @@ public final class Axes {
         return label.isEmpty() ? cell.parameters().getOrDefault("workload", cell.id()) : label;
     }
 
-    /** One value or a list of values, with as much of the parameter's name as it needs: {@code 3, 5 nodes}. */
+    /** One value or a list of values, with as much of the parameter's name as it needs: {@code 3 or 5 nodes}. */
     public static String words(String name, String values) {
         return SafeText.visible(
                 switch (name) {

@@ -1,6 +1,7 @@
 package dev.glomers.runner.report.format;
 
 import dev.glomers.bench.support.ShellWords;
+import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.archive.RunInputs;
 import dev.glomers.runner.archive.RunManifest;
 import java.time.Duration;
@@ -75,6 +76,19 @@ public final class ProvenanceLines {
     public static String label(SortedMap<String, String> provenance) {
         String label = provenance.getOrDefault("label", "");
         return label.isEmpty() ? "" : '"' + label + '"';
+    }
+
+    /** A harness by the name that users know: {@code simulator 1.3.0}, {@code Maelstrom 0.2.4}. */
+    public static String harness(String stored) {
+        return stored.replaceFirst("^bench", "simulator").replaceFirst("^maelstrom", "Maelstrom");
+    }
+
+    /** The facts for a page, which calls the harness and the engine by the names that users know. */
+    public static Map<String, String> forPage(RunManifest manifest) {
+        Map<String, String> facts = of(manifest);
+        facts.put("harness", harness(manifest.harness()));
+        facts.put("engine", EngineNames.shown(manifest.engine()) + " (" + manifest.engineReason() + ")");
+        return facts;
     }
 
     /** Facts by name, the most important first. */

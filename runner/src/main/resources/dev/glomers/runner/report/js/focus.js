@@ -1,9 +1,9 @@
-// The charts of a run show the cells that the table shows, and those of one setting before the others.
+// Marks tell of their cells and open them. The charts below the grid show the cells that the table shows, and those of one setting before the others.
 
 /** For each setting the value in focus, or null for any. */
 const focus = Object.fromEntries(run.named ? [] : run.settings.map(name => [name, run.focus[name] ?? null]));
-const isInFocus = (cell, except) => Object.entries(focus).every(([name, value]) =>
-  value === null || name === except || valueOf(cell, parameterNamed(name)) === value);
+const isInFocus = cell => Object.entries(focus).every(([name, value]) =>
+  value === null || valueOf(cell, parameterNamed(name)) === value);
 
 /** The cells that a part of a chart is of: 12, or 12* with its repeats. */
 const cellsOf = part => part.dataset.c.split(" ").flatMap(name =>
@@ -25,12 +25,9 @@ function toldOf(cells, metrics) {
 function followTable() {
   const rows = new Set(table.rows);
   for (const part of document.querySelectorAll("#charts .chart:not([hidden]) [data-c]")) {
-    const cells = cellsOf(part), panel = part.closest(".panel");
+    const cells = cellsOf(part);
     part.classList.toggle("out", !cells.some(cell => rows.has(cell)));
-    // A panel of some cells alone is in focus or not as a whole.
-    if (part === panel || !panel.dataset.c) {
-      part.classList.toggle("faint", !cells.some(cell => isInFocus(cell, part.closest(".plot")?.dataset.over)));
-    }
+    part.classList.toggle("faint", !cells.some(isInFocus));
   }
   document.getElementById("charts").classList.toggle("several", Object.values(focus).includes(null));
   const inWords = Object.entries(focus).map(([name, value]) => `${name} ${value ?? "any"}`).join(", ");
@@ -38,10 +35,12 @@ function followTable() {
 }
 
 function startFocus() {
+  cellMarks.open = mark => {
+    if (mark.dataset.c) location.href = mark.closest("a")?.getAttribute("href") ?? `#c${cellsOf(mark)[0]}`;
+  };
+  cellMarks.words = mark => toldOf(cellsOf(mark), mark.closest("[data-figures]").dataset.figures.split(" ").map(metricNamed));
   const bar = document.getElementById("focus");
   if (!bar) return;
-  cellMarks.open = mark => { if (mark.dataset.c) location.hash = `#c${cellsOf(mark)[0]}`; };
-  cellMarks.words = mark => toldOf(cellsOf(mark), mark.closest("[data-figures]").dataset.figures.split(" ").map(metricNamed));
   bar.closest("section").classList.add("opens");
   listeners.push(followTable);
   const names = Object.keys(focus);

@@ -5,7 +5,7 @@ const COSTS = ["msgs-per-op", "stable-latency.p50", "stable-latency.max", "op-la
   .map(metricNamed).filter(metric => metric >= 0);
 let cost = COSTS[0] ?? -1;
 
-const hasCost = cell => figureOf(cell, cost) !== null && markOf(cell).name !== "bad" && ["valid", "invalid", "unknown"].includes(statusOf(cell));
+const hasCost = cell => figureOf(cell, cost) !== null && !["bad", "expected"].includes(markOf(cell).name) && ["valid", "invalid", "unknown"].includes(statusOf(cell));
 
 function chip(cell) {
   const mark = markOf(cell);

@@ -1,0 +1,170 @@
+package dev.glomers.runner.report;
+
+import static java.util.Comparator.comparing;
+
+import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.report.analysis.CaseSummary;
+import dev.glomers.runner.report.analysis.Finding;
+import dev.glomers.runner.report.analysis.Variation;
+import dev.glomers.runner.report.chart.DotChart;
+import dev.glomers.runner.report.chart.DotLayout;
+import dev.glomers.runner.report.chart.Dots;
+import dev.glomers.runner.report.format.Axes;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The charts of one case that has axes, or those that all cases without axes share.
+ *
+ * @param heading empty if the run has no other section, and this one is not a single case
+ * @param setups what each case adds to the set-up of the run, by its name
+ */
+public record ChartSection(String heading, Map<String, String> setups, List<Entry> entries) {
+    private static final int SHARED_CHARTS = 3;
+
+    /** A chart, the name of its SVG file, and the sentences that it shows. */
+    public record Entry(DotChart chart, String file, List<String> sentences) {}
+
+    /** The cells that a chart has, and its sentences. */
+    private record Content(Metric metric, List<CellRecord> cells, List<Finding> findings) {}
+
+    static List<ChartSection> of(Variation variation, Setup setup) {
+        Map<String, Dots.Link> links = new HashMap<>();
+        variation.cells().forEach(cell -> links.put(cell.id(), new Dots.Link(CellPage.href(cell), links.size())));
+        List<ChartSection> sections = new ArrayList<>();
+        List<CaseSummary> withoutAxes = new ArrayList<>();
+        List<CaseSummary> cases = CaseSummary.of(variation).stream()
+                .filter(it -> !started(it).isEmpty())
+                .toList();
+        for (CaseSummary each : cases) {
+            List<CellRecord> cells = started(each);
+            DotLayout layout = DotLayout.of(cells);
+            if (layout.axes().isEmpty()) {
+                withoutAxes.add(each);
+                continue;
+            }
+            List<Content> contents = metrics(each).stream()
+                    .map(metric -> new Content(metric, cells, each.findings(metric)))
+                    .toList();
+            sections.add(new ChartSection(
+                    cases.size() > 1 ? name(each) : each.name(),
+                    setups(List.of(each), setup),
+                    draw(sections.size(), contents, layout, links)));
+        }
+        if (!withoutAxes.isEmpty()) {
+            sections.add(new ChartSection(
+                    sections.isEmpty() ? "" : "Other cases",
+                    setups(withoutAxes, setup),
+                    draw(sections.size(), shared(withoutAxes), DotLayout.OF_CASES, links)));
+        }
+        sections.removeIf(section -> section.entries().isEmpty());
+        return sections;
+    }
+
+    private static String name(CaseSummary summary) {
+        return Axes.labelWithCase(summary.cells().get(0), List.of());
+    }
+
+    private static List<CellRecord> started(CaseSummary summary) {
+        return summary.cells().stream()
+                .filter(cell -> cell.status().isStarted())
+                .toList();
+    }
+
+    /** What a case has lost or duplicated, if anything, and then the metrics that matter for its workload. */
+    private static List<Metric> metrics(CaseSummary summary) {
+        CellGroup all = new CellGroup(summary.cells());
+        Stream<Metric> losses = DotChart.LOSSES.stream()
+                .filter(metric -> all.figures(metric).stream().anyMatch(count -> count > 0));
+        return Stream.concat(losses, summary.metrics().stream()).distinct().toList();
+    }
+
+    private static boolean has(CaseSummary summary, Metric metric) {
+        return started(summary).stream().anyMatch(cell -> cell.metric(metric) != null);
+    }
+
+    /** Charts of losses, of the metrics that matter for most cases, and of as many more as it takes to show each case. */
+    private static List<Content> shared(List<CaseSummary> cases) {
+        List<Metric> votes =
+                cases.stream().flatMap(each -> metrics(each).stream()).toList();
+        List<Metric> ranked = votes.stream()
+                .distinct()
+                .sorted(comparing((Metric metric) -> !DotChart.LOSSES.contains(metric))
+
+                        // Between cases, throughput mostly repeats their requested rates.
+                        .thenComparing(metric -> metric == Metric.THROUGHPUT)
+                        .thenComparingInt(metric -> -Collections.frequency(votes, metric)))
+                .toList();
+        List<Content> contents = new ArrayList<>();
+        Set<String> shown = new HashSet<>();
+        for (Metric metric : ranked) {
+            // A latency that does not matter for a case may be the harness's own. A case without any
+            // metric, such as one that crashed, still gets its row.
+            boolean isLatency = metric.unit() == Metric.Unit.MILLIS && !metric.isUsuallyZero();
+            List<CellRecord> cells = cases.stream()
+                    .filter(each -> metrics(each).contains(metric)
+                            || !isLatency && (has(each, metric) || metrics(each).isEmpty()))
+                    .flatMap(each -> started(each).stream())
+                    .toList();
+            if (shown.addAll(cells.stream().map(CellRecord::id).toList()) || contents.size() < SHARED_CHARTS) {
+                contents.add(new Content(metric, cells, List.of()));
+            }
+        }
+        return contents;
+    }
+
+    private static Map<String, String> setups(List<CaseSummary> cases, Setup setup) {
+        Map<String, String> setups = new LinkedHashMap<>();
+        cases.forEach(each -> setups.put(name(each), setup.ofCase(each.cells())));
+        setups.values().removeIf(String::isEmpty);
+        return setups;
+    }
+
+    private static List<Entry> draw(int place, List<Content> contents, DotLayout layout, Map<String, Dots.Link> links) {
+        return contents.stream()
+                .map(content -> new Entry(
+                        DotChart.of(
+                                content.metric(),
+                                content.cells(),
+                                layout,
+                                cell -> Objects.requireNonNull(links.get(cell.id()))),
+                        "report-%s-%s.svg".formatted(place + 1, content.metric().label()),
+                        content.findings().stream().map(Finding::text).toList()))
+                .toList();
+    }
+
+    /** The set-up of the case in the heading. It is empty if the section has several cases. */
+    public String ownSetup() {
+        return setups.getOrDefault(heading, "");
+    }
+
+    public boolean listsSetups() {
+        return !setups.isEmpty() && ownSetup().isEmpty();
+    }
+
+    /** The legend of all charts. */
+    public List<DotChart.Key> keys() {
+        return entries.stream()
+                .flatMap(entry -> entry.chart().keys().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** The charts by twos, as Markdown shows them above their sentences. */
+    public List<List<Entry>> pairs() {
+        return IntStream.iterate(0, i -> i < entries.size(), i -> i + 2)
+                .mapToObj(i -> entries.subList(i, Math.min(entries.size(), i + 2)))
+                .toList();
+    }
+}

@@ -1,0 +1,175 @@
+package dev.glomers.runner.report;
+
+import static java.util.Comparator.comparingDouble;
+import static java.util.Comparator.comparingInt;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
+
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.UnitFormat;
+import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.FaultImpact;
+import dev.glomers.runner.archive.PartitionShape;
+import dev.glomers.runner.archive.Run;
+import dev.glomers.runner.report.format.Axes;
+import dev.glomers.runner.report.format.Numbers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Says which kinds of faults stopped the service, and for how long. It counts faults, and not tests. Only the programs
+ * that some fault stopped have rows.
+ *
+ * @param columns the node counts, since they decide what a fault leaves of a cluster
+ * @param notes what the rows leave out, and how to read them; empty if the run has no recorded fault
+ */
+public record FaultTable(List<String> columns, List<Row> rows, List<String> notes) {
+    public static final String HEADING = "Which faults stopped the service?";
+
+    private static final String NODE_COUNT = "node-count";
+
+    /** @param system the case and the program; empty if it is that of the row above */
+    public record Row(String system, String kind, String majority, List<Count> counts) {}
+
+    /** One fault in one test. */
+    public record Strike(String system, CellRecord cell, FaultImpact impact) {
+        boolean hasStopped() {
+            return impact.downtime() > 0;
+        }
+    }
+
+    /** The faults of one row and one column. */
+    public record Count(List<Strike> strikes) {
+        private List<Strike> stoppingShortestFirst() {
+            return strikes.stream()
+                    .filter(Strike::hasStopped)
+                    .sorted(comparingDouble(strike -> strike.impact().downtime()))
+                    .toList();
+        }
+
+        /** The address of the test with the longest outage; empty if there was none. */
+        public String link() {
+            List<Strike> stopping = stoppingShortestFirst();
+            return stopping.isEmpty()
+                    ? ""
+                    : CellPage.href(stopping.get(stopping.size() - 1).cell());
+        }
+
+        /** The share of these faults that stopped the service. */
+        public int percent() {
+            return 100 * stoppingShortestFirst().size() / Math.max(1, strikes.size());
+        }
+
+        /** {@code 4 of 5, for 1.2–5.6 s}. */
+        public String words() {
+            List<Strike> stopping = stoppingShortestFirst();
+            String count = UnitFormat.count(stopping.size()) + " of " + UnitFormat.count(strikes.size());
+            if (stopping.isEmpty()) {
+                return strikes.isEmpty() ? Numbers.NOTHING : count;
+            }
+            String range = Stream.of(stopping.get(0), stopping.get(stopping.size() - 1))
+                    .map(strike ->
+                            String.format(Locale.ROOT, "%.1f", strike.impact().downtime()))
+                    .distinct()
+                    .collect(joining("–"));
+            long shared = stopping.stream()
+                    .filter(strike -> strike.impact().isShared())
+                    .count();
+            return count + ", for " + range + " s" + (shared == 0 ? "" : " (" + shared + " with other faults)");
+        }
+    }
+
+    static FaultTable of(Run run) {
+        List<Strike> strikes = new ArrayList<>();
+        for (List<CellRecord> ofCase :
+                CellGroup.by(run.cells(), CellRecord::name).values()) {
+            List<String> programs = Axes.ofPrograms(ofCase);
+            strikes.addAll(ofCase.parallelStream()
+                    .flatMap(cell -> strikes(run, cell, Axes.labelWithCase(cell, programs)))
+                    .toList());
+        }
+        Set<String> stopped =
+                strikes.stream().filter(Strike::hasStopped).map(Strike::system).collect(toSet());
+        List<Strike> listed = strikes.stream()
+                .filter(strike -> stopped.contains(strike.system()))
+                .toList();
+        List<String> nodeCounts = listed.stream()
+                .map(FaultTable::nodeCount)
+                .distinct()
+                .sorted(comparingInt(String::length).thenComparing(count -> count))
+                .toList();
+        List<Row> rows = CellGroup.by(listed, Strike::system).values().stream()
+                .flatMap(ofSystem -> rows(ofSystem, nodeCounts).stream())
+                .toList();
+        return new FaultTable(
+                nodeCounts.stream()
+                        .map(count -> count.isEmpty() ? "stopped it" : Axes.words(NODE_COUNT, count))
+                        .toList(),
+                rows,
+                notes(
+                        listed,
+                        strikes.stream()
+                                .filter(strike -> !stopped.contains(strike.system()))
+                                .toList()));
+    }
+
+    private static Stream<Strike> strikes(Run run, CellRecord cell, String system) {
+        return Archive.detail(run.directory(), cell.id()).stream()
+                .flatMap(detail -> detail.impacts().stream())
+                .filter(impact -> impact.shape() != PartitionShape.NO_CUT)
+                .map(impact -> new Strike(system, cell, impact));
+    }
+
+    /** Empty if the experiment does not set it, as in a system of services. */
+    private static String nodeCount(Strike strike) {
+        return strike.cell().parameters().getOrDefault(NODE_COUNT, "");
+    }
+
+    /** The kinds that stopped the service most often come first. */
+    private static List<Row> rows(List<Strike> ofSystem, List<String> nodeCounts) {
+        List<List<Strike>> kinds = new ArrayList<>(CellGroup.by(
+                        ofSystem, it -> List.of(it.impact().kind(), it.impact().majorityInWords()))
+                .values());
+        kinds.sort(comparingInt(alike -> -new Count(alike).percent()));
+        List<Row> rows = new ArrayList<>();
+        for (List<Strike> alike : kinds) {
+            Strike first = alike.get(0);
+            Map<String, List<Strike>> byCount = CellGroup.by(alike, FaultTable::nodeCount);
+            List<Count> counts = nodeCounts.stream()
+                    .map(count -> new Count(byCount.getOrDefault(count, List.of())))
+                    .toList();
+            rows.add(new Row(
+                    rows.isEmpty() ? first.system() : "",
+                    first.impact().kind(),
+                    first.impact().majorityInWords(),
+                    counts));
+        }
+        return rows;
+    }
+
+    private static List<String> notes(List<Strike> listed, List<Strike> harmless) {
+        List<String> notes = new ArrayList<>();
+        if (!harmless.isEmpty()) {
+            String systems = harmless.stream().map(Strike::system).distinct().collect(joining(" or "));
+            String count = harmless.size() == 1
+                    ? "The one fault did not stop "
+                    : "None of " + Plural.of(harmless.size(), "fault") + " stopped ";
+            notes.add(count + (listed.isEmpty() ? "the service" : systems) + ".");
+        }
+        if (!harmless.isEmpty() || !listed.isEmpty()) {
+            notes.add("Only a second or more without a served request counts, so a short fault may not show.");
+        }
+        if (listed.stream()
+                .anyMatch(strike -> Boolean.FALSE.equals(strike.impact().hasMajority()))) {
+            notes.add(
+                    "Without a connected majority, no running node can exchange messages with enough others for a quorum.");
+        }
+        return notes;
+    }
+}

@@ -1,0 +1,98 @@
+package dev.glomers.runner.report.chart;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.SampleCells;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class DotChartTest {
+    /** Two repeats of each combination of axes such as {@code rate=1,2}. Each has 1 message per op, or 9 with kills. */
+    private static List<CellRecord> matrix(String axes) {
+        List<Map<String, String>> settings = List.of(Map.of());
+        for (String axis : (axes + " repeat=1,2").strip().split(" ", -1)) {
+            List<String> words = List.of(axis.split("[=,]", -1));
+            settings = settings.stream()
+                    .flatMap(setting -> words.stream().skip(1).map(value -> {
+                        Map<String, String> longer = new TreeMap<>(setting);
+                        longer.put(words.get(0), value);
+                        return longer;
+                    }))
+                    .toList();
+        }
+        return settings.stream()
+                .map(it -> SampleCells.at(it)
+                        .with(Metric.MSGS_PER_OP, it.containsValue("kill") ? 9 : 1)
+                        .record())
+                .toList();
+    }
+
+    private static String plot(List<CellRecord> cells) {
+        return DotChart.of(Metric.MSGS_PER_OP, cells, DotLayout.of(cells), cell -> new Dots.Link(cell.id(), 0))
+                .plot()
+                .markup()
+                .toString();
+    }
+
+    private static List<String> all(String regex, String text) {
+        return Pattern.compile(regex)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .sorted()
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "rate=5,10",
+                "nemesis=none,kill",
+                "strategy=a,b topology=line,grid nemesis=none,kill",
+                "node-count=3,5 nemesis=none,kill,pause,loss",
+                "strategy=a,b,c,d,e,f,g,h,i node-count=3,5",
+                "strategy=a,b node-count=3,5 latency=0,10 nemesis=none,kill",
+                "rate=1,2,3 node-count=3,5,7 latency=0,10,20 key-count=1,2,3"
+            })
+    void everyTestIsOneDotWithALink(String axes) {
+        List<CellRecord> cells = matrix(axes);
+        assertEquals(cells.stream().map(CellRecord::id).sorted().toList(), all("<a href=\"(.*?)\"", plot(cells)));
+    }
+
+    @Test
+    void noMeanMixesTestsWithAndWithoutFaults() {
+        String plot = plot(matrix("node-count=3,5 nemesis=none,kill"));
+        List<String> heights =
+                all("<use .* y=\"(.*?)\"", plot).stream().distinct().toList();
+        assertEquals(2, heights.size());
+        assertEquals(heights, all("\"mean\" .* y1=\"(.*?)\"", plot));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rate, 5, 10", "strategy, a, b"})
+    void failedTestsAreCrossesEvenWithoutAValueAndStayOutOfTheMeans(String axis, String first, String second) {
+        List<CellRecord> cells = new ArrayList<>(matrix(axis + "=" + first + "," + second));
+        cells.add(SampleCells.at(Map.of(axis, first, "repeat", "3"))
+                .ended(CellStatus.CRASHED, 255, "Died.")
+                .record());
+        List<String> means = all("(\"mean\".*)", plot(cells));
+        cells.add(SampleCells.at(Map.of(axis, first, "repeat", "4"))
+                .with(Metric.MSGS_PER_OP, 0.5)
+                .ended(CellStatus.INVALID, 1, "Lost.")
+                .record());
+
+        assertEquals(2, all("(#failed)", plot(cells)).size());
+        assertEquals(means, all("(\"mean\".*)", plot(cells)));
+    }
+}
