@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  */
 public enum OutputFile {
     JUNIT("a JUnit report", "\\A<\\?xml.*<testsuites.*\\n.*\\n<properties><property name=\"question\""),
-    SUMMARY("a summary", "\\A### [✓✗?] .+: "),
+    SUMMARY("a summary", "\\A### [✓⊗✗?] .+: "),
     INDEX("an index", "^<title>Glomers: all runs</title>"),
     COMPARISON(
             "a comparison",
