@@ -24,13 +24,36 @@ $unsafe{Chart.shapes()}
 @endfor
 </ul>
 @endif
+</div>
+@if(picture != null)
+@template.figure(figure = picture)
+@endif
 @if(!conclusion.advice().isEmpty())
 <p>${conclusion.advice()}</p>
 @endif
 @if(!conclusion.command().isEmpty())
 <pre><code>${conclusion.shellCommandFromAnywhere()}</code></pre>
 @endif
-</div>
+@if(!run.changedVerdicts().isEmpty())
+<h2>Verdicts that changed</h2>
+@template.compareTable(page = page, run = run, rows = run.changedVerdicts())
+@endif
+@if(!run.overallFigures().isEmpty())
+<h2>Over all settings</h2>
+@template.compareTable(page = page, run = run, rows = run.overallFigures())
+@endif
+@if(!run.changedFigures().isEmpty())
+<h2>Single settings</h2>
+@template.compareTable(page = page, run = run, rows = run.changedFigures())
+@endif
+<p class="quiet">${report.explanation(run)}</p>
+@if(!run.allFigures().isEmpty())
+<details>
+<summary>All metrics of each setting</summary>
+@template.compareTable(page = page, run = run, rows = run.allFigures())
+</details>
+@endif
+<h2>What was compared</h2>
 <ul class="quiet">
 <li><b>${report.baseName()}</b> ${report.base()}</li>
 <li><b>run</b> ${run.describe()}</li>
@@ -39,24 +62,6 @@ $unsafe{Chart.shapes()}
 @endfor
 <li>${run.summary()}</li>
 </ul>
-@if(picture != null)
-@template.figure(figure = picture)
-@endif
-@if(!run.changedVerdicts().isEmpty())
-<h2>Verdicts that changed</h2>
-@template.compareTable(page = page, run = run, rows = run.changedVerdicts())
-@endif
-@if(!run.changedFigures().isEmpty())
-<h2>Metrics that changed</h2>
-@template.compareTable(page = page, run = run, rows = run.changedFigures())
-@endif
-@if(!run.allFigures().isEmpty())
-<details>
-<summary>All metrics</summary>
-@template.compareTable(page = page, run = run, rows = run.allFigures())
-</details>
-@endif
 </section>
 @endfor
-<p class="quiet">${ComparisonReport.EXPLANATION}</p>
 </main>`)

@@ -11,7 +11,7 @@
 <table>
 <thead><tr>
 @for(ChangeColumn column : columns)
-<th scope="col" class="${column.isNumber() ? "number" : null}">@if(column == ChangeColumn.SIGN)<span class="hidden">direction</span>@else${column.title(rows)}@endif</th>
+<th scope="col" class="${column.isNumber() ? "number" : null}">@if(column == ChangeColumn.SIGN)<span class="hidden">direction</span>@else${column.title(run, rows)}@endif</th>
 @endfor
 </tr></thead>
 <tbody>

@@ -24,6 +24,17 @@ ${conclusion.advice()}
 $unsafe{Markdown.block("sh", conclusion.shellCommand())}
 
 @endif
+@if(!run.changedVerdicts().isEmpty())
+@template.changes(title = "Verdicts that changed", run = run, rows = run.changedVerdicts())
+@endif
+@if(!run.overallFigures().isEmpty())
+@template.changes(title = "Over all settings", run = run, rows = run.overallFigures())
+@endif
+@if(!run.changedFigures().isEmpty())
+@template.changes(title = "Single settings", run = run, rows = run.changedFigures())
+@endif
+$unsafe{page.explanation(run)}
+
 ## What was compared
 
 - ${page.baseName() + ": " + page.base()}
@@ -35,11 +46,4 @@ $unsafe{Markdown.block("sh", conclusion.shellCommand())}
 
 ${run.summary()}
 
-@if(!run.changedVerdicts().isEmpty())
-@template.changes(title = "Verdicts that changed", rows = run.changedVerdicts())
-@endif
-@if(!run.changedFigures().isEmpty())
-@template.changes(title = "Metrics that changed", rows = run.changedFigures())
-@endif
 @endfor
-$unsafe{ComparisonReport.EXPLANATION}

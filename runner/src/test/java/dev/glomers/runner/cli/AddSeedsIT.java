@@ -40,6 +40,17 @@ final class AddSeedsIT {
             options: {node-count: 3, rate: 20, time-limit: 10, nemesis: partition, nemesis-interval: 2}
             """;
 
+    private static final String COUNTER = """
+            question: What does the counter cost under partitions?
+            workload: g-counter
+            node: {program: g-counter, args: {max-latency: %s}}
+            options: {rate: 25, time-limit: 15, nemesis-interval: 3, nemesis: partition}
+            matrix:
+              node-count: [3, 5, 7]
+              latency: [10, 50, 100]
+            repeats: 3
+            """;
+
     private static final String ECHO = """
             import json, sys, time
             from delay import SECONDS
@@ -84,6 +95,16 @@ final class AddSeedsIT {
         assertEquals(0, printed.exitCode(), printed::toString);
         assertTrue(printed.out().startsWith("No regression beyond 5 % is shown"), printed.out());
         assertFalse(printed.out().contains("✗") || printed.out().contains("✓"), printed.out());
+    }
+
+    @Test
+    @Tag("long")
+    void aChangeThatMakesEveryCellWorseFailsTheGateWithoutMoreSeeds() throws IOException {
+        run("before", COUNTER.formatted("1100ms"));
+        run("after", COUNTER.formatted("850ms"));
+        Printed printed = glomers("compare", "before", "after", "--threshold", "5%");
+        assertEquals(1, printed.exitCode(), printed::toString);
+        assertTrue(printed.out().contains("Worse: messages per operation in the matrix,"), printed.out());
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +73,41 @@ final class CompareCommandIT {
         assertTrue(printed.out().contains("baseline default: " + first), printed.out());
         assertTrue(printed.out().contains("run: " + second), printed.out());
         assertTrue(glomers("baseline", "list", "trial").out().contains("default  " + first));
+    }
+
+    private String runOfTwoCells(int finished) {
+        List<SampleCells> cells = Stream.of("3d", "3e")
+                .map(name -> SampleCells.cell(name).named(name).expectValid().with(Metric.MSGS_PER_OP, 1))
+                .toList();
+        return SampleRuns.write(Archive.open(results), "trial", "Does it hold?", cells, finished)
+                .toString();
+    }
+
+    private void assertGate(int exitCode, String reason, String... arguments) {
+        for (String format : List.of("--format=text", "--format=csv")) {
+            Stream<String> line = Stream.concat(Stream.of("compare", "--threshold=5%", format), Stream.of(arguments));
+            Printed printed = glomers(line.toArray(String[]::new));
+            assertEquals(exitCode, printed.exitCode(), printed::toString);
+            assertTrue((printed.out() + printed.err()).contains(reason), printed::toString);
+        }
+    }
+
+    @Test
+    void aGateDoesNotPassWithoutWhatItWasAskedToCompare() {
+        String whole = runOfTwoCells(2);
+        assertGate(4, "Results are missing", whole, runOfTwoCells(1));
+        assertGate(4, "Results are missing", runOfTwoCells(1), whole);
+        assertGate(4, "No metric could be compared", whole, runOfTwoCells(0));
+        assertGate(4, "No metric could be compared", first, second, "--metric=downtime");
+        assertGate(4, "in any cell: downtime", second, first, "--metric=msgs-per-op,downtime");
+        glomers("baseline", "set", first);
+        assertGate(4, "the baseline itself", first, "--baseline");
+    }
+
+    @Test
+    void aGateNamesTheCellsThatOnlyOneRunHasPlanned() {
+        assertGate(0, "only the base has them: 3e", runOfTwoCells(2), first);
+        assertGate(0, "the base lacks them: 3e", first, runOfTwoCells(2));
     }
 
     @Test
@@ -166,5 +202,6 @@ final class CompareCommandIT {
         Printed printed = glomers("compare", first, other, "--threshold", "5%");
         assertEquals(2, printed.exitCode());
         assertTrue(printed.err().contains("no cell in common"), printed.err());
+        assertGate(2, "no cell in common", second, first, other);
     }
 }

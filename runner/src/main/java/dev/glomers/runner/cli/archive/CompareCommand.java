@@ -12,6 +12,7 @@ import dev.glomers.runner.cli.common.ArchiveOption;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
+import dev.glomers.runner.report.ArchiveReport;
 import dev.glomers.runner.report.compare.ComparisonReport;
 import dev.glomers.runner.report.compare.ComparisonReport.Format;
 import dev.glomers.runner.report.compare.FidelityReport;
@@ -42,8 +43,9 @@ import picocli.CommandLine.Parameters;
                 used different engines. See docs/guides/experiment.md.
 
                 With --threshold, the exit code is 1 if a verdict got worse, or if a metric is shown to be worse by
-                more than the threshold. Undecided differences do not change the exit code, and --add-seeds runs
-                more tests to decide them.
+                more than the threshold, in one group or over the settings of a case. It is 4 if results are
+                missing. Undecided differences do not change the exit code, and --add-seeds runs more tests to
+                decide them.
                 """, footer = """
                 glomers compare broadcast --baseline --threshold 5%
                 glomers compare before after --add-seeds
@@ -139,11 +141,24 @@ public final class CompareCommand extends ArchiveCommand {
             print(report);
         } else {
             out().print(report.as(wanted));
+            report.omissions().stream().map(Terminal::printable).forEach(err()::println);
         }
         if (output != null) {
             write(output, report.as(wanted, output.toAbsolutePath().resolveSibling("")));
         }
-        return report.regressions() == 0 ? seeds.exitCode() : ExitCode.MISSED;
+        if (report.regressions() > 0) {
+            return ExitCode.MISSED;
+        }
+        return seeds.exitCode() == ExitCode.MET && limit.isPresent() ? withoutRegression(report) : seeds.exitCode();
+    }
+
+    /** A gate passes only if it has compared what it was asked to. */
+    private ExitCode withoutRegression(ComparisonReport report) {
+        if (baseline != null && report.hasBaseAmongRuns()) {
+            err().println("The run is the baseline itself, so nothing was compared. Run the experiment again first.");
+            return ExitCode.NOT_JUDGED;
+        }
+        return report.isComplete() ? ExitCode.MET : ExitCode.NOT_JUDGED;
     }
 
     private int mostRepeats() {
@@ -158,6 +173,13 @@ public final class CompareCommand extends ArchiveCommand {
 
     private void write(Path file, String comparison) {
         OutputFile.write(file, comparison);
+        if (file.toAbsolutePath()
+                .resolveSibling("")
+                .normalize()
+                .equals(archive.folder().toAbsolutePath().normalize())) {
+            // The index links to the comparisons beside it.
+            ArchiveReport.write(archive.open());
+        }
         out().println("Comparison: " + file);
     }
 

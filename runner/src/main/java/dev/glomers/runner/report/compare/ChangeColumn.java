@@ -3,28 +3,31 @@ package dev.glomers.runner.report.compare;
 import dev.glomers.runner.archive.Labeled;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Function;
 
 /** The columns of the tables for people, in text, Markdown and HTML. */
 public enum ChangeColumn implements Labeled {
-    SIGN("", false, row -> row.judgement().sign()),
-    CELL("cell", false, ChangedMetric::cell),
-    FIGURE("metric", false, ChangedMetric::figure),
-    BASE("base", true, ChangedMetric::base),
-    RUN("run", true, ChangedMetric::other),
-    CHANGE("change", true, ChangedMetric::change),
-    INTERVAL("99 % interval", true, ChangedMetric::interval),
-    REPEATS("repeats", true, ChangedMetric::repeats),
-    JUDGEMENT("judgement", false, row -> row.judgement().words());
+    SIGN("", false),
+    CELL("cell", false),
+    FIGURE("metric", false),
+    BASE("base", true),
+    RUN("run", true),
+    CHANGE("change", true),
+    INTERVAL("99 % interval", true),
+    /** How far apart two tests of a setting typically are, one from each engine. */
+    ENGINES("two engines", true),
+    /** The same for two tests from one engine. */
+    SEEDS("two seeds", true),
+    /** {@code 8}, or {@code 8, 2} if the base has another number than the run. */
+    REPEATS("repeats", true),
+    PAIRS("pairs", true),
+    JUDGEMENT("judgement", false);
 
     private final String title;
     private final boolean isNumber;
-    private final Function<ChangedMetric, String> text;
 
-    ChangeColumn(String title, boolean isNumber, Function<ChangedMetric, String> text) {
+    ChangeColumn(String title, boolean isNumber) {
         this.title = title;
         this.isNumber = isNumber;
-        this.text = text;
     }
 
     /** The columns in which at least one of these rows has a text. */
@@ -39,12 +42,14 @@ public enum ChangeColumn implements Labeled {
         return title;
     }
 
-    /** The title above these rows, which are groups if they have repeats. */
-    public String title(List<ChangedMetric> rows) {
-        boolean areGroups = rows.stream()
-                .anyMatch(
-                        row -> row.baseCells().isRepeated() || row.otherCells().isRepeated());
-        return this == CELL && areGroups ? "group" : title;
+    /** The title above these rows. */
+    public String title(RunComparison runs, List<ChangedMetric> rows) {
+        return switch (this) {
+            case CELL -> rows.stream().allMatch(row -> row.group().isEmpty()) ? "case" : runs.cellOrGroup();
+            case BASE -> runs.baseTitle();
+            case RUN -> runs.runTitle();
+            default -> title;
+        };
     }
 
     public boolean isNumber() {
@@ -52,6 +57,6 @@ public enum ChangeColumn implements Labeled {
     }
 
     public String text(ChangedMetric row) {
-        return text.apply(row);
+        return row.texts().getOrDefault(this, "");
     }
 }

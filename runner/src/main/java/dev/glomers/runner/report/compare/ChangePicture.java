@@ -1,9 +1,5 @@
 package dev.glomers.runner.report.compare;
 
-import static java.util.Comparator.comparing;
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.toList;
-
 import dev.glomers.checkers.drawing.Axis;
 import dev.glomers.checkers.drawing.CellReference;
 import dev.glomers.checkers.drawing.Chart;
@@ -11,134 +7,102 @@ import dev.glomers.checkers.drawing.MarkStyle;
 import dev.glomers.checkers.drawing.Panel;
 import dev.glomers.checkers.drawing.RowPanel;
 import dev.glomers.checkers.drawing.Scale;
+import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.chart.Figure;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run's metrics as multiples of the base's: a panel with its own axis for each metric, and a row for each cell that
- * changed.
+ * A run's metrics as multiples of the base's: a panel for each metric that changed, a row for each case, and a dot for
+ * each pair of tests. The most important panels and rows come first.
  */
 final class ChangePicture {
     private static final int MAX_ROWS = 10;
-    /** Smaller multiples are drawn as this one. */
-    private static final double LEAST = 1e-3;
+    private static final int MAX_DOTS = 200;
 
-    /** An interval is drawn to at most this factor below both values. One that reaches 0 would squeeze all other rows. */
-    private static final double MAX_REACH = 4;
+    /** Dots are drawn at most this factor from their mean, so that one outlier does not squeeze all rows. */
+    private static final int MAX_REACH = 3;
 
-    private static final List<Chart.Entry> LEGEND =
-            List.of(new Chart.Entry(MarkStyle.ofSeries(0, true), "run"), new Chart.Entry(MarkStyle.LIMIT, "base"));
+    private static final int DOT = 0;
+    private static final int MEAN = 1;
+    private static final List<Chart.Entry> LEGEND = List.of(
+            new Chart.Entry(MarkStyle.ofSeries(0, true), "a pair of tests"), new Chart.Entry(MarkStyle.MEDIAN, "mean"));
 
     private ChangePicture() {}
 
-    private static boolean hasMultiple(Delta delta) {
-        return !delta.metric().isUsuallyZero()
-                && delta.difference().before() > 0
-                && delta.difference().after() > 0;
-    }
-
-    /** The base with this difference, as a multiple of the base. */
-    private static double multiple(Delta delta, double difference) {
-        return Math.max(
-                LEAST,
-                (delta.difference().before() + difference) / delta.difference().before());
-    }
-
-    private static String measurements(Delta delta) {
-        return delta.before() + " → " + delta.after();
-    }
-
     /** Null if no comparable metric changed. */
     static @Nullable Figure of(RunComparison run, int place) {
-        List<Delta> all = run.deltas()
-                .filter(delta -> delta.obstacle() == Comparability.Obstacle.NONE)
-                .toList();
-        if (all.stream().allMatch(Delta::looksTheSame)) {
+        if (run.overall().isEmpty()) {
             return null;
         }
-        Map<Metric, List<Delta>> byMetric = all.stream()
-                .filter(delta -> hasMultiple(delta) && !delta.looksTheSame())
-                .collect(groupingBy(Delta::metric, LinkedHashMap::new, toList()));
-        RowLabels labels = RowLabels.of(all.stream().map(Delta::cell).toList());
-        String title = "metrics as multiples of the base's; the table below has the values";
-        List<Panel> panels = panels(run, byMetric, labels);
-        Chart chart = new Chart(title, LEGEND, "times the base (logarithmic)", panels, List.of(), false);
-        String heading = "Metrics as multiples of the base's";
-        return new Figure(
-                "changes-" + place,
-                new Figure.Picture("", heading, chart, Figure.sentences(labels.caption(), caption(all, byMetric))));
-    }
-
-    private static List<Panel> panels(RunComparison run, Map<Metric, List<Delta>> byMetric, RowLabels labels) {
+        Map<Metric, List<OverallChange>> byMetric = CellGroup.by(
+                run.overallByImportance().filter(ChangePicture::hasMultiple).toList(),
+                change -> change.values().metric());
         List<Panel> panels = new ArrayList<>();
-        byMetric.forEach((metric, deltas) -> {
-            List<RowPanel.Row> rows = farthest(deltas).stream()
-                    .map(delta -> row(delta, run.judgement(delta), labels))
-                    .toList();
+        byMetric.forEach((metric, changes) -> {
+            List<RowPanel.Row> rows =
+                    changes.stream().limit(MAX_ROWS).map(ChangePicture::row).toList();
             Axis axis = new Axis("", Scale.ofMultiples(RowPanel.values(rows)));
-            panels.add(new RowPanel(deltas.get(0).title(), axis, rows, CellReference.NONE, 0));
+            panels.add(new RowPanel(metric.words(), axis, rows, CellReference.NONE, 0));
         });
-        return panels;
+        boolean ofEngines = run.criteria().comparesEngines();
+        String heading = ofEngines ? "Two engines beside two seeds" : "Metrics as multiples of the base's";
+        String axis = run.runTitle() + " ÷ " + run.baseTitle()
+                + (ofEngines && run.hasRepeats() ? "; the orange bar shows how much two seeds typically differ" : "");
+        Chart chart = new Chart(heading + "; the tables have the values", LEGEND, axis, panels, List.of(), false);
+        return new Figure("changes-" + place, new Figure.Picture("", heading, chart, caption(run, byMetric)));
     }
 
-    /** The largest changes, in the order of the cells. */
-    private static List<Delta> farthest(List<Delta> deltas) {
-        List<Delta> kept = deltas.stream()
-                .sorted(comparing(delta -> -Math.abs(
-                        StrictMath.log(multiple(delta, delta.difference().value())))))
-                .limit(MAX_ROWS)
-                .toList();
-        return deltas.stream().filter(kept::contains).toList();
+    private static boolean hasMultiple(OverallChange change) {
+        Aggregate values = change.values();
+        return !values.metric().isUsuallyZero() && values.before() > 0 && values.after() > 0;
     }
 
-    private static RowPanel.Row row(Delta delta, Judgement judgement, RowLabels labels) {
-        double multiple = multiple(delta, delta.difference().value());
-        double low = delta.difference()
-                .interval()
-                .map(it -> Math.max(multiple(delta, it.low()), Math.min(1, multiple) / MAX_REACH))
-                .orElse(Math.min(1, multiple));
-        double high = delta.difference()
-                .interval()
-                .map(it -> multiple(delta, it.high()))
-                .orElse(Math.max(1, multiple));
-        Metric metric = delta.metric();
-        String words = "%s: %s %s, %s, %s"
-                .formatted(
-                        metric.words(),
-                        measurements(delta),
-                        metric.unit().suffix(),
-                        delta.changeInWords(),
-                        judgement.words());
-        List<RowPanel.Mark> marks =
-                List.of(new RowPanel.Mark(1, 1, "", "the base"), new RowPanel.Mark(0, multiple, "", words));
-        return new RowPanel.Row(
-                labels.of(delta.cell()),
-                (judgement.sign() + " " + measurements(delta)).strip(),
-                new RowPanel.Span(low, high, false),
-                marks);
+    private static RowPanel.Row row(OverallChange change) {
+        Aggregate values = change.values();
+        Metric metric = values.metric();
+        double mean = values.after() / values.before();
+        List<Pair> pairs =
+                values.pairs().stream().filter(pair -> pair.before() > 0).toList();
+        List<RowPanel.Mark> marks = new ArrayList<>();
+        for (int i = 0; i < pairs.size(); i += 1 + pairs.size() / MAX_DOTS) {
+            Pair pair = pairs.get(i);
+            double at = Math.max(mean / MAX_REACH, Math.min(mean * MAX_REACH, pair.after() / pair.before()));
+            marks.add(
+                    new RowPanel.Mark(DOT, at, "", tooltip(pair.second().cell(), metric, pair.before(), pair.after())));
+        }
+        marks.add(new RowPanel.Mark(
+                MEAN, mean, "", tooltip(change.judgement().words(), metric, values.before(), values.after())));
+        List<RowPanel.Span> spans = change.yardstick()
+                .flatMap(Yardstick::betweenSeeds)
+                .map(step -> 1 + values.differenceOf(step) / values.before())
+                .map(factor -> List.of(new RowPanel.Span(1 / factor, factor, true)))
+                .orElse(List.of());
+        String note = (change.judgement().sign() + " " + ChangeText.change(values.change())).strip();
+        return new RowPanel.Row(values.scope().label(), note, CellReference.NONE, spans, marks);
     }
 
-    private static String caption(List<Delta> all, Map<Metric, List<Delta>> byMetric) {
-        List<String> rest = all.stream()
-                .filter(delta -> !hasMultiple(delta) && delta.difference().value() != 0)
-                .map(delta -> delta.metric().words())
+    private static String tooltip(String subject, Metric metric, double before, double after) {
+        return subject + ": " + ChangeText.mean(metric, before) + " → " + ChangeText.withUnit(metric, after);
+    }
+
+    private static String caption(RunComparison run, Map<Metric, List<OverallChange>> byMetric) {
+        List<String> rest = run.overall().stream()
+                .filter(change -> !hasMultiple(change))
+                .map(change -> change.values().metric().words())
                 .distinct()
                 .toList();
         return Figure.sentences(
-                byMetric.values().stream().anyMatch(deltas -> deltas.size() > MAX_ROWS)
-                        ? "Only the %s largest changes of each metric; the table has all.".formatted(MAX_ROWS)
-                        : "",
-                all.stream().anyMatch(delta -> delta.difference().interval().isPresent())
-                        ? "Lines are 99 % intervals. One that reaches far down is cut, and the table has all of it."
+                byMetric.isEmpty() ? "" : "No dot is drawn further than a factor of " + MAX_REACH + " from its mean.",
+                byMetric.values().stream().anyMatch(changes -> changes.size() > MAX_ROWS)
+                        ? "Each metric shows at most " + MAX_ROWS + " rows."
                         : "",
                 rest.isEmpty()
                         ? ""
-                        : "Only the table has the changes from or to 0, and those of metrics that are usually 0: "
+                        : "Only the tables have the changes from or to 0, and those of metrics that are usually 0: "
                                 + Conclusion.listed(rest) + ".");
     }
 }

@@ -1,12 +1,15 @@
 package dev.glomers.runner.report.compare;
 
+import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.PlayedFaults;
 import dev.glomers.runner.archive.RunClock;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.report.effects.Difference;
 import dev.glomers.runner.report.effects.MeaningfulChange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Decides from the harness and the clock of two runs which of their metrics can be compared, and explains that in
@@ -64,7 +67,7 @@ record Comparability(RunManifest base, RunManifest other) {
     }
 
     /** A note on how the runs differ, and one for each kind of obstacle that occurs. */
-    List<String> notes(List<Obstacle> obstacles, boolean hasFaults) {
+    List<String> notes(List<Obstacle> obstacles, List<CellComparison> cells) {
         List<String> notes = new ArrayList<>();
         if (!base.harness().equals(other.harness()) || clocksDiffer()) {
             notes.add("The base ran on %s; this run on %s. That may explain some changes."
@@ -79,12 +82,24 @@ record Comparability(RunManifest base, RunManifest other) {
                     "Throughput and counts of operations and messages are not comparable, because on the real clock they depend on"
                             + " the speed of the machine.");
         }
-        // The bench draws the same faults from a seed on both clocks.
-        if (hasFaults && harnessesDiffer()) {
-            notes.add("Cells with a nemesis had different faults in the two runs, because %s."
-                    .formatted(causeOfDifferentFaults()));
+        List<CellComparison> withFaults =
+                cells.stream().filter(CellComparison::hasFaults).toList();
+        if (!withFaults.isEmpty() && withFaults.stream().allMatch(cell -> haveSameFaults(cell.base(), cell.other()))) {
+            notes.add("Cells with the same id had the same faults in both runs.");
+        } else if (!withFaults.isEmpty() && harnessesDiffer()) {
+            // The bench draws the same faults from a seed on both clocks.
+            notes.add("Cells with a nemesis had different faults in the two runs, because " + causeOfDifferentFaults()
+                    + ". With --faults-from, the simulator plays Maelstrom's.");
         }
         return notes;
+    }
+
+    /** Whether one run has played the faults of the other in this setting, or both those of a third. */
+    boolean haveSameFaults(CellGroup before, CellGroup after) {
+        return PlayedFaults.origin(base).equals(PlayedFaults.origin(other))
+                && Stream.of(before, after)
+                        .flatMap(group -> group.cells().stream())
+                        .anyMatch(test -> PlayedFaults.script(test).isPresent());
     }
 
     private String causeOfShortLatencies() {

@@ -10,8 +10,10 @@ public record ComparisonPage(ComparisonReport report, CellLinks links) {
     /** The address behind a row's metric in the columns of the base and the run; empty for the other columns. */
     public String link(RunComparison runs, ChangedMetric row, ChangeColumn column) {
         return switch (column) {
-            case BASE -> links.to(runs.base(), row.baseCells());
-            case RUN -> links.to(runs.run(), row.otherCells());
+            case BASE ->
+                row.group().map(group -> links.to(runs.base(), group.base())).orElse("");
+            case RUN ->
+                row.group().map(group -> links.to(runs.run(), group.other())).orElse("");
             default -> "";
         };
     }

@@ -19,13 +19,18 @@ public record ComparisonReport(
     /** The metrics that are compared if the user names none. */
     public static final List<Metric> USUAL_METRICS = Metric.key();
 
-    /** How to read a comparison. */
-    public static final String EXPLANATION =
-            "Metrics are means over a group's repeats. A difference counts as shown only if it is large enough to matter,"
-                    + " and if chance does not explain it, given how many differences were compared. Equal seeds do"
-                    + " not exclude chance once the node differs. A difference is negligible if its whole confidence"
-                    + " interval is too small to matter (under 5 % or the threshold, 1 ms of latency, or 100 ms of an"
-                    + " outage), and undecided if the repeats show neither.";
+    private static final String OF_VERSIONS =
+            "A group's value is the mean of its repeats, and a case's is the geometric mean over its settings (the"
+                    + " arithmetic one for a metric that can be 0). A change is marked only if it is large enough to"
+                    + " matter, and if chance does not explain it. It is negligible if its whole confidence interval is"
+                    + " too small to matter (under 5 % or the threshold, 1 ms of latency, or 100 ms of an outage), and"
+                    + " undecided if the repeats show neither.";
+
+    private static final String OF_ENGINES =
+            "The columns \"two engines\" and \"two seeds\" have the median difference between two tests of one setting:"
+                    + " one from each engine, or both from the same. The engines are close if the first is at most twice"
+                    + " the second, or too small to matter (about 5 %). Pairs in which both values are 0 do not count,"
+                    + " and neither do metrics that are equal in all pairs.";
 
     private static final int MAX_TEXT_ROWS = 40;
 
@@ -47,8 +52,11 @@ public record ComparisonReport(
                 .toList();
         int differences =
                 alone.stream().mapToInt(RunComparison::differenceCount).sum();
-        List<RunComparison> runs =
-                alone.stream().map(run -> run.among(differences)).toList();
+        List<RunComparison> runs = alone.size() == 1
+                ? alone
+                : alone.stream()
+                        .map(run -> run.among(differences, alone.size(), metrics))
+                        .toList();
         return new ComparisonReport(base, baseName, runs, metrics, threshold);
     }
 
@@ -60,7 +68,31 @@ public record ComparisonReport(
     }
 
     public Conclusion conclusion(RunComparison run) {
-        return run.criteria().comparesEngines() ? EngineAgreement.of(run) : Conclusion.of(run, metrics);
+        Omissions omissions = Omissions.of(run, metrics);
+        return run.criteria().comparesEngines()
+                ? EngineAgreement.of(run, omissions)
+                : Conclusion.of(run, metrics, omissions);
+    }
+
+    /** How to read a run's tables. */
+    public String explanation(RunComparison run) {
+        return run.criteria().comparesEngines() ? OF_ENGINES : OF_VERSIONS;
+    }
+
+    /** Whether every test that the runs have planned, and every metric that the user has named, could be compared. */
+    public boolean isComplete() {
+        return runs.stream().allMatch(run -> Omissions.of(run, metrics).gaps().isEmpty());
+    }
+
+    /** What was not compared, a sentence each. The formats for people have them in their conclusions. */
+    public List<String> omissions() {
+        return runs.stream()
+                .flatMap(run -> Omissions.of(run, metrics).sentences().stream())
+                .toList();
+    }
+
+    public boolean hasBaseAmongRuns() {
+        return runs.stream().anyMatch(RunComparison::isWithItself);
     }
 
     /** How many verdicts and metrics got worse beyond the threshold; 0 without one. */
@@ -68,8 +100,9 @@ public record ComparisonReport(
         return runs.stream().mapToLong(RunComparison::regressions).sum();
     }
 
+    /** How many cells the base has in common with the run that has the fewest of them. */
     public int cellsInCommon() {
-        return runs.stream().mapToInt(run -> run.cells().size()).sum();
+        return runs.stream().mapToInt(run -> run.cells().size()).min().orElse(0);
     }
 
     /** The comparison in this format, with a line break at its end. The same runs always give the same text. */
@@ -117,8 +150,9 @@ public record ComparisonReport(
                 lines.add("    " + conclusion.shellCommand());
             }
             lines.add("");
-            addTable(lines, run.changedVerdicts());
-            addTable(lines, run.changedFigures());
+            addTable(lines, run, run.changedVerdicts());
+            addTable(lines, run, run.overallFigures());
+            addTable(lines, run, run.changedFigures());
             lines.add(baseName + ": " + base());
             lines.add("run: " + run.describe());
             lines.addAll(run.notes());
@@ -127,14 +161,14 @@ public record ComparisonReport(
         return String.join("\n", lines) + "\n";
     }
 
-    private static void addTable(List<String> lines, List<ChangedMetric> rows) {
+    private static void addTable(List<String> lines, RunComparison run, List<ChangedMetric> rows) {
         if (rows.isEmpty()) {
             return;
         }
         List<ChangedMetric> shown = rows.stream().limit(MAX_TEXT_ROWS).toList();
         List<TextTable.Column<ChangedMetric>> columns = new ArrayList<>();
         for (ChangeColumn column : ChangeColumn.of(shown)) {
-            columns.add(new TextTable.Column<>(column.title(rows), column.isNumber(), column::text));
+            columns.add(new TextTable.Column<>(column.title(run, rows), column.isNumber(), column::text));
         }
         lines.addAll(new TextTable<>(columns).lines(shown));
         if (rows.size() > MAX_TEXT_ROWS) {

@@ -9,6 +9,7 @@ import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.support.statistics.PassRate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
@@ -24,12 +25,14 @@ public record Conclusion(
         Judgement overall, String headline, List<String> findings, String advice, List<String> command) {
     private static final int MAX_NAMED = 3;
 
-    static Conclusion of(RunComparison run, List<Metric> metrics) {
+    static Conclusion of(RunComparison run, List<Metric> metrics, Omissions omissions) {
         List<String> findings = new ArrayList<>(named(run, Judgement.REGRESSION));
         findings.addAll(named(run, Judgement.NEW_FAILURE));
         findings.addAll(named(run, Judgement.IMPROVEMENT));
-        findings.addAll(undecided(run));
-        findings.addAll(unjudged(run));
+        if (run.count(Judgement.REGRESSION) == 0) {
+            undecided(run).ifPresent(findings::add);
+        }
+        findings.addAll(omissions.sentences());
         Judgement overall = Stream.of(
                         Judgement.REGRESSION,
                         Judgement.NEW_FAILURE,
@@ -40,8 +43,15 @@ public record Conclusion(
                 .filter(judgement -> run.count(judgement) > 0)
                 .findFirst()
                 .orElse(Judgement.NOT_JUDGED);
-        MissingSeeds advice = MissingSeeds.of(run, metrics);
-        return new Conclusion(overall, headline(run, overall), findings, advice.text(), advice.command());
+        String headline = headline(run, overall);
+        boolean seemsToPass = !List.of(Judgement.REGRESSION, Judgement.NEW_FAILURE, Judgement.NOT_JUDGED)
+                .contains(overall);
+        if (seemsToPass && !omissions.gaps().isEmpty()) {
+            overall = Judgement.NOT_JUDGED;
+            headline = "The comparison is incomplete. " + headline;
+        }
+        MissingSeeds advice = overall == Judgement.REGRESSION ? MissingSeeds.NONE : MissingSeeds.of(run, metrics);
+        return new Conclusion(overall, headline, findings, advice.text(), advice.command());
     }
 
     /** For a shell in the current directory. */
@@ -66,7 +76,7 @@ public record Conclusion(
                 parts.add(judgement.counted(count) + (judgement == Judgement.REGRESSION ? beyond : ""));
             }
         }
-        if (run.count(Judgement.UNDECIDED) > 0) {
+        if (run.count(Judgement.UNDECIDED) > 0 && overall != Judgement.REGRESSION) {
             parts.add(Plural.of(run.count(Judgement.UNDECIDED), "undecided difference"));
         }
         String counts = listed(parts) + ".";
@@ -88,22 +98,36 @@ public record Conclusion(
                 : String.join(", ", parts.subList(0, last)) + " and " + parts.get(last);
     }
 
-    /** The verdicts with this judgement, and then the metrics from the largest change down. */
+    /** The verdicts with this judgement, then the metrics of cases, and then those of other groups. */
     private static List<String> named(RunComparison run, Judgement judgement) {
         Stream<String> verdicts = run.cells().stream()
                 .filter(cell -> run.judgement(cell) == judgement)
                 .map(cell -> sentence(cell, judgement));
-        Stream<String> metrics = largestFirst(run, judgement)
-                .map(delta -> (judgement == Judgement.REGRESSION ? "Worse: " : "Better: ") + change(delta) + ".");
-        List<String> all = Stream.concat(verdicts, metrics).toList();
+        List<Aggregate> cases = ofCases(run, judgement).toList();
+        Stream<Delta> groups = largestFirst(run, judgement)
+                .filter(delta ->
+                        cases.stream().noneMatch(values -> values.deltas().contains(delta)));
+        Stream<String> metrics = Stream.concat(cases.stream().map(Conclusion::change), groups.map(Conclusion::change))
+                .map(change -> (judgement == Judgement.REGRESSION ? "Worse: " : "Better: ") + change + ".");
+        return firstFew(Stream.concat(verdicts, metrics).toList(), judgement.words());
+    }
+
+    private static Stream<Aggregate> ofCases(RunComparison run, Judgement judgement) {
+        return run.overSettings()
+                .filter(change -> change.judgement() == judgement)
+                .map(OverallChange::values);
+    }
+
+    /** The first sentences, and one that counts the others by this noun. */
+    static List<String> firstFew(List<String> all, String noun) {
         List<String> shown = new ArrayList<>(all.subList(0, Math.min(MAX_NAMED, all.size())));
         if (all.size() > shown.size()) {
-            shown.add("The tables have " + Plural.of(all.size() - shown.size(), "more " + judgement.words()) + ".");
+            shown.add("The tables have " + Plural.of(all.size() - shown.size(), "more " + noun) + ".");
         }
         return shown;
     }
 
-    static Stream<Delta> largestFirst(RunComparison run, Judgement judgement) {
+    private static Stream<Delta> largestFirst(RunComparison run, Judgement judgement) {
         return run.deltas()
                 .filter(delta -> run.judgement(delta) == judgement)
                 .sorted(comparing(delta -> -Math.abs(delta.difference().change())));
@@ -126,38 +150,42 @@ public record Conclusion(
         };
     }
 
-    /** {@code messages per operation in 3c, from 2.04 to 2.54 (+24.6 %)}. */
     private static String change(Delta delta) {
-        String after = (delta.after() + " " + delta.metric().unit().suffix()).strip();
+        return change(
+                delta.metric(),
+                delta.cell(),
+                delta.difference().before(),
+                delta.difference().after());
+    }
+
+    private static String change(Aggregate values) {
+        return "%s, %s in %s of %s tests"
+                .formatted(
+                        change(values.metric(), values.scope().label(), values.before(), values.after()),
+                        values.difference() > 0 ? "higher" : "lower",
+                        values.agreeing().size(),
+                        values.pairs().size());
+    }
+
+    /** {@code messages per operation in 3c, from 2.04 to 2.54 (+24.6 %)}. */
+    private static String change(Metric metric, String where, double before, double after) {
         return "%s in %s, from %s to %s%s"
                 .formatted(
-                        delta.metric().words(),
-                        delta.cell(),
-                        delta.before(),
-                        after,
-                        delta.difference().before() == 0 ? "" : " (" + delta.changeInWords() + ")");
+                        metric.words(),
+                        where,
+                        ChangeText.mean(metric, before),
+                        ChangeText.withUnit(metric, after),
+                        before == 0 ? "" : " (" + ChangeText.change((after - before) / Math.abs(before)) + ")");
     }
 
-    /** What the reader should least overlook: the largest undecided change for the worse that would matter. */
-    private static List<String> undecided(RunComparison run) {
-        return largestFirst(run, Judgement.UNDECIDED)
-                .filter(Delta::isTowardWorse)
-                .filter(delta -> delta.matters(run.criteria()))
-                .limit(1)
-                .map(delta -> "The largest undecided change for the worse may be chance: " + change(delta) + ".")
-                .toList();
-    }
-
-    static List<String> unjudged(RunComparison run) {
-        List<String> cells = Stream.concat(
-                        run.cells().stream()
-                                .filter(cell -> run.judgement(cell) == Judgement.NOT_JUDGED)
-                                .map(CellComparison::cell),
-                        run.onlyInBase().stream())
-                .toList();
-        return cells.isEmpty()
-                ? List.of()
-                : List.of("Not compared: " + run.counted(cells.size())
-                        + " of the base, for lack of a verdict in one of the runs.");
+    /** What the reader should least overlook: the largest undecided change for the worse, of a case or else of a group. */
+    private static Optional<String> undecided(RunComparison run) {
+        Stream<String> cases = ofCases(run, Judgement.UNDECIDED)
+                .filter(values -> values.isTowardWorse() && values.matters(run.criteria()))
+                .map(Conclusion::change);
+        Stream<String> groups = largestFirst(run, Judgement.UNDECIDED)
+                .filter(delta -> delta.isTowardWorse() && delta.matters(run.criteria()))
+                .map(Conclusion::change);
+        return Stream.concat(cases, groups).findFirst().map(change -> "Worse, but perhaps by chance: " + change + ".");
     }
 }

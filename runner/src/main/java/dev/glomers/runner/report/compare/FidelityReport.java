@@ -83,7 +83,7 @@ public record FidelityReport(Run maelstrom, Run bench, List<CellComparison> cell
                 delta(cell, metric).ifPresent(it -> {
                     String base = range(metric, it.base());
                     String other = range(metric, it.other());
-                    rows.add(List.of(it.cell(), base, other, Delta.inWords(it.changeOfMedians()), why(cell, it)));
+                    rows.add(List.of(it.cell(), base, other, ChangeText.change(it.changeOfMedians()), why(cell, it)));
                 });
             }
             if (!rows.isEmpty()) {
@@ -133,7 +133,9 @@ public record FidelityReport(Run maelstrom, Run bench, List<CellComparison> cell
         if (delta.other().count() >= SEVERAL) {
             return "outside the range of the simulator's seeds";
         }
-        return cell.hasFaults() ? "different faults: " + runs.causeOfDifferentFaults() : "may be chance: too few runs";
+        return cell.hasFaults() && !runs.haveSameFaults(cell.base(), cell.other())
+                ? "different faults: " + runs.causeOfDifferentFaults()
+                : "may be chance: too few runs";
     }
 
     private static boolean isClose(CellComparison cell, Metric metric) {

@@ -12,6 +12,8 @@ public enum Judgement implements Labeled {
     DIFFERENT("≠", "different"),
     IMPROVEMENT("✓", "improvement"),
     UNDECIDED("?", "undecided"),
+    /** Two engines differ about as little as two seeds, or by too little to matter. */
+    CLOSE(" ", "close"),
     NEGLIGIBLE(" ", "negligible"),
     /** The harness or the clock explains the difference. */
     NOT_COMPARABLE(" ", "not comparable"),
@@ -43,6 +45,10 @@ public enum Judgement implements Labeled {
             case SAME -> count + " the same";
             default -> count + " " + words;
         };
+    }
+
+    boolean isShownChange() {
+        return this == REGRESSION || this == IMPROVEMENT || this == DIFFERENT;
     }
 
     boolean needsMoreSeeds() {

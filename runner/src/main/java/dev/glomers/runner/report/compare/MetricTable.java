@@ -58,6 +58,7 @@ final class MetricTable {
                 rows.add(verdictRow(run, cell));
                 cell.deltas().forEach(delta -> rows.add(metricRow(run, cell, delta)));
             }
+            run.overSettings().forEach(change -> rows.add(overallRow(run, change)));
         }
         for (Map<String, @Nullable Object> row : rows) {
             row.replaceAll((name, value) -> value instanceof Double number && !Double.isFinite(number) ? null : value);
@@ -69,7 +70,8 @@ final class MetricTable {
         PassRate before = cell.base().passRate();
         PassRate after = cell.other().passRate();
         Judgement judgement = run.judgement(cell);
-        Map<String, @Nullable Object> row = row(run, cell, "pass-rate", before.total(), after.total());
+        Map<String, @Nullable Object> row =
+                row(run, cell.cell(), cell.other().name(), "pass-rate", before.total(), after.total());
         double change = (after.fraction() - before.fraction()) / before.fraction();
         Optional<Interval> rise =
                 judgement == Judgement.NOT_JUDGED ? Optional.empty() : Optional.of(before.riseTo(after));
@@ -96,12 +98,27 @@ final class MetricTable {
         Spread base = delta.base();
         Spread other = delta.other();
         Judgement judgement = run.judgement(delta);
-        Map<String, @Nullable Object> row = row(run, cell, delta.metric().label(), base.count(), other.count());
+        Map<String, @Nullable Object> row =
+                row(run, cell.cell(), cell.other().name(), delta.metric().label(), base.count(), other.count());
         putMeasurements(row, base.median(), other.median(), delta.changeOfMedians(), intervalOfMedians(cell, delta));
         row.put("judgement", key(judgement));
         row.put("regression", run.failsGate(judgement));
         Difference means = delta.difference();
         putMeans(row, means.before(), means.after(), means.interval());
+        return row;
+    }
+
+    /** Such a row has no medians, so it has its means in their columns, too. */
+    private static Map<String, @Nullable Object> overallRow(RunComparison run, OverallChange change) {
+        Aggregate values = change.values();
+        Scope scope = values.scope();
+        int pairs = values.pairs().size();
+        Map<String, @Nullable Object> row =
+                row(run, scope.id(), scope.name(), values.metric().label(), pairs, pairs);
+        putMeasurements(row, values.before(), values.after(), values.change(), Optional.empty());
+        row.put("judgement", key(change.judgement()));
+        row.put("regression", run.failsGate(change.judgement()));
+        putMeans(row, values.before(), values.after(), values.interval());
         return row;
     }
 
@@ -134,12 +151,12 @@ final class MetricTable {
     }
 
     private static Map<String, @Nullable Object> row(
-            RunComparison run, CellComparison cell, String measurement, int baseCount, int count) {
+            RunComparison run, String cell, String name, String measurement, int baseCount, int count) {
         Map<String, @Nullable Object> row = new LinkedHashMap<>();
         row.put("base-run", RunComparison.name(run.base()));
         row.put("run", RunComparison.name(run.run()));
-        row.put("cell", cell.cell());
-        row.put("name", cell.other().name());
+        row.put("cell", cell);
+        row.put("name", name);
         row.put("figure", measurement);
         row.put("base-n", baseCount);
         row.put("n", count);

@@ -19,6 +19,8 @@ import java.util.Optional;
  * @param command the arguments of {@code glomers}; empty if the archive shows that seeds can't be added
  */
 record MissingSeeds(String text, List<String> command) {
+    static final MissingSeeds NONE = new MissingSeeds("", List.of());
+
     private static final String HASH = "-sha256";
     private static final String RUN_AGAIN = " To decide, run both versions again with --repeats 32.";
 
@@ -27,7 +29,7 @@ record MissingSeeds(String text, List<String> command) {
                 .map(cell -> Math.min(MoreSeeds.started(cell.base()), MoreSeeds.started(cell.other())))
                 .min(Integer::compare);
         if (repeats.isEmpty() || repeats.get() >= MoreSeeds.HIGHEST_LIMIT) {
-            return new MissingSeeds("", List.of());
+            return NONE;
         }
         RunManifest base = run.base().manifest();
         RunManifest other = run.run().manifest();

@@ -9,18 +9,21 @@ import static java.util.stream.Collectors.toList;
 
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunClock;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.report.format.ProvenanceLines;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -33,6 +36,7 @@ public record RunComparison(
         Run run,
         Criteria criteria,
         List<CellComparison> cells,
+        List<OverallChange> overall,
         List<String> onlyInBase,
         List<String> onlyInRun) {
     private static final int MAX_IDS = 5;
@@ -42,7 +46,7 @@ public record RunComparison(
     static String describe(Run run) {
         RunManifest manifest = run.manifest();
         String version = ProvenanceLines.inWords(manifest.provenance());
-        String harness = manifest.engine() + " (" + manifest.harness() + ")";
+        String harness = EngineNames.shown(manifest.engine()) + " (" + manifest.harness() + ")";
         if (RunClock.of(manifest) != RunClock.UNKNOWN) {
             harness += " " + RunClock.of(manifest).phrase();
         }
@@ -68,16 +72,10 @@ public record RunComparison(
     /** Pairs cells with the same name and parameters, then those with the same id: {@link #notes} has their options. */
     static RunComparison of(Run base, Run run, List<Metric> metrics, OptionalDouble threshold) {
         List<CellGroup> before = CellGroup.of(base.cells());
-        Collection<CellGroup> after = CellGroup.of(run.cells());
-        Map<CellGroup, CellGroup> pairs = new HashMap<>();
+        List<CellGroup> after = CellGroup.of(run.cells());
         List<Function<CellGroup, Object>> keys =
                 List.of(group -> List.of(group.name(), parametersOf(group)), group -> withoutPrefixes(group.id()));
-        for (Function<CellGroup, Object> key : keys) {
-            Map<Object, CellGroup> unpaired = new LinkedHashMap<>();
-            after.forEach(group -> unpaired.put(key.apply(group), group));
-            before.forEach(group -> pairs.computeIfAbsent(group, any -> unpaired.remove(key.apply(group))));
-            after = unpaired.values();
-        }
+        Map<CellGroup, CellGroup> pairs = Matching.of(before, after, keys);
         Comparability comparability = new Comparability(base.manifest(), run.manifest());
         List<CellComparison> cells = new ArrayList<>();
         List<String> onlyInBase = new ArrayList<>();
@@ -89,21 +87,27 @@ public record RunComparison(
                 cells.add(CellComparison.of(group, paired, metrics, comparability));
             }
         }
-        List<String> onlyInRun = after.stream().map(CellGroup::id).toList();
+        Set<CellGroup> partners = new HashSet<>(pairs.values());
+        List<String> onlyInRun = after.stream()
+                .filter(group -> !partners.contains(group))
+                .map(CellGroup::id)
+                .toList();
         // With a threshold, the user asks whether the run is worse, wherever it ran.
-        Criteria criteria = new Criteria(threshold, 1, comparability.harnessesDiffer() && threshold.isEmpty());
-        RunComparison alone = new RunComparison(base, run, criteria, cells, onlyInBase, onlyInRun);
-        return alone.among(alone.differenceCount());
+        Criteria criteria = new Criteria(threshold, 1, 1, comparability.harnessesDiffer() && threshold.isEmpty());
+        RunComparison alone = new RunComparison(base, run, criteria, cells, List.of(), onlyInBase, onlyInRun);
+        return alone.among(alone.differenceCount(), 1, metrics);
     }
 
     int differenceCount() {
         return (int) cells.stream().mapToLong(CellComparison::differenceCount).sum();
     }
 
-    /** The same runs, in a comparison that has this many differences in all. */
-    RunComparison among(int differences) {
-        Criteria shared = new Criteria(criteria.threshold(), Math.max(1, differences), criteria.comparesEngines());
-        return new RunComparison(base, run, shared, cells, onlyInBase, onlyInRun);
+    /** The same runs, in a comparison that has this many differences and runs in all. */
+    RunComparison among(int differences, int runs, List<Metric> metrics) {
+        Criteria shared =
+                new Criteria(criteria.threshold(), Math.max(1, differences), runs, criteria.comparesEngines());
+        return new RunComparison(
+                base, run, shared, cells, OverallChange.of(cells, metrics, shared), onlyInBase, onlyInRun);
     }
 
     Stream<Delta> deltas() {
@@ -123,12 +127,18 @@ public record RunComparison(
         return Stream.concat(Stream.of(judgement(cell)), cell.deltas().stream().map(this::judgement));
     }
 
+    /** Those of all groups, and the changes that only their settings together may show. */
+    private Stream<Judgement> judgements() {
+        Stream<Judgement> overSettings = overall.stream()
+                .filter(change -> change.values().hasSeveralSettings())
+                .map(OverallChange::judgement)
+                .filter(Judgement::isShownChange);
+        return Stream.concat(cells.stream().flatMap(this::judgements), overSettings);
+    }
+
     /** How many verdicts and metrics have this judgement. */
     long count(Judgement judgement) {
-        return cells.stream()
-                .flatMap(this::judgements)
-                .filter(judgement::equals)
-                .count();
+        return judgements().filter(judgement::equals).count();
     }
 
     /** The cells in which more seeds could decide something. */
@@ -145,7 +155,23 @@ public record RunComparison(
     }
 
     long regressions() {
-        return cells.stream().flatMap(this::judgements).filter(this::failsGate).count();
+        return judgements().filter(this::failsGate).count();
+    }
+
+    boolean isWithItself() {
+        return base.manifest().equals(run.manifest()) && base.cells().equals(run.cells());
+    }
+
+    String baseTitle() {
+        return criteria.comparesEngines() ? engineOf(base) : "base";
+    }
+
+    String runTitle() {
+        return criteria.comparesEngines() ? engineOf(run) : "run";
+    }
+
+    private static String engineOf(Run run) {
+        return RunClock.isOfBench(run.manifest()) ? "simulator" : "Maelstrom";
     }
 
     public String describe() {
@@ -164,6 +190,26 @@ public record RunComparison(
                 .toList();
     }
 
+    /** In the order of their judgements, and then from the largest change down. Findings come before other doubts. */
+    Stream<OverallChange> overallByImportance() {
+        return overall.stream()
+                .sorted(comparing(OverallChange::judgement)
+                        .thenComparing(change -> !change.isFinding(criteria))
+                        .thenComparing(change -> -Math.abs(change.values().change())));
+    }
+
+    /** The same without those that only repeat the judgement of one group. */
+    Stream<OverallChange> overSettings() {
+        return overallByImportance().filter(change -> change.values().hasSeveralSettings());
+    }
+
+    /** The metrics that changed over the settings of each case. Between engines, a single setting has a row too. */
+    public List<ChangedMetric> overallFigures() {
+        return (criteria.comparesEngines() ? overallByImportance() : overSettings())
+                .map(ChangedMetric::of)
+                .toList();
+    }
+
     /** A metric with the cell that it belongs to. */
     private record OfCell(CellComparison cell, Delta delta, Judgement judgement) {
         ChangedMetric row() {
@@ -176,9 +222,16 @@ public record RunComparison(
                 .flatMap(cell -> cell.deltas().stream().map(delta -> new OfCell(cell, delta, judgement(delta))));
     }
 
-    /** Metrics that changed, in the order of their judgements, and then from the largest change down. */
+    /**
+     * The metrics of groups that changed, in the order of their judgements, and then from the largest change down. Where
+     * {@link #overallFigures} sum up a group, it is listed only for a change that it shows by itself.
+     */
     public List<ChangedMetric> changedFigures() {
+        Set<Delta> summed = Collections.newSetFromMap(new IdentityHashMap<>());
+        overSettings().forEach(change -> summed.addAll(change.values().deltas()));
         return measurements()
+                .filter(it ->
+                        it.judgement().isShownChange() || !criteria.comparesEngines() && !summed.contains(it.delta()))
                 .filter(it -> !it.delta().difference().isIdentical())
                 .sorted(comparing(OfCell::judgement)
                         .thenComparing(it -> -Math.abs(it.delta().difference().change())))
@@ -192,7 +245,8 @@ public record RunComparison(
 
     /** {@code 12 cells in both. Verdicts: 1 worse, 11 the same. Metrics: 3 undecided, 40 the same.} */
     public String summary() {
-        String measurements = counts(deltas().map(this::judgement));
+        // Between engines, "the same" would mostly count 0 against 0.
+        String measurements = criteria.comparesEngines() ? "" : counts(deltas().map(this::judgement));
         return counted(cells.size()) + " in both. Verdicts: "
                 + counts(cells.stream().map(this::judgement)) + "."
                 + (measurements.isEmpty() ? "" : " Metrics: " + measurements + ".");
@@ -200,9 +254,16 @@ public record RunComparison(
 
     /** {@code 3 cells}, or {@code 3 groups} if the runs have repeats. */
     String counted(int count) {
-        boolean areRepeated = cells.stream()
+        return Plural.of(count, cellOrGroup());
+    }
+
+    String cellOrGroup() {
+        return hasRepeats() ? "group" : "cell";
+    }
+
+    boolean hasRepeats() {
+        return cells.stream()
                 .anyMatch(it -> it.base().isRepeated() || it.other().isRepeated());
-        return Plural.of(count, areRepeated ? "group" : "cell");
     }
 
     private static String counts(Stream<Judgement> all) {
@@ -216,9 +277,8 @@ public record RunComparison(
         List<Comparability.Obstacle> obstacles = deltas().filter(it -> judgement(it) == Judgement.NOT_COMPARABLE)
                 .map(Delta::obstacle)
                 .toList();
-        boolean hasFaults = cells.stream().anyMatch(CellComparison::hasFaults);
         List<String> notes =
-                new ArrayList<>(new Comparability(base.manifest(), run.manifest()).notes(obstacles, hasFaults));
+                new ArrayList<>(new Comparability(base.manifest(), run.manifest()).notes(obstacles, cells));
         List<String> disturbed = cells.stream()
                 .filter(CellComparison::isDisturbed)
                 .map(CellComparison::cell)
@@ -232,12 +292,6 @@ public record RunComparison(
                         CellComparison::differences, LinkedHashMap::new, mapping(CellComparison::cell, toList())))
                 .forEach((differences, ids) ->
                         notes.add("Options differ between the runs: %s (%s).".formatted(some(ids), differences)));
-        if (!onlyInBase.isEmpty()) {
-            notes.add("Only in the base: " + some(onlyInBase) + ".");
-        }
-        if (!onlyInRun.isEmpty()) {
-            notes.add("Not in the base: " + some(onlyInRun) + ".");
-        }
         return notes;
     }
 

@@ -68,7 +68,7 @@ public record Difference(
      * The probability that a metric with two modes has all repeats of one version in one mode, and all of the other
      * version in the other. Student's t-test would take that for certainty, so no p-value may be smaller.
      */
-    private static double chanceOfSeparation(int first, int second) {
+    public static double chanceOfSeparation(int first, int second) {
         double worstShare = (double) first / (first + second);
         return 2 * StrictMath.pow(worstShare, first) * StrictMath.pow(1 - worstShare, second);
     }

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /**
  * The program of {@code benchmarks/calibrate-compare}. Each version runs once with a pool of seeds, and each comparison
  * draws its repeats from that pool. Comparisons of the same two versions share no seed among their first five repeats.
- * Further repeats are a random sample of the rest of the pool, so those are shared.
+ * Further repeats are a random sample of the rest of the pool, so those are shared. So are all repeats of matrices.
  */
 public final class Calibration {
     private static final int POOL = 200;
@@ -47,7 +47,38 @@ public final class Calibration {
             repeats: %s
             """;
 
-    private record Version(String name, String program, String arguments) {}
+    private static final String MATRIX = """
+            question: How often is a comparison of a matrix wrong?
+            workload: %s
+            node: {program: %1$s, args: {%s}}
+            options: {concurrency: 2n, rate: 30, time-limit: 10, nemesis-interval: 2}
+            # Two nearly equal latencies make settings depend on each other as much as they can.
+            matrix: {node-count: [3, 5], latency: [10, 11, 50], nemesis: [none, partition]}
+            seeds: 101..120
+            """;
+
+    private static final String COUNTERS = """
+            question: How often is a regression in every setting found?
+            workload: %s
+            node: {program: %1$s, args: {%s}}
+            options: {rate: 25, time-limit: 15, nemesis-interval: 3, nemesis: partition}
+            matrix: {node-count: [3, 5, 7], latency: [10, 50, 100]}
+            seeds: 101..130
+            """;
+
+    private record Version(String name, String program, String arguments, String experiment) {
+        Version(String name, String program, String arguments) {
+            this(name, program, arguments, EXPERIMENT);
+        }
+
+        static Version counter(int millis) {
+            return new Version("counter-" + millis, "g-counter", "max-latency: " + millis + "ms", COUNTERS);
+        }
+
+        Version inMatrix() {
+            return new Version(name + "-matrix", program, arguments, MATRIX);
+        }
+    }
 
     private static final Version RAFT = new Version("raft", "lin-kv", "strategy: raft");
     private static final Version EPOCH = new Version("epoch", "broadcast", "strategy: epoch");
@@ -57,6 +88,10 @@ public final class Calibration {
             String arguments = base.arguments() + ", " + argument + ": " + value;
             return new Change(base, new Version(base.name() + "-" + argument + "-" + value, base.program(), arguments));
         }
+
+        Change inMatrix() {
+            return new Change(base.inMatrix(), other.inMatrix());
+        }
     }
 
     /** Each is one millisecond away from the default. */
@@ -64,6 +99,23 @@ public final class Calibration {
             Change.of(RAFT, "election-timeout", "799ms"),
             Change.of(RAFT, "heartbeat-interval", "251ms"),
             Change.of(EPOCH, "max-latency", "599ms"));
+
+    private static final List<Change> HARMLESS_IN_MATRIX = List.of(
+            HARMLESS.get(0).inMatrix(),
+            HARMLESS.get(2).inMatrix(),
+            new Change(Version.counter(1100), Version.counter(1099)));
+
+    /** The counter then sends 23 % more messages. */
+    private static final Change REGRESSION_IN_MATRIX = new Change(Version.counter(1100), Version.counter(850));
+
+    /** Which tests of a comparison of matrices have the same seeds. */
+    private enum SameSeeds {
+        ALL,
+        /** The two runs had different seeds. */
+        IN_A_RUN,
+        /** Each setting draws its own, as in a run with {@code --unpaired}. */
+        IN_A_SETTING
+    }
 
     private record Regression(Change change, Metric metric, String group) {}
 
@@ -90,10 +142,62 @@ public final class Calibration {
     }
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        System.exit(new Calibration(Files.createDirectories(Path.of(arguments[0]))).run() ? 0 : 1);
+        Calibration calibration = new Calibration(Files.createDirectories(Path.of(arguments[0])));
+        boolean isRightForMatrices = calibration.measureMatrices();
+        System.exit(calibration.measureGroups() && isRightForMatrices ? 0 : 1);
     }
 
-    private boolean run() throws IOException, InterruptedException {
+    private boolean measureMatrices() throws IOException {
+        print(
+                "%-34s %-34s %s",
+                "matrices: repeats, same seeds", "harmless: with a cross, any mark", "regressions found");
+        boolean isCalibrated = true;
+        for (SameSeeds same : SameSeeds.values()) {
+            for (int repeats : List.of(1, 3, 8)) {
+                int crosses = 0;
+                int marks = 0;
+                int found = 0;
+                for (int i = 0; i < COMPARISONS; i++) {
+                    String harmless =
+                            compareMatrices(HARMLESS_IN_MATRIX.get(i % HARMLESS_IN_MATRIX.size()), repeats, same, i);
+                    crosses += hasCross(harmless) ? 1 : 0;
+                    marks += hasCross(harmless) || harmless.contains(Judgement.IMPROVEMENT.sign()) ? 1 : 0;
+                    boolean isFound = compareMatrices(REGRESSION_IN_MATRIX, repeats, same, i)
+                            .lines()
+                            .anyMatch(row -> hasCross(row) && row.contains(Metric.MSGS_PER_OP.words()));
+                    found += isFound ? 1 : 0;
+                }
+                print("%-34s %-34s %s", repeats + ", " + same, crosses + ", " + marks, found);
+                isCalibrated &= crosses <= 5 && (found >= 90 || repeats < 3 || same == SameSeeds.IN_A_RUN);
+            }
+        }
+        return isCalibrated;
+    }
+
+    private static boolean hasCross(String text) {
+        return text.contains(Judgement.REGRESSION.sign());
+    }
+
+    /** The comparison as a terminal shows it. */
+    private String compareMatrices(Change change, int repeats, SameSeeds same, int round) throws IOException {
+        Run base = sample(pool(change.base()), 0, repeats, same, round);
+        Run other = sample(pool(change.other()), same == SameSeeds.IN_A_RUN ? repeats : 0, repeats, same, round);
+        return ComparisonReport.of(base, "base", List.of(other), ComparisonReport.USUAL_METRICS, OptionalDouble.empty())
+                .as(ComparisonReport.Format.TEXT);
+    }
+
+    private static Run sample(Run pool, int skipped, int repeats, SameSeeds same, int round) {
+        List<CellRecord> cells = new ArrayList<>();
+        Random ofSettings = new Random(round);
+        for (CellGroup group : CellGroup.of(pool.cells())) {
+            List<CellRecord> shuffled = new ArrayList<>(group.cells());
+            Collections.shuffle(shuffled, same == SameSeeds.IN_A_SETTING ? ofSettings : new Random(round));
+            cells.addAll(shuffled.subList(skipped, skipped + repeats));
+        }
+        return new Run(pool.directory(), pool.manifest(), cells);
+    }
+
+    private boolean measureGroups() throws IOException, InterruptedException {
         for (Regression it : REGRESSIONS) {
             double before = mean(pool(it.change().base()), it);
             double after = mean(pool(it.change().other()), it);
@@ -173,7 +277,8 @@ public final class Calibration {
             });
         }
         RunComparison runs = report.runs().get(0);
-        return Stream.concat(runs.changedVerdicts().stream(), runs.allFigures().stream())
+        return Stream.of(runs.changedVerdicts(), runs.overallFigures(), runs.allFigures())
+                .flatMap(List::stream)
                 .toList();
     }
 
@@ -220,8 +325,8 @@ public final class Calibration {
         }
         Archive archive = Archive.open(folder);
         if (archive.runsOf(version.name()).stream().allMatch(run -> Archive.isUnfinished(run, Archive.manifest(run)))) {
-            print("Running %s with %s seeds", version.name(), POOL);
-            String text = EXPERIMENT.formatted(version.program(), version.arguments(), POOL);
+            print("Running %s", version.name());
+            String text = version.experiment().formatted(version.program(), version.arguments(), POOL);
             Path file = Files.writeString(folder.resolve(version.name() + ".yaml"), text);
             int exitCode = Main.commandLine(new PrintWriter(Writer.nullWriter()), out)
                     .execute("run", file.toString(), "--results", folder.toString(), "--fresh");

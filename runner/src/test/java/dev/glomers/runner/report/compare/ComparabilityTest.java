@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
@@ -12,22 +11,20 @@ import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleRuns;
 import dev.glomers.runner.report.compare.ComparisonReport.Format;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class ComparabilityTest {
-    private static final String MAELSTROM = "maelstrom 0.2.4";
-    private static final String BENCH = "bench 1.1.0";
-    private static final String VIRTUAL = "asked for, in virtual time";
+    static final String MAELSTROM = "maelstrom 0.2.4";
+    static final String BENCH = "bench 1.1.0";
+    static final String VIRTUAL = "asked for, in virtual time";
     private static final String REAL = "asked for, on the real clock";
 
-    private static Run run(String harness, String reason, String nemesis, Map<Metric, Double> figures) {
+    static Run run(String harness, String reason, String nemesis, Map<Metric, Double> figures) {
         SampleCells cell = SampleCells.cell("a").with(Map.of("nemesis", nemesis));
         figures.forEach(cell::with);
         RunManifest sample = SampleRuns.manifest("trial", "Do both engines agree?", List.of(cell.planned()));
@@ -101,35 +98,18 @@ final class ComparabilityTest {
         Run bench = run(
                 BENCH, VIRTUAL, "none", Map.of(Metric.OK_FRACTION, 1.0, Metric.MSGS_PER_OP, 2.0, Metric.OP_P95, 66.0));
         ComparisonReport report = compare(maelstrom, bench, OptionalDouble.empty());
-        String headline = "The simulator and Maelstrom give the same verdict in 1 of 1 cell, and are close in 1 of 3"
-                + " measurements. Of the others, 1 differs by more than chance.";
-        assertTrue(report.as(Format.TEXT).startsWith(headline + "\n- Messages per operation"), report.as(Format.TEXT));
-        String flowed = report.as(Format.TEXT).replaceAll("\\s+", " ");
-        assertTrue(flowed.matches(".*difference \\(\\+100 %, in [^)]*\\) is more than chance.*"), flowed);
-        assertTrue(flowed.matches(".*difference \\(\\+10 %, in [^)]*\\) may be chance.*"), flowed);
+        String headline = "The simulator and Maelstrom give the same verdict in 1 of 1 cell, and are close in 0 of 2"
+                + " measurements.";
+        assertEquals(
+                List.of(Judgement.DIFFERENT, Judgement.UNDECIDED),
+                report.runs().get(0).overallFigures().stream()
+                        .map(ChangedMetric::judgement)
+                        .toList());
         for (Format format : List.of(Format.TEXT, Format.MARKDOWN, Format.HTML)) {
             String text = report.as(format);
             assertTrue(text.contains(headline) && text.indexOf(headline) < text.indexOf("trial/2026"), text);
             assertFalse(text.contains("✗"), text);
         }
-    }
-
-    @Test
-    void manyCellsTogetherShowABiasOfAnEngine() {
-        List<Run> runs = new ArrayList<>();
-        for (String harness : List.of(MAELSTROM, BENCH)) {
-            double messages = harness.equals(BENCH) ? 1.1 : 1;
-            List<CellRecord> cells = IntStream.range(0, 12)
-                    .mapToObj(rate -> SampleCells.at(Map.of("rate", "" + rate))
-                            .with(Metric.MSGS_PER_OP, messages)
-                            .record())
-                    .toList();
-            runs.add(new Run(
-                    Path.of("trial"), run(harness, VIRTUAL, "none", Map.of()).manifest(), cells));
-        }
-        String text = compare(runs.get(0), runs.get(1), OptionalDouble.empty()).as(Format.TEXT);
-        assertTrue(
-                text.contains("higher on the simulator in 12 of them, which is more than chance (median +10 %)"), text);
     }
 
     @ParameterizedTest

@@ -1,0 +1,78 @@
+package dev.glomers.runner.report.compare;
+
+import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.Metric;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What a comparison could not compare, a sentence each.
+ *
+ * @param gaps what the user has asked for and not got, so that a gate must not pass
+ * @param remarks what the user may have intended, such as a run of only some cells
+ */
+record Omissions(List<String> gaps, List<String> remarks) {
+    static Omissions of(RunComparison run, List<Metric> metrics) {
+        List<String> gaps = new ArrayList<>();
+        List<String> remarks = new ArrayList<>();
+        List<String> untested = run.cells().stream()
+                .filter(Omissions::lacksResults)
+                .map(CellComparison::cell)
+                .toList();
+        add(gaps, "Results are missing, because tests did not run or the machine was busy: ", untested);
+        if (run.deltas().noneMatch(Delta::isComparable)) {
+            gaps.add("No metric could be compared.");
+        } else if (!metrics.equals(ComparisonReport.USUAL_METRICS)) {
+            add(gaps, "Not comparable in any cell: ", neverCompared(run, metrics));
+        }
+        add(remarks, "Measured only in the base: ", vanished(run, metrics));
+        add(remarks, "Not compared, because only the base has them: ", run.onlyInBase());
+        add(remarks, "Not compared, because the base lacks them: ", run.onlyInRun());
+        if (run.isWithItself()) {
+            remarks.add("Both names stand for the same run.");
+        }
+        return new Omissions(gaps, remarks);
+    }
+
+    private static void add(List<String> sentences, String beginning, List<String> names) {
+        if (!names.isEmpty()) {
+            sentences.add(beginning + RunComparison.some(names) + ".");
+        }
+    }
+
+    /** The run needs all the tests that it has planned, and the base at least one. */
+    private static boolean lacksResults(CellComparison cell) {
+        List<CellRecord> before = cell.base().cells();
+        List<CellRecord> after = cell.other().cells();
+        boolean hasNoNode = Stream.concat(before.stream(), after.stream())
+                .allMatch(test -> test.status() == CellStatus.NOT_HANDED_IN);
+        return !hasNoNode
+                && (before.stream().noneMatch(CellGroup::wasTried)
+                        || !after.stream().allMatch(CellGroup::wasTried));
+    }
+
+    private static List<String> neverCompared(RunComparison run, List<Metric> metrics) {
+        return metrics.stream()
+                .filter(metric -> run.deltas().noneMatch(delta -> delta.metric() == metric && delta.isComparable()))
+                .map(Metric::label)
+                .toList();
+    }
+
+    /** The metrics that a passing cell no longer has, as {@code msgs-per-op in 3d}. */
+    private static List<String> vanished(RunComparison run, List<Metric> metrics) {
+        return run.cells().stream()
+                .filter(cell -> cell.other().passRate().passes() > 0)
+                .flatMap(cell -> metrics.stream()
+                        .filter(metric -> !cell.base().figures(metric).isEmpty())
+                        .filter(metric -> cell.other().figures(metric).isEmpty())
+                        .map(metric -> metric.label() + " in " + cell.cell()))
+                .toList();
+    }
+
+    List<String> sentences() {
+        return Stream.concat(gaps.stream(), remarks.stream()).toList();
+    }
+}
