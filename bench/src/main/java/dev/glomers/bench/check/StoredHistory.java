@@ -217,17 +217,26 @@ public record StoredHistory(
         return with(History.part(ops), "each read requested the key of its result");
     }
 
-    /** The same ops in the order of their times. Empty if that is their order already, or if an op has no time. */
+    /**
+     * The same ops in the order of their times. An op without a time stays behind the one before it. Empty if the ops of the
+     * clients are in that order already.
+     */
     public Optional<StoredHistory> sortedByTime() {
-        List<Op> ops = history.ops();
-        if (ops.stream().anyMatch(op -> op.timeNanos() == Op.NO_TIME)
-                || IntStream.range(1, ops.size())
-                        .allMatch(i -> ops.get(i - 1).timeNanos() <= ops.get(i).timeNanos())) {
+        long[] times = history.clientOps()
+                .mapToLong(Op::timeNanos)
+                .filter(time -> time != Op.NO_TIME)
+                .toArray();
+        if (IntStream.range(1, times.length).allMatch(i -> times[i - 1] <= times[i])) {
             return Optional.empty();
         }
-        History sorted = History.part(
-                ops.stream().sorted(Comparator.comparingLong(Op::timeNanos)).toList());
-        return Optional.of(with(sorted, "the ops happened in the order of their times"));
+        List<Op> ops = new ArrayList<>();
+        long lastNanos = Op.NO_TIME;
+        for (Op op : history) {
+            lastNanos = op.timeNanos() == Op.NO_TIME ? lastNanos : op.timeNanos();
+            ops.add(op.withTime(lastNanos));
+        }
+        ops.sort(Comparator.comparingLong(Op::timeNanos));
+        return Optional.of(with(History.part(ops), "the ops happened in the order of their times"));
     }
 
     /**

@@ -146,6 +146,19 @@ class JudgementTest {
     }
 
     @Test
+    void aHistoryThatIsValidOnlyAgainstItsTimesHasNoVerdict() throws IOException {
+        String history = """
+                {:process 0 :type :invoke :f :write :value 1 :time 1} {:process 0 :type :ok :f :write :value 1 :time 2}
+                {:process 0 :type :invoke :f :read :value nil :time 5} {:process 0 :type :ok :f :read :value 1 :time 6}
+                {:process :nemesis :type :info :f :start}
+                {:process 1 :type :invoke :f :write :value 2 :time 3} {:process 1 :type :ok :f :write :value 2 :time 4}
+                """;
+        assertEnds(2, "invalid if its ops are sorted by :time", checkText(history));
+        assertEnds(2, "invalid if its ops are sorted by :time", checkText(history, "--checker", "linearizable"));
+        assertEnds(0, ":valid? true", checkText(history.replace(":time 4", ":time 7")));
+    }
+
+    @Test
     void theLogsOfClientsOneAfterAnotherAreNotInvalid() throws IOException {
         String history = """
                 {:process 0 :type :invoke :f :write :value 1 :time 1} {:process 0 :type :ok :f :write :value 1 :time 2}

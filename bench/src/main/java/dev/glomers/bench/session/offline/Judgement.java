@@ -16,6 +16,7 @@ import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -32,6 +33,38 @@ record Judgement(CheckBasis basis, Verdict verdict) {
 
     /** @param basis follows from the flags and the history as it was found */
     static Judgement of(CheckBasis basis, CheckRequest request, StoredHistory found) {
+        Judgement ofLines = inGivenOrder(basis, request, found);
+        return found.sortedByTime()
+                .map(sorted -> ofLines.unlessOrderDecides(request, sorted))
+                .orElse(ofLines);
+    }
+
+    /**
+     * If the times contradict the order of the lines, either can be wrong: logs may have been joined, or clocks may differ.
+     * So a verdict must hold for both orders.
+     */
+    private Judgement unlessOrderDecides(CheckRequest request, StoredHistory sorted) {
+        if (verdict.validity() == Validity.UNKNOWN) {
+            return this;
+        }
+        Validity byTime = inGivenOrder(CheckBasis.of(request, sorted), request, sorted)
+                .verdict
+                .validity();
+        if ((byTime == Validity.VALID) == (verdict.validity() == Validity.VALID)) {
+            return this;
+        }
+        return unknown("The times in the history go back. It is " + label(verdict.validity())
+                + " in the order of its lines, but "
+                + label(byTime)
+                + " if its ops are sorted by :time. If all times come from one clock, sort the lines by them."
+                + " If the lines are in the real order, remove the times.");
+    }
+
+    private static String label(Validity validity) {
+        return validity.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static Judgement inGivenOrder(CheckBasis basis, CheckRequest request, StoredHistory found) {
         Judgement first = of(basis);
         if (first.verdict.validity() != Validity.INVALID) {
             return first;
@@ -83,7 +116,6 @@ record Judgement(CheckBasis basis, Verdict verdict) {
                 .or(() -> doubtAboutKeys(request, found))
                 .or(() -> misfits.ofChecker(known))
                 .or(() -> found.history().has("add") ? misfits.ofCounter() : Optional.empty())
-                .or(() -> doubtAboutOrder(request, found))
                 .map(sign -> sentence(basis.flag(), sign));
     }
 
@@ -127,12 +159,6 @@ record Judgement(CheckBasis basis, Verdict verdict) {
         return isOpen && isValid(request.with(request.checker(), Map.of(CheckerOption.INDEPENDENT, "true")), found)
                 ? Optional.of("it is valid with --independent, which reads its values as [key value]")
                 : Optional.empty();
-    }
-
-    private Optional<String> doubtAboutOrder(CheckRequest request, StoredHistory found) {
-        return found.sortedByTime()
-                .filter(sorted -> isValid(request, sorted))
-                .map(sorted -> "it is valid if its ops are sorted by :time, which is not their order in the file");
     }
 
     private static boolean isValid(CheckRequest request, StoredHistory history) {
