@@ -13,6 +13,7 @@ import time
 kind, bug = sys.argv[1:3]
 lock = _thread.allocate_lock()
 total = 0
+counts = {"add": 0, "read": 0}
 start = time.monotonic()
 
 
@@ -31,6 +32,20 @@ def read():
         return total
 
 
+def mistake(function):
+    """What goes wrong with this request. A bug X-adds affects each add, and X-some every other one."""
+    if function not in counts:
+        return None
+    counts[function] += 1
+    if bug == "exit-late" and time.monotonic() - start > 2:
+        sys.exit(0)
+    if bug == "kill-thread" and counts[function] == 1:
+        _thread.start_new_thread(lambda: 1 / 0, ())
+    action, _, scope = bug.partition("-")
+    is_affected = function == ("read" if action == "garble" else "add")
+    return action if is_affected and (scope == "adds" or scope == "some" and counts[function] % 2 == 0) else None
+
+
 def ask_store(request):
     with socket.create_connection(("store", 8080)) as store:
         store.sendall(request)
@@ -39,7 +54,14 @@ def ask_store(request):
 
 def respond(request):
     words = request.split()
-    if words[0] == b"POST":
+    wrong = mistake("add" if words[0] == b"POST" else "read" if words[1] != b"/" else "ready")
+    if wrong == "ignore":
+        return b""
+    if wrong in ("throw", "refuse"):
+        return b"HTTP/1.1 %d No\r\nConnection: close\r\nContent-Length: 0\r\n\r\n" % (500 if wrong == "throw" else 403)
+    if wrong == "garble":
+        body = b"many"
+    elif words[0] == b"POST":
         add(int(words[1].split(b"/")[2]))
         body = b"0"
     else:
@@ -66,7 +88,14 @@ def serve_stdio():
         if bug == "babble" and time.monotonic() - start > 5:
             print("This is no message.", flush=True)
         reply = {"type": body["type"] + "_ok", "in_reply_to": body["msg_id"]}
-        if body["type"] == "add":
+        wrong = mistake(body["type"])
+        if wrong == "ignore":
+            continue
+        if wrong in ("throw", "refuse"):
+            reply.update(type="error", code=13 if wrong == "throw" else 11, text="index out of range")
+        elif wrong == "garble":
+            reply["value"] = "many"
+        elif body["type"] == "add":
             add(body["delta"])
         elif body["type"] == "read":
             reply["value"] = read()

@@ -46,7 +46,7 @@ class BeginnersNodesIT {
                 .limit(2)
                 .map(line -> line.replaceFirst("^At [0-9.]+ s: ", "").strip())
                 .toList();
-        assertEquals(List.of(cause, "Fix: " + fix), lines, run::toString);
+        assertEquals(List.of(cause, fix.startsWith("Hint: ") ? fix : "Fix: " + fix), lines, run::toString);
         if (run.exitCode() != Bench.CRASHED) {
             BenchRun again = BenchRun.of(directory, "check store/latest");
             assertEquals(run.exitCode(), again.exitCode(), () -> "the bench reads what it wrote: " + again);

@@ -54,7 +54,7 @@ class BrokenNodesIT {
             unknown-dest   | Node n0 did not answer init: it sent the response for c0 to "client". Fix: send each response to the src of its request. It sent: {"src":"n0","dest":"client","body":{"type":"init_ok","in_reply_to":1}}
             unknown-src    | Node n0 did not answer init: it sent a message as "server", but nobody of that name is on the network. Fix: "src" must be its own id. It sent: {"src":"server","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}
             no-newline     | Node n0 did not answer init within 10 s, Maelstrom's limit: it printed 66 bytes without a line break, so no message was complete. Fix: end each message with \\n. It printed: {"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}
-            stuck          | Node n0 did not answer init within 10 s, Maelstrom's limit: it runs, but printed nothing to stdout. Fix: flush stdout after each message (Python: print(..., flush=True); Ruby: $stdout.sync = true), or find out what the node waits for. On stderr it said: waiting for a lock
+            stuck          | Node n0 did not answer init within 10 s, Maelstrom's limit: it runs, but printed nothing to stdout. Hint: flush stdout after each message (Python: print(..., flush=True); Ruby: $stdout.sync = true), or find out what the node waits for. On stderr it said: waiting for a lock
             no-reply-to    | Node n0 did not answer init as it must: its init_ok has no in_reply_to in its body. Fix: copy the msg_id of the request as it is into in_reply_to. It sent: {"src":"n0","dest":"c0","body":{"type":"init_ok","msg_id":1}}
             text-reply-to  | Node n0 did not answer init as it must: the in_reply_to of its init_ok is "1", a string, instead of 1. Fix: copy the msg_id of the request as it is into in_reply_to. It sent: {"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":"1"}}
             other-reply-to | Node n0 did not answer init as it must: the in_reply_to of its init_ok is 0 instead of 1. Fix: copy the msg_id of the request as it is into in_reply_to. It sent: {"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":0}}
@@ -63,7 +63,7 @@ class BrokenNodesIT {
             wrong-type     | Node n0 answered init with a message of type "init". Fix: answer it with init_ok. Its body: {"type":"init","in_reply_to":1}
             error          | Node n0 refused init with error 13 (crash): not today. Fix: answer it with init_ok.
             ends           | Node n0 crashed with exit status 0. It ended as if its work were done. It had printed nothing to stdout. Fix: read messages from stdin until it ends. It wrote nothing to STDERR.
-            missing-module | Node n0 crashed with exit status 1. It said: ModuleNotFoundError: No module named 'maelstrom' (node.py:3). It had printed nothing to stdout. Fix: in line 3 of node.py, correct the name maelstrom, or install that module for this Python. Before crashing, it wrote to STDERR:
+            missing-module | Node n0 crashed with exit status 1. It said: ModuleNotFoundError: No module named 'maelstrom' (node.py:3). It had printed nothing to stdout. Fix: in line 3 of node.py, correct the name maelstrom, or install that module for this Python. Its stack and last lines on STDERR:
             segfault       | Node n0 crashed with exit status 139. SIGSEGV ended it: it used memory that is not its own. It had printed nothing to stdout. It wrote nothing to STDERR.
             """)
     void whatANodeThatNeverGetsGoingDidIsToldInTheFirstLine(String kind, String line, @TempDir Path directory) {
@@ -142,8 +142,7 @@ class BrokenNodesIT {
         assertEquals(255, run.exitCode(), run::toString);
         assertTrue(firstLine(run).contains(": Node n0 died with exit status 3. It said: no room left."), run::toString);
         assertTrue(
-                run.console()
-                        .contains("\nTest crashed! Node n0 crashed with exit status 3. It said: no room left. Before"),
+                run.console().contains("\nTest crashed! Node n0 crashed with exit status 3. It said: no room left.\n"),
                 run::toString);
         assertFalse(run.console().contains("muted"), run::toString);
     }
@@ -159,12 +158,9 @@ class BrokenNodesIT {
         assertTrue(
                 run.console()
                         .contains("\nTest crashed! Node n0 crashed with exit status 2. It said: " + panic
-                                + " (main.go:8).\n" + fix + "\nBefore crashing, it wrote to STDOUT:\n"),
+                                + " (main.go:8).\n" + fix + "\nIts stack and last lines on STDERR:\n"),
                 run::toString);
-        assertTrue(
-                run.console()
-                        .contains("\nAnd to STDERR:\n\n" + panic + "\n    main.main()\n    /srv/main.go:8 +0x1d\n"),
-                run::toString);
+        assertTrue(run.console().contains("STDERR:\n  main.main()\n  /srv/main.go:8 +0x1d\n"), run::toString);
         String log = run.text("jepsen.log");
         assertFalse(log.contains(":net-timeout"), "the test ends with its only node");
     }

@@ -89,7 +89,7 @@ class ProcessNodesIT {
                                 + " crashing, it wrote to STDOUT:\n\n"
                                 + "{\"src\":\"n0\",\"dest\":\"c0\",\"body\":{\"type\":\"init_ok\""),
                 run::toString);
-        assertTrue(run.console().contains("And to STDERR:\n\nout of luck\n"), run::toString);
+        assertTrue(run.console().contains("Its last lines on STDERR:\n  out of luck\n"), run::toString);
         assertTrue(
                 run.console()
                         .contains("Full STDERR logs are available in "

@@ -91,7 +91,7 @@ public record ClientExitChecker(Optional<Checker> ofOperations) implements Check
         String cause = "The client " + exit.extra().get(ProgramOps.NODE) + " " + what;
         String evidence =
                 lines.isEmpty() ? "It printed nothing." : "Its output ends with: " + String.join(" | ", lines);
-        return Verdict.invalid(kind, new Sentences(cause, fix, evidence).text(), exit);
+        return Verdict.invalid(kind, Sentences.withHint(cause, fix, evidence).text(), exit);
     }
 
     @Override

@@ -117,23 +117,23 @@ public record ElementAnomalies(History history) {
                 .limit(2)
                 .map(op -> "to process " + op.shownProcess() + OpText.at(op))
                 .collect(Collectors.joining(", and "));
-        String cause = OpText.value(id) + " was given out " + Edn.write(count) + " times";
-        Sentences advice = RoundedNumbers.advice(Collections.singletonList(id), cause, receivers)
-                .orElseGet(() -> new Sentences(cause + (receivers.isEmpty() ? "" : ": " + receivers), fixForId(ops)));
-        return new Finding(advice.text(), "", ops);
+        List<String> nodes =
+                ops.stream().flatMap(op -> history.node(op).stream()).distinct().toList();
+        String cause = OpText.value(id) + " was given out " + Edn.write(count) + " times"
+                + (receivers.isEmpty() ? "" : ": " + receivers);
+        String hint = RoundedNumbers.hint(Collections.singletonList(id)).orElseGet(() -> hintForId(ops, nodes));
+        return new Finding(Sentences.withHint(cause, hint).text(), "", ops);
     }
 
     /** The node's id helps only if no node gave out the id twice. */
-    private String fixForId(List<Op> ops) {
-        String fix = "put the node's own id into each id";
-        List<String> nodes =
-                ops.stream().flatMap(op -> history.node(op).stream()).toList();
+    private static String hintForId(List<Op> ops, List<String> nodes) {
+        String hint = "put the node's own id into each id";
         if (nodes.isEmpty()) {
             boolean isOfSeveralProcesses =
                     ops.stream().map(Op::process).distinct().count() > 1;
-            return isOfSeveralProcesses ? "if different nodes gave it out, " + fix : "";
+            return isOfSeveralProcesses ? "if different nodes gave it out, " + hint : "";
         }
-        return nodes.stream().distinct().count() == ops.size() ? fix : "";
+        return nodes.size() == ops.size() ? hint : "";
     }
 
     private static String whatWasRead(Op read) {

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Finds out which requests had a fair chance to succeed, because no fault interfered with them. */
-final class FaultFreePeriods {
+public final class FaultFreePeriods {
     /** How long nodes may need after a fault until they respond again. */
     static final long RECOVERY_NANOS = 10_000_000_000L;
 
@@ -20,7 +20,7 @@ final class FaultFreePeriods {
     private FaultFreePeriods() {}
 
     /** The functions with an op that ended, or went on for long enough, while nodes had recovered from all faults. */
-    static Set<String> functions(History history) {
+    public static Set<String> functions(History history) {
         Set<String> functions = new TreeSet<>();
         Map<Integer, Op> running = new TreeMap<>();
         Set<String> faults = new TreeSet<>();

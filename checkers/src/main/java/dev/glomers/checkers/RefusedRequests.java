@@ -39,7 +39,7 @@ final class RefusedRequests {
             return stats;
         }
         String requests = String.join(" and ", neverOk);
-        Sentences advice = new Sentences(
+        Sentences advice = Sentences.withHint(
                 "No " + String.join(" or ", neverOk) + " succeeded, so the test says nothing about " + requests,
                 "if the service was right to refuse, let the workload send values that can succeed, or test for longer");
         Map<Keyword, @Nullable Object> results = new LinkedHashMap<>(stats.results());

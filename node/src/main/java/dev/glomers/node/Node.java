@@ -48,7 +48,7 @@ public interface Node {
      * @param type the body's {@code type}
      * @param handler called with each such message. If it throws an {@link dev.glomers.wire.RpcError}, for example from
      *     {@link Fields}, the sender gets that error. Any other exception is logged and answered with error 13, crash,
-     *     and the node keeps running
+     *     and the node keeps running. In a simulation, it also makes the test invalid
      */
     void on(String type, Handler handler);
 
@@ -89,7 +89,7 @@ public interface Node {
 
     /**
      * Runs a task repeatedly, for the first time after one period. If it throws, the exception is logged, and the task
-     * runs again.
+     * runs again. In a simulation, the exception also makes the test invalid.
      */
     Timer every(Duration period, Runnable task);
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -32,6 +33,7 @@ public final class NodeLoop {
 
     private final Host host;
     private final Supplier<Protocol> protocols;
+    private final BiConsumer<String, RuntimeException> onUncaught;
     private final Map<String, Handler> handlers = new LinkedHashMap<>();
     private final Map<Long, PendingRpc> pending = new LinkedHashMap<>();
     private @Nullable InitializedNode node;
@@ -42,6 +44,16 @@ public final class NodeLoop {
 
     /** @param protocols creates the program after {@code init} */
     public NodeLoop(Host host, Supplier<Protocol> protocols) {
+        this(host, protocols, (activity, exception) -> {});
+    }
+
+    /**
+     * A loop that also reports the exceptions which it logs.
+     *
+     * @param onUncaught takes what the protocol was running, such as {@code a timer task}, and the exception
+     */
+    public NodeLoop(Host host, Supplier<Protocol> protocols, BiConsumer<String, RuntimeException> onUncaught) {
+        this.onUncaught = onUncaught;
         this.host = host;
         this.protocols = protocols;
         this.nextMsgId = 1L + host.random().nextInt(MSG_ID_STARTS);
@@ -138,6 +150,7 @@ public final class NodeLoop {
             replyTo(message, e.toBody());
         } catch (RuntimeException e) {
             logFailure("handling a message of type \"" + message.type() + "\" from " + message.src(), e);
+            onUncaught.accept("the handler of " + message.type(), e);
             replyTo(message, new RpcError(ErrorCode.CRASH, String.valueOf(e)).toBody());
         }
     }
@@ -147,14 +160,25 @@ public final class NodeLoop {
         try {
             work.run();
         } catch (RuntimeException e) {
-            logFailure(what, e);
+            taskFailed(what, e);
         }
+    }
+
+    private void taskFailed(String what, RuntimeException e) {
+        logFailure(what, e);
+        onUncaught.accept(what, e);
     }
 
     private void logFailure(String what, RuntimeException e) {
         host.log(what + " failed: " + e);
-        for (StackTraceElement frame : e.getStackTrace()) {
-            host.log("  at " + frame);
+        StackTraceElement[] frames = e.getStackTrace();
+        // The frames below this loop are those of its host, and in a unit test there are about a hundred of them.
+        int end = frames.length;
+        while (end > 0 && !frames[end - 1].getClassName().equals(NodeLoop.class.getName())) {
+            end--;
+        }
+        for (int i = 0; i < end; i++) {
+            host.log("  at " + frames[i]);
         }
     }
 
@@ -212,9 +236,9 @@ public final class NodeLoop {
                 pending.put(msgId, rpc); // A valid reply may still arrive.
                 return;
             }
-            logFailure("an rpc callback", e);
+            taskFailed("an rpc callback", e);
         } catch (RuntimeException e) {
-            logFailure("an rpc callback", e);
+            taskFailed("an rpc callback", e);
         }
         rpc.timeout.cancel();
     }

@@ -41,7 +41,7 @@ public final class Mistakes {
     private record Counted(Sentences advice, int count) {
         Sentences withCount() {
             String times = count == 1 ? "" : " (" + count + " times)";
-            return new Sentences(advice.cause() + times, advice.fix(), advice.evidence());
+            return advice.withCause(advice.cause() + times);
         }
     }
 

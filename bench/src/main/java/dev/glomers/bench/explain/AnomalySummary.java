@@ -16,6 +16,7 @@ import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.elle.ElleKinds;
 import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.linearizable.Linearizability;
 import dev.glomers.checkers.linearizable.LinearizabilityError;
 import dev.glomers.checkers.text.Cut;
@@ -26,6 +27,7 @@ import dev.glomers.checkers.workload.FailureSentences;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -140,15 +142,32 @@ final class AnomalySummary {
                     .text());
             return;
         }
-        String cause = were + " given out more than once";
-        String fix = "give out each only once on all nodes together, for example with the node's id in it";
-        // The node's id would not make these ids unique.
-        Optional<Sentences> withinNode = history.flatMap(AnomalySummary::repeatedByOneNode)
-                .map(fact -> new Sentences(cause + ": " + examples + ". " + fact, ""));
-        sentences.add(RoundedNumbers.advice(duplicated.keySet(), cause, examples)
-                .or(() -> withinNode)
-                .orElseGet(() -> advice(cause + ": " + examples, fix))
+        Optional<String> withinNode = history.flatMap(AnomalySummary::repeatedByOneNode);
+        String origin = withinNode
+                .or(() -> history.flatMap(AnomalySummary::sharedByNodes))
+                .map(fact -> ". " + fact)
+                .orElse("");
+        // The node's id does not help against ids that one node repeats.
+        String hint = RoundedNumbers.hint(duplicated.keySet())
+                .orElse(withinNode.isPresent() || areServers ? "" : "put the node's own id into each id");
+        sentences.add(Sentences.withHint(were + " given out more than once: " + examples + origin, hint)
                 .text());
+    }
+
+    /** A sentence about the first id that two nodes gave out. */
+    private static Optional<String> sharedByNodes(History history) {
+        Map<@Nullable Object, String> firstNodes = new LinkedHashMap<>();
+        for (Op op : history) {
+            if (op.isOk("generate") && history.node(op).isPresent()) {
+                String node = history.node(op).orElseThrow();
+                String first = firstNodes.computeIfAbsent(op.value(), id -> node);
+                if (!first.equals(node)) {
+                    return Optional.of(
+                            "Different nodes, " + first + " and " + node + ", both gave out " + show(op.value()) + ".");
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** A sentence about the first id that a single node gave out twice. */

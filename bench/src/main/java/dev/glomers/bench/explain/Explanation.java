@@ -27,6 +27,8 @@ public record Explanation(
         LATE_START,
         /** A node stopped answering for good: its threads are blocked, or it computes without end. */
         HANG,
+        /** A Java protocol threw an exception, which may also be the cause of other anomalies. */
+        EXCEPTION,
         /** The checkers found no error, but the test gave them too little to check. */
         MISSING_EVIDENCE,
         /** The checkers found no error, but a requested fault never affected a node. */

@@ -88,7 +88,7 @@ public final class FailedOps {
     }
 
     /** How one op failed: {@code with the error abort: "no leader"}. Empty if the history does not say. */
-    static String outcome(Op completion) {
+    public static String outcome(Op completion) {
         Tally tally = Tally.of(completion);
         return tally.kind.isEmpty() || tally.example.isEmpty() ? tally.kind : tally.kind + ": " + tally.example;
     }

@@ -13,9 +13,20 @@ final class SeedsExtension implements InvocationInterceptor {
     public void interceptTestTemplateMethod(
             Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
             throws Throwable {
-        SeedSeries series = new SeedSeries();
+        SeedSeries series = new SeedSeries(reportedBy(context.getParent().orElse(context)));
         try (series) {
             invocation.proceed();
         }
+    }
+
+    /** JUnit 5 and 6 have different names for computeIfAbsent, so this uses neither. */
+    private static synchronized SeedSeries.Reported reportedBy(ExtensionContext method) {
+        ExtensionContext.Store store = method.getStore(ExtensionContext.Namespace.create(SeedsExtension.class));
+        SeedSeries.Reported reported = store.get(method.getUniqueId(), SeedSeries.Reported.class);
+        if (reported == null) {
+            reported = new SeedSeries.Reported();
+            store.put(method.getUniqueId(), reported);
+        }
+        return reported;
     }
 }

@@ -47,7 +47,7 @@ record AbandonedValues(Scene scene, MessageJournal journal) {
                 .formatted(src, missing.value(), dest, attempts == 1 ? "once" : attempts + " times");
         String acknowledgement = last.packet().type() + "_ok";
         if (arrivedBeforeNextRetry(acknowledgement, last, missing)) {
-            return Optional.of(new Sentences(
+            return Optional.of(Sentences.withHint(
                     "%s, but it never arrived. %s did not send it again after a %s from %s"
                             .formatted(sent, src, acknowledgement, dest),
                     "if that response ended the retries, let it acknowledge only the values in its request"));

@@ -27,14 +27,15 @@ record BlockedNodes(Scene scene, MessageJournal journal) {
         }
         for (Map.Entry<String, String> wait : waitsFor.entrySet()) {
             if (wait.getKey().equals(waitsFor.get(wait.getValue()))) {
-                return Optional.of(new Sentences(
+                return Optional.of(Sentences.withHint(
                         "%s and %s have sent nothing since their requests to each other"
                                 .formatted(wait.getKey(), wait.getValue()),
                         FIX));
             }
         }
         String node = waitsFor.firstKey();
-        return Optional.of(new Sentences(node + " has sent nothing since its request to " + waitsFor.get(node), FIX));
+        return Optional.of(
+                Sentences.withHint(node + " has sent nothing since its request to " + waitsFor.get(node), FIX));
     }
 
     /** Maps each silent node to the receiver of its last request. */

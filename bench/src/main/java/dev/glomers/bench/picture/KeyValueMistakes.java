@@ -85,7 +85,7 @@ final class KeyValueMistakes {
         if (type.equals("write") && replaced != null && lastReadWasBefore(reader, replaced) && loses(write, replaced)) {
             String cause = "%s's write to key %s of %s replaced what %s had written there since %1$s read it"
                     .formatted(reader.node, reader.key.key, reader.key.service, replaced.node);
-            return Optional.of(new Sentences(
+            return Optional.of(Sentences.withHint(
                     cause,
                     "if the new value depends on that read, use cas instead of write, and read again if it fails"));
         }
@@ -108,7 +108,7 @@ final class KeyValueMistakes {
                     .formatted(reader.key.service, blamedNode, reader.key.key, responseBody.get("value"), newest.value);
             staleReads.put(
                     reader.key,
-                    new Sentences(
+                    Sentences.withHint(
                             Cut.at(cause, MAX_CAUSE_LENGTH),
                             "if this read must be current, write a new value to any key before it"));
         }

@@ -88,22 +88,24 @@ public final class ProcessReport {
         }
         return new Crash(
                 why,
-                (why.fix().isEmpty() ? " " : "\n") + lastOutput(),
+                ("\n" + lastOutput()).stripTrailing(),
                 whyEnded.isPresent()
                         ? ""
                         : new CrashPlace(status, faultPlace, stderr.panic(), stderr.linesAfterPanic(), lines)
                                 .describe());
     }
 
-    /** The cause of a crash already says if there was nothing on stdout. */
+    /** The cause of a crash already has the message of a panic, and says if there was nothing on stdout. */
     private String lastOutput() {
-        String noErrors = "It wrote nothing to STDERR.";
-        String errors = stderr.text();
-        if (stdout.all().isEmpty()) {
-            return errors.isEmpty() ? noErrors : "Before crashing, it wrote to STDERR:\n\n" + errors;
+        String errors = stderr.excerpt();
+        if (stderr.panic().isPresent()) {
+            return errors.isEmpty() ? "" : "Its stack and last lines on STDERR:\n" + errors;
         }
-        return "Before crashing, it wrote to STDOUT:\n\n" + stdout() + "\n\n"
-                + (errors.isEmpty() ? noErrors : "And to STDERR:\n\n" + errors);
+        String ofStderr = errors.isEmpty() ? "It wrote nothing to STDERR." : "Its last lines on STDERR:\n" + errors;
+        return stdout.all().isEmpty()
+                ? ofStderr
+                : ofStderr + "\nIts last lines on STDOUT:\n"
+                        + stdout().indent(2).stripTrailing();
     }
 
     public Silence ofSilence(Unended unended, long limitNanos, long usedNanos, long waitedNanos) {
@@ -120,7 +122,7 @@ public final class ProcessReport {
         Silence silence = new NoOutput(limitNanos, usedNanos, waitedNanos, panic).explain();
         Sentences why = silence.why();
         String evidence = said.isEmpty() ? "" : "On stderr it said: " + said;
-        return new Silence(new Sentences(why.cause(), why.fix(), evidence), silence.isLate());
+        return new Silence(why.withEvidence(evidence), silence.isLate());
     }
 
     /**
@@ -146,13 +148,13 @@ public final class ProcessReport {
                 return new Silence(busy, true);
             }
             if (usedNanos > MIN_SHARE * limitNanos) {
-                Sentences slow = new Sentences(
+                Sentences slow = Sentences.withHint(
                         "it started too slowly, or is in an endless loop: it printed nothing to stdout in "
                                 + inMillis(usedNanos) + " of CPU time" + (isWaiting ? ", and " + waited : ""),
                         "do less before the response to init, and flush stdout after it");
                 return new Silence(slow, true);
             }
-            Sentences silent = new Sentences(
+            Sentences silent = Sentences.withHint(
                     "it runs, but printed nothing to stdout",
                     "flush stdout after each message (Python: print(..., flush=True); Ruby: $stdout.sync = true), or"
                             + " find out what the node waits for");

@@ -13,6 +13,9 @@ import java.util.Optional;
 
 /** The last lines on stderr, and the last panic, even if it is further back. Thread-safe. */
 public final class StderrTail {
+    private static final int EXCERPT_LINES = 8;
+    private static final int LINES_AFTER_STACK = 3;
+
     /** As many lines as Maelstrom keeps. */
     private final RecentLines recent = new RecentLines(32, 500);
 
@@ -67,6 +70,25 @@ public final class StderrTail {
             shown.addAll(behind);
         }
         return String.join("\n", shown);
+    }
+
+    /** A few indented lines for the text about a crash: the stack of the panic without its message, and the last lines. */
+    String excerpt() {
+        Optional<Panic> panic = panic();
+        List<String> lines = new ArrayList<>(panic.map(Panic::frames).orElse(List.of()));
+        if (lines.size() > EXCERPT_LINES + 1) {
+            // The innermost frame comes first in some languages, and last in others.
+            lines.subList(EXCERPT_LINES / 2, lines.size() - EXCERPT_LINES / 2).clear();
+            lines.add(EXCERPT_LINES / 2, "...");
+        }
+        lines.addAll(
+                panic.isPresent() ? last(linesAfterPanic(), LINES_AFTER_STACK) : last(recent.all(), EXCERPT_LINES));
+        return String.join("\n", lines).indent(2).stripTrailing();
+    }
+
+    private static List<String> last(List<String> lines, int count) {
+        List<String> filled = lines.stream().filter(line -> !line.isBlank()).toList();
+        return filled.subList(Math.max(0, filled.size() - count), filled.size());
     }
 
     private static boolean isFirstLine(Panic panic, String line) {

@@ -22,7 +22,7 @@ public final class EndlessNodes extends RuntimeException {
     private record Place(String sentences, String sourceLine, Stacks stacks) {}
 
     EndlessNodes(String what, String fix) {
-        this(new Sentences(what, fix), "", Optional.empty());
+        this(Sentences.withHint(what, fix), "", Optional.empty());
     }
 
     private EndlessNodes(Sentences advice, String node, Optional<Place> place) {
@@ -36,7 +36,7 @@ public final class EndlessNodes extends RuntimeException {
     static EndlessNodes inLoop(String node, String what) {
         String fix = "if the node has that much to compute, raise compute-limit (--compute-limit); if it waits in a"
                 + " loop, sleep in that loop";
-        return new EndlessNodes(new Sentences("Node " + node + " " + what, fix), node, Optional.empty());
+        return new EndlessNodes(Sentences.withHint("Node " + node + " " + what, fix), node, Optional.empty());
     }
 
     EndlessNodes with(String sentences, String sourceLine, Stacks stacks) {
@@ -73,9 +73,9 @@ public final class EndlessNodes extends RuntimeException {
     private Sentences withPlace(SessionRecorder recorder, String cause, String fix, String evidence)
             throws IOException {
         if (place.isEmpty()) {
-            return new Sentences(cause, fix, evidence);
+            return Sentences.withHint(cause, fix, evidence);
         }
         String whereStacksAre = recorder.keepStacks(node, place.get().stacks);
-        return new Sentences(cause + ". " + place.get().sentences, fix, Sentences.more(evidence, whereStacksAre));
+        return Sentences.withHint(cause + ". " + place.get().sentences, fix, Sentences.more(evidence, whereStacksAre));
     }
 }

@@ -3,11 +3,13 @@ package dev.glomers.bench.session;
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.LoggedErrors;
 import dev.glomers.bench.explain.SilentNodes;
+import dev.glomers.bench.explain.UnknownVerdict;
 import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.plan.NetworkMode;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.load.MachineLoad;
+import dev.glomers.bench.process.nodelog.Panic;
 import dev.glomers.bench.process.tracer.NodeCpu;
 import dev.glomers.bench.sim.NetworkStats;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
@@ -16,14 +18,17 @@ import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.Checks;
+import dev.glomers.checkers.CrashSafeChecker;
 import dev.glomers.checkers.StatsChecker;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Scene;
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.text.Warning;
+import dev.glomers.checkers.warning.ErrorReplies;
 import dev.glomers.checkers.warning.HistoryWarnings;
 import dev.glomers.checkers.warning.UncheckedAnomalies;
 import java.io.IOException;
@@ -32,6 +37,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -120,7 +126,7 @@ final class Findings {
         recorder.checkingBegins(scene());
         List<Warning> all = new ArrayList<>(warnings.all());
         if (setup.wantsAllWarnings) {
-            all.addAll(LoggedErrors.of(recorder.panics(), Collections.emptySet(), evidence.areServers()));
+            all.addAll(LoggedErrors.of(loggedErrors(), Collections.emptySet(), evidence.areServers()));
             Set<String> blamed = blamedNodes(all);
             blamed.addAll(recorder.panics().keySet());
             all.addAll(SilentNodes.of(scene(), blamed, true, evidence.areServers()));
@@ -134,27 +140,86 @@ final class Findings {
         all.addAll(serverErrors.warnings());
         recovery.warning().ifPresent(all::add);
         Verdict verdict = serverErrors.addTo(check(history));
+        if (setup.wantsAllWarnings
+                && verdict.validity() != Validity.INVALID
+                && nodes.exceptions().nodes().isEmpty()) {
+            all.addAll(warningsAboutFailedOps(history, all));
+        }
         List<Explanation> ofVerdict = new ArrayList<>();
         InterruptedWork.of(verdict, history, recentLogs).ifPresent(ofVerdict::add);
         recovery.explanation().ifPresent(ofVerdict::add);
         verdict = new ResultsMap(plan, history, metrics(), all).addTo(verdict);
-        verdict = nodes.races().addTo(nodes.assertions().addTo(verdict));
+        verdict = nodes.addReportsTo(verdict);
         Optional<Sentences> mismatch = workload.client().get().mismatch();
         if (mismatch.isPresent() && restsOnFailedRequests(verdict)) {
             // The workload may be wrong about the response, so nothing shows that the system is.
             return endedEarly(new NodeFailure(new Warning(Warning.Kind.CRASH, "", mismatch.get()), ""));
         }
         observed.addAll(ofVerdict);
+        observed.addAll(nodes.exceptions().explanations());
         if (verdict.validity() == Validity.VALID) {
             evidence.explanation().ifPresent(observed::add);
             if (!schedule.hasScenario()) {
                 missedFaults(history).forEach(fault -> observed.add(Explanation.of(fault)));
             }
-            if (schedule.isScripted() && setup.wantsAllWarnings && setup.warnsOfUnservedRequests) {
-                UnservedRequests.warning(scene()).ifPresent(all::add);
+            if (schedule.isScripted() && setup.warnsOfUnservedRequests) {
+                UnservedRequests unserved = new UnservedRequests(
+                        scene(), schedule.effectiveScenario().messages());
+                verdict = unserved.addTo(verdict);
+                if (verdict.validity() == Validity.VALID && setup.wantsAllWarnings) {
+                    unserved.warning().or(() -> warningAboutFewOps(history)).ifPresent(all::add);
+                }
             }
         }
         return result(Optional.of(evidence.addTo(verdict, plan.workload().isOfMaelstrom())), all, true);
+    }
+
+    /** A scenario without ops, or with only writes, can show that a crash is gone. It checks no data, though. */
+    private Optional<Warning> warningAboutFewOps(History history) {
+        List<String> functions = history.clientOps().map(Op::f).distinct().toList();
+        if (functions.isEmpty()) {
+            return Optional.of(
+                    new Warning(Warning.Kind.REMARK, "", "The scenario has no ops, so no response was checked."));
+        }
+        if (functions.size() > 1 || plan.workload().isOfMaelstrom()) {
+            return Optional.empty();
+        }
+        return Optional.of(new CrashSafeChecker(workload.checker()).check(history))
+                .filter(ofWholeTest -> ofWholeTest.validity() == Validity.UNKNOWN)
+                .map(unknown -> new Warning(
+                        Warning.Kind.REMARK,
+                        "",
+                        "The scenario has only " + functions.get(0) + " ops. "
+                                + Sentences.firstSentence(UnknownVerdict.explain(unknown))));
+    }
+
+    /** The last error in each node's log, unless it is an exception that has its own explanation. */
+    private SortedMap<String, Panic> loggedErrors() {
+        SortedMap<String, Panic> panics = recorder.panics();
+        panics.keySet().removeAll(nodes.exceptions().nodes());
+        return panics;
+    }
+
+    /** Names the errors and the timeouts that the checkers have accepted, unless something else tells of them. */
+    private List<Warning> warningsAboutFailedOps(History history, List<Warning> known) {
+        List<Warning> found = new ArrayList<>();
+        add(found, Warning.Kind.REMARK, errorReplies(history));
+        if (found.isEmpty()
+                && observed.isEmpty()
+                && workload.client().get().warnings().isEmpty()) {
+            LostResponses.warning(history, known).ifPresent(found::add);
+        }
+        return found;
+    }
+
+    /** Clients of servers have their own warnings, and an adapter reports each broken connection as an error. */
+    private List<String> errorReplies(History history) {
+        boolean areExplained = plan.workload().servers().isPresent()
+                || plan.workload().clientProgram().isPresent()
+                || (evidence.areServers() && !history.nemesisOps().isEmpty());
+        return areExplained
+                ? List.of()
+                : ErrorReplies.of(history, !plan.workload().isOfMaelstrom());
     }
 
     /** Whether a kind of request never succeeded, and no anomaly is of another sort than that too few ops did. */
@@ -192,12 +257,15 @@ final class Findings {
         end.add(failure);
         crashes.forEach(end::add);
         if (!crashes.isEmpty() && scene.isPresent()) {
-            end.addAnomalies(nodes.races()
-                    .addTo(nodes.assertions().addTo(check(scene.get().history()))));
+            end.addAnomalies(nodes.addReportsTo(check(scene.get().history())));
         }
         observed.addAll(0, end.explanations());
+        observed.addAll(nodes.exceptions().explanations());
         List<Warning> all = new ArrayList<>(warnings.beside(cause));
-        all.addAll(LoggedErrors.of(recorder.panics(), blamedNodes(all), plan.hasServers()));
+        if (!crashes.isEmpty()) {
+            all.removeAll(warnings.deaths());
+        }
+        all.addAll(LoggedErrors.of(loggedErrors(), blamedNodes(all), plan.hasServers()));
         isolationWarnings(true).forEach(advice -> all.add(new Warning(Warning.Kind.ISOLATION, "", advice)));
         // A failure without a node, such as a limit of CPU time, need not happen again.
         return result(Optional.empty(), all, !cause.node().isEmpty());
@@ -278,8 +346,7 @@ final class Findings {
         String call = nodes.sockets().realTimeCall();
         isolation
                 .exposure(nodes.sockets())
-                .ifPresent(advice ->
-                        all.add(new Sentences(advice.cause(), advice.fix(), Sentences.more(advice.evidence(), call))));
+                .ifPresent(advice -> all.add(advice.withEvidence(Sentences.more(advice.evidence(), call))));
         all.addAll(isolation.refusals(nodes.sockets(), hasFailed, plan.network() == NetworkMode.ISOLATED));
         return all;
     }

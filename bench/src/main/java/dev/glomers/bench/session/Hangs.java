@@ -226,7 +226,8 @@ final class Hangs {
         // The usual fixes are for a node that has read the request.
         String fix = Suspects.notListening(stacks).isEmpty() ? advice.fix() : "";
         String evidence = Sentences.more(advice.evidence(), recorder.keepStacks(warning.node(), stacks));
-        return failure.with(new Warning(warning.kind(), warning.node(), new Sentences(cause, fix, evidence)));
+        return failure.with(
+                new Warning(warning.kind(), warning.node(), new Sentences(cause, fix, evidence, advice.isGuess())));
     }
 
     /** Adds where a node computes without end. */

@@ -57,7 +57,7 @@ public final class IsolationWarnings {
         }
         // Nodes in the simulated network have no route to this machine's network, whatever the option says.
         boolean canUseHost = first.kind() == Kind.UNIX || !sockets.hasSentToNodes();
-        return new Sentences(
+        return Sentences.withHint(
                 triedToReach("Node", refused) + ", which failed because the test is isolated",
                 canUseHost
                         ? "if the nodes need a program outside the test, set " + HOST
@@ -72,7 +72,7 @@ public final class IsolationWarnings {
     }
 
     static Sentences failedLookup(String node) {
-        return new Sentences(
+        return Sentences.withHint(
                 "Node " + node + " tried to look up a name in DNS, which failed because the test is isolated",
                 "if the nodes need a host outside the test, set " + HOST);
     }

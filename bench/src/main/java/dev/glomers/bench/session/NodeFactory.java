@@ -36,6 +36,7 @@ import dev.glomers.bench.sim.NodeTime;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
 import dev.glomers.bench.support.Seed;
+import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.text.Sentences;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,6 +70,7 @@ final class NodeFactory implements AutoCloseable {
     private final NodeCpu cpu = new NodeCpu();
     private final Assertions assertions;
     private final DataRaces races = new DataRaces();
+    private final UncaughtExceptions exceptions = new UncaughtExceptions();
     private final TemporaryDirectory temporary = new TemporaryDirectory();
     private final JvmStarts jvms;
     private Optional<Path> usedFiles = Optional.empty();
@@ -186,7 +188,8 @@ final class NodeFactory implements AutoCloseable {
             String id, Role role, NodeTime time, SessionRecorder recorder, NodeWarnings warnings) throws IOException {
         RandomGenerator seeds = seed.fork("node " + id).stream();
         if (role.launch() instanceof Launch.InThisJvm program) {
-            return new EmbeddedProgram(seeds, program.protocols());
+            return new EmbeddedProgram(
+                    seeds, program.protocols(), (activity, thrown) -> exceptions.add(id, activity, thrown));
         }
         Launch.AsProcess launch = (Launch.AsProcess) role.launch();
         if (plan.isClientProgram(role)) {
@@ -363,8 +366,13 @@ final class NodeFactory implements AutoCloseable {
         return assertions;
     }
 
-    DataRaces races() {
-        return races;
+    UncaughtExceptions exceptions() {
+        return exceptions;
+    }
+
+    /** Adds the bugs that the nodes have revealed themselves: broken assertions, data races and exceptions. */
+    Verdict addReportsTo(Verdict verdict) {
+        return exceptions.addTo(races.addTo(assertions.addTo(verdict)));
     }
 
     @Override

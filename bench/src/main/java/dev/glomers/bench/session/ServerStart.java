@@ -79,7 +79,7 @@ final class ServerStart implements ReadinessProbe.Fixes {
     private void watchLog(String id) {
         if (cluster.node(id).awaitsLog() && !isAbandoned) {
             unready.putIfAbsent(
-                    id, new Sentences(missingLine(), "correct its readiness check, or raise startup-timeout"));
+                    id, Sentences.withHint(missingLine(), "correct its readiness check, or raise startup-timeout"));
             loop.schedule(PAUSE_NANOS, () -> watchLog(id));
         } else {
             unready.remove(id);

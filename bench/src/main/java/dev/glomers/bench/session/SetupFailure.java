@@ -91,7 +91,7 @@ public record SetupFailure(String id, AskedNode node, String type, String client
         if (sent.stream().anyMatch(this::isAnswer)) {
             // The answer was still on its way.
             String fix = "do less before the response, and stop other programs on this machine";
-            return new Silence(new Sentences("its response came too late", fix), true);
+            return new Silence(Sentences.withHint("its response came too late", fix), true);
         }
         Message last = sent.get(sent.size() - 1);
         Sentences ofAnotherRequest = new Sentences(
@@ -109,7 +109,7 @@ public record SetupFailure(String id, AskedNode node, String type, String client
         }
         Object error = completion.extra().get(Keyword.of("error"));
         Object response = error instanceof List<?> nameAndText ? nameAndText.get(1) : "there was no response";
-        Sentences why = new Sentences(
+        Sentences why = Sentences.withHint(
                 "Node " + id + " did not do the setup: " + response,
                 "try the request below setup, beginning with an empty server");
         return Optional.of(failure(why, ""));

@@ -126,12 +126,12 @@ final class SystemStart {
                 .toList();
         String cause = advice.cause() + (alsoLate.isEmpty() ? "" : ". Also not ready: " + String.join(", ", alsoLate));
         if (unstarted.isEmpty()) {
-            return new Sentences(cause, advice.fix(), advice.evidence());
+            return advice.withCause(cause);
         }
         List<String> waiting = unstarted.stream().map(Role::name).toList();
         String order = "if " + late.name() + " needs " + (waiting.size() == 1 ? waiting.get(0) : "one of these")
                 + ", change the order with the key after, or with depends_on in a Compose file";
-        return new Sentences(
+        return Sentences.withHint(
                 cause + ". Not started yet: " + String.join(", ", waiting),
                 advice.fix().isEmpty() ? order : order + ". Otherwise, " + advice.fix(),
                 advice.evidence());

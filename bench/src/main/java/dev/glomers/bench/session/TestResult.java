@@ -124,6 +124,12 @@ public record TestResult(
                     .ifPresent(warning ->
                             causes.add(0, new Explanation(Kind.CAUSE, warning.node(), warning.text(), "", List.of())));
         }
+        if (status() == Status.UNKNOWN
+                && has(Kind.MISSING_EVIDENCE)
+                && !evidence.muted().isEmpty()) {
+            // The missing evidence is only the effect of the mistake for which a node was muted.
+            all.addAll(0, causes.stream().limit(1).toList());
+        }
         if (verdict.isPresent() && !has(Kind.MISSING_EVIDENCE)) {
             // The likeliest causes stand between the checkers' summary and their details.
             List<String> likely = causes.stream()
@@ -131,7 +137,7 @@ public record TestResult(
                     .map(Explanation::text)
                     .toList();
             for (String text : VerdictText.of(verdict.get(), scene, likely, evidence.areServers())) {
-                all.add(causes.stream()
+                all.add(Stream.concat(causes.stream(), observed.stream())
                         .filter(cause -> cause.text().equals(text))
                         .findFirst()
                         .orElse(new Explanation(Kind.VERDICT, text)));
@@ -202,6 +208,10 @@ public record TestResult(
     public List<Finding> blamed() {
         List<Finding> all = new ArrayList<>();
         for (Explanation each : observedIn(Kind.CRASH, Kind.MISSING_EVIDENCE)) {
+            if (each.kind() == Kind.EXCEPTION && verdict.isPresent()) {
+                // The verdict has it as an anomaly.
+                continue;
+            }
             // The heading of a node's output may follow on the first line.
             String words = Finding.of(each.text()).words();
             all.add(new Finding(words, words.equals(each.fullText()) ? "" : each.fullText(), each.ops()));

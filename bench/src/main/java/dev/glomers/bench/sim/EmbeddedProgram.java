@@ -7,6 +7,7 @@ import dev.glomers.node.Protocol;
 import dev.glomers.node.Storage;
 import dev.glomers.node.Timer;
 import dev.glomers.wire.Message;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -17,16 +18,24 @@ import java.util.random.RandomGenerator;
 public final class EmbeddedProgram implements TestNode.Program {
     private final RandomGenerator random;
     private final Supplier<Protocol> protocols;
+    private final BiConsumer<String, RuntimeException> onUncaught;
     private final MemoryStorage storage = new MemoryStorage();
 
     public EmbeddedProgram(RandomGenerator random, Supplier<Protocol> protocols) {
+        this(random, protocols, (activity, exception) -> {});
+    }
+
+    /** @param onUncaught as in {@link NodeLoop} */
+    public EmbeddedProgram(
+            RandomGenerator random, Supplier<Protocol> protocols, BiConsumer<String, RuntimeException> onUncaught) {
+        this.onUncaught = onUncaught;
         this.random = random;
         this.protocols = protocols;
     }
 
     @Override
     public RunningNode start(NodeLife life) {
-        NodeLoop node = new NodeLoop(new EmbeddedHost(life, random, storage), protocols);
+        NodeLoop node = new NodeLoop(new EmbeddedHost(life, random, storage), protocols, onUncaught);
         return new RunningNode() {
             @Override
             public void receive(Packet packet) {

@@ -111,6 +111,6 @@ public record NodeProblem(Type type, String node, Sentences advice) {
             String actor = areEqual ? "each " : first.node + " ";
             cause = subject + " " + type.summary + lead + advice.cause().replaceFirst("^it ", actor);
         }
-        return new Warning(type.kind, first.node, new Sentences(cause, advice.fix(), advice.evidence()));
+        return new Warning(type.kind, first.node, advice.withCause(cause));
     }
 }

@@ -301,7 +301,7 @@ public final class TestNode implements AskedNode {
     public List<NodeFailure> stop() {
         int failures = failedRuns.getAndSet(0);
         if (failures >= FAILURES_OF_A_CRASH_LOOP) {
-            warn(new Sentences(
+            warn(Sentences.withHint(
                     "exited with an error " + failures + " times, and its restart policy started it again each time",
                     "read the node's log, since the test may have run without this service"));
         }

@@ -52,11 +52,11 @@ abstract class BaseOutcome {
     }
 
     public void assertValid() {
-        OutcomeText.expect(Validity.VALID, (Outcome) this);
+        OutcomeText.expect(Validity.VALID, this);
     }
 
     public void assertInvalid() {
-        OutcomeText.expect(Validity.INVALID, (Outcome) this);
+        OutcomeText.expect(Validity.INVALID, this);
     }
 
     @Override

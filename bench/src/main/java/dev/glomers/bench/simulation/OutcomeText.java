@@ -1,8 +1,11 @@
 package dev.glomers.bench.simulation;
 
 import dev.glomers.bench.explain.Explanation;
+import dev.glomers.bench.explain.ProvingOps;
+import dev.glomers.bench.explain.ShownText;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.session.FailureKind;
 import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.session.divergence.ComparisonText;
@@ -10,17 +13,23 @@ import dev.glomers.bench.session.divergence.ReplayComparison;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.Validity;
-import dev.glomers.checkers.Verdict;
+import dev.glomers.checkers.text.ControlCharacters;
 import dev.glomers.checkers.text.Cut;
 import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Describes an {@link Outcome} for the message of a failed test: the result, how to reproduce it, and the last events.
+ * Describes an {@link Outcome} for the message of a failed test: the cause, its proof, and how to reproduce it.
  */
 final class OutcomeText {
-    private static final int MAX_ANOMALIES = 3;
+    private static final int MAX_OTHER_KINDS = 3;
+    private static final int MAX_EVENTS = 8;
     private static final int MAX_SECTION_LINES = 30;
     /** A client can read a very long value. */
     private static final int MAX_EVENT_LENGTH = 160;
@@ -28,18 +37,49 @@ final class OutcomeText {
     private OutcomeText() {}
 
     /** Throws an AssertionError unless the checkers have judged the run with this result. */
-    static void expect(Validity expected, Outcome outcome) {
+    static void expect(Validity expected, BaseOutcome run) {
+        Outcome outcome = (Outcome) run;
         if (outcome.validity() != expected) {
-            throw new AssertionError(
-                    expected == Validity.VALID ? outcome.toString() : "Expected an invalid run. " + outcome);
+            AssertionError error = new AssertionError(
+                    expected == Validity.VALID ? describeOnce(run) : "Expected an invalid run. " + outcome);
+            error.setStackTrace(Stream.of(error.getStackTrace())
+                    .dropWhile(OutcomeText::isOwnFrame)
+                    .toArray(StackTraceElement[]::new));
+            throw error;
         }
+        if (expected == Validity.VALID) {
+            // Nobody reads the warnings of a test that passes, unless they are printed.
+            run.result.warnings().stream()
+                    .filter(SeedSeries::isFirstOfItsKind)
+                    .forEach(warning -> System.err.println(ControlCharacters.escaped(
+                            "Warning (" + outcome.plan().workload().name() + ", seed " + run.origin.testSeed() + "): "
+                                    + Sentences.indented(warning.text()))));
+        }
+    }
+
+    private static boolean isOwnFrame(StackTraceElement frame) {
+        return Stream.of(OutcomeText.class, BaseOutcome.class, Outcome.class)
+                .anyMatch(own -> frame.getClassName().startsWith(own.getName()));
+    }
+
+    /** In a series of seeds, only the first run with a failure has the whole description. */
+    private static String describeOnce(BaseOutcome run) {
+        long seed = run.origin.testSeed();
+        long firstSeed = SeedSeries.firstSeedWith(FailureKind.of(run.result), seed);
+        if (firstSeed == seed) {
+            return describe(run);
+        }
+        String cause =
+                result((Outcome) run, run.result).get(0).lines().findFirst().orElseThrow();
+        return cause + " (Like seed " + firstSeed + ". For the details of seed " + seed + ", pass -Dglomers.seed="
+                + seed + ".)";
     }
 
     static String describe(BaseOutcome run) {
         Outcome outcome = (Outcome) run;
         RunOrigin origin = run.origin;
         List<String> lines = new ArrayList<>(result(outcome, run.result));
-        if (outcome.status() == Status.UNKNOWN && origin.isScripted()) {
+        if (outcome.status() == Status.UNKNOWN && origin.isScripted() && run.result.hasGrounds()) {
             lines.add(
                     "  A script or a scenario gets no final reads by itself. If the checker needs them, end the script"
                             + " with recoverAndFinish(), or add them to the scenario.");
@@ -48,7 +88,13 @@ final class OutcomeText {
             lines.addAll(run.race());
             lines.addAll(reproduction(run.comparison(), outcome.plan()));
         }
-        lines.addAll(context(outcome, origin));
+        ShownText shown = new ShownText();
+        lines.forEach(shown::add);
+        lines.addAll(context(outcome, origin, shown));
+        // An anomaly has its own ops, and a crash its own output.
+        if (outcome.status() == Status.HUNG || outcome.status() == Status.UNKNOWN) {
+            lines.addAll(lastEvents(outcome));
+        }
         return String.join("\n", lines);
     }
 
@@ -70,61 +116,76 @@ final class OutcomeText {
         List<String> explanations = outcome.explanations();
         return switch (outcome.status()) {
             case VALID -> List.of("The run is valid.");
-            case INVALID -> anomalies(outcome.verdict(), headline(result));
-            case UNKNOWN ->
-                section(
-                        result.observed().isEmpty()
-                                ? "The checkers could not decide whether the run is valid."
-                                : "The run proves nothing.",
-                        explanations);
-            case HUNG -> section("The run hangs. " + explanations.get(0), explanations.subList(1, explanations.size()));
-            case CRASHED -> section("The run crashed.", List.of(((Outcome.Crashed) outcome).why()));
+            case INVALID -> anomalies(result);
+            case UNKNOWN -> withReasons("The run proves nothing. ", explanations);
+            case HUNG -> withReasons("The run hangs. ", explanations);
+            case CRASHED ->
+                withReasons(
+                        "The run crashed. ",
+                        Stream.concat(
+                                        Stream.of(((Outcome.Crashed) outcome).why()),
+                                        explanations.stream().skip(1))
+                                .toList());
         };
     }
 
-    /** Of an invalid run: a hang, or why requests failed, or else the clearest anomaly. */
-    private static String headline(TestResult result) {
-        Anomaly first = result.anomalies().get(0);
-        Explanation main = result.explanations().get(0);
-        if (main.kind() == Explanation.Kind.HANG) {
-            return main.text() + "\n  " + sentence(first);
-        }
-        boolean isMissingResponse = first.kind().category() == AnomalyKind.Category.PROGRESS;
-        return isMissingResponse ? first.kind().name() + ": " + main.text() : sentence(first);
+    /** The first reason continues the heading. */
+    private static List<String> withReasons(String heading, List<String> reasons) {
+        List<String> lines = reasons.stream().flatMap(String::lines).toList();
+        return section(heading + lines.get(0), lines.subList(1, lines.size()));
     }
 
-    private static List<String> anomalies(Verdict verdict, String headline) {
-        List<Anomaly> anomalies = verdict.anomalies();
-        List<String> lines = new ArrayList<>();
+    /** The cause, the clearest anomaly with its ops, and one line for each other kind of anomaly. */
+    private static List<String> anomalies(TestResult result) {
+        Map<AnomalyKind, Anomaly> firstOfKind = new LinkedHashMap<>();
+        result.anomalies().forEach(anomaly -> firstOfKind.putIfAbsent(anomaly.kind(), anomaly));
+        Anomaly first = result.anomalies().get(0);
+        ShownText shown = new ShownText();
+        List<String> reasons = new ArrayList<>();
+        cause(result, first).ifPresent(cause -> reasons.add(shown.add(cause)));
+        // The reason why requests failed already says that they did.
+        if (first.kind().category() != AnomalyKind.Category.PROGRESS && !shown.has(first.explanation())) {
+            reasons.add(shown.add(sentence(first)));
+        }
+        reasons.addAll(ProvingOps.lines(first));
+        firstOfKind.values().stream()
+                .skip(1)
+                .filter(other -> !shown.has(other.explanation()))
+                .limit(MAX_OTHER_KINDS)
+                .forEach(other -> sentence(other).lines().limit(1).forEach(reasons::add));
+        if (result.anomalies().size() > 1) {
+            reasons.add("Outcome.anomalies() lists " + result.anomalies().size() + " anomalies.");
+        }
+        return withReasons("The run is invalid. ", reasons);
+    }
 
-        lines.add("The run is invalid. " + headline);
-        List<String> others = new ArrayList<>();
-        for (Anomaly anomaly : anomalies.subList(1, Math.min(MAX_ANOMALIES, anomalies.size()))) {
-            // The further lines of an explanation, such as its advice, mostly repeat those of the first anomaly.
-            sentence(anomaly).lines().limit(1).forEach(others::add);
+    /** What has led to the anomalies, if that is known: a hang, an exception, or the reason why requests failed. */
+    private static Optional<String> cause(TestResult result, Anomaly first) {
+        Explanation main = result.explanations().get(0);
+        if (main.kind() == Explanation.Kind.HANG || main.kind() == Explanation.Kind.EXCEPTION) {
+            return Optional.of(main.fullText());
         }
-        if (anomalies.size() > MAX_ANOMALIES) {
-            others.add("... and " + (anomalies.size() - MAX_ANOMALIES) + " more, see Outcome.anomalies()");
-        }
-        if (!others.isEmpty()) {
-            lines.addAll(section("Other anomalies:", others));
-        }
-        List<String> details = verdict.explanations().values().stream()
-                .filter(text -> anomalies.stream()
-                        .noneMatch(anomaly -> anomaly.explanation().contains(text)))
-                .toList();
-        if (!details.isEmpty()) {
-            lines.addAll(section("Details:", details));
-        }
-        return lines;
+        boolean isMissingResponse = first.kind().category() == AnomalyKind.Category.PROGRESS;
+        return isMissingResponse ? Optional.of(first.kind().name() + ": " + main.text()) : Optional.empty();
     }
 
     private static String sentence(Anomaly anomaly) {
         return anomaly.kind().name() + ": " + anomaly.explanation();
     }
 
-    /** The test, how to reproduce it, the warnings, and the scenario or the last events. */
-    static List<String> context(Outcome outcome, RunOrigin origin) {
+    /** Describes the run of a script that has thrown. A verdict would mislead, but an exception of a node may be the cause. */
+    static String ofUnfinishedScript(BaseOutcome run) {
+        List<String> lines = new ArrayList<>();
+        run.result
+                .first(Explanation.Kind.EXCEPTION)
+                .ifPresent(thrown -> lines.add(Sentences.indented(thrown.fullText())));
+        lines.addAll(context((Outcome) run, run.origin, new ShownText()));
+        lines.addAll(lastEvents((Outcome) run));
+        return String.join("\n", lines);
+    }
+
+    /** The test, how to reproduce it, the warnings that are news, and the scenario. */
+    private static List<String> context(Outcome outcome, RunOrigin origin, ShownText shown) {
         TestPlan plan = outcome.plan();
         String faults = plan.faults().isEmpty()
                 ? "no faults"
@@ -135,15 +196,20 @@ final class OutcomeText {
                 + Plural.of(plan.concurrency(), "client") + ", " + (origin.isScripted() ? "" : faults + ", ") + "seed "
                 + origin.testSeed() + " (with @Seeds, -Dglomers.seed=" + origin.testSeed() + " runs only this seed)");
         outcome.replay().ifPresent(command -> lines.add("replay: " + command));
-        if (!outcome.warnings().isEmpty()) {
-            lines.addAll(section("Warnings:", outcome.warnings()));
-        }
+        outcome.warnings().stream()
+                .filter(warning -> !warning.lines().allMatch(shown::has))
+                .forEach(warning -> lines.add("Warning: " + Sentences.indented(warning)));
         if (origin.isScripted()) {
             Scenario scenario = origin.scenario().withFlags(List.of());
             lines.addAll(section("Scenario:", shortened(scenario.text().lines().toList())));
         }
-        lines.addAll(section("Last events:", shortened(outcome.lastEvents())));
         return lines;
+    }
+
+    private static List<String> lastEvents(Outcome outcome) {
+        List<String> events = outcome.lastEvents();
+        return section(
+                "Last events:", shortened(events.subList(Math.max(0, events.size() - MAX_EVENTS), events.size())));
     }
 
     private static List<String> shortened(List<String> lines) {

@@ -72,10 +72,10 @@ final class ScriptedRun {
         if (failure.isEmpty()) {
             return outcome;
         }
-        // The verdict on an unfinished script would mislead, but a crash may be the cause of the script's failure.
+        // A crash may be the cause of the script's failure.
         String description = outcome instanceof Outcome.Crashed
                 ? outcome.toString()
-                : String.join("\n", OutcomeText.context(outcome, origin));
+                : OutcomeText.ofUnfinishedScript((BaseOutcome) outcome);
         failure.get().addSuppressed(new RunDescription(description));
         if (failure.get() instanceof AssertionError error) {
             throw error;

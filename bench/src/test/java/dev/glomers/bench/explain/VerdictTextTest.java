@@ -1,6 +1,7 @@
 package dev.glomers.bench.explain;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.checkers.Checker;
@@ -122,15 +123,14 @@ final class VerdictTextTest {
     }
 
     @Test
-    void idsThatLostDigitsNeedATextAndOthersTheNodesId() throws IOException {
-        String rounded = "1 value was given out more than once, since numbers above 2^53 lost their last digits: ";
+    void roundingIsOnlySuggestedForIdsThatLookRounded() throws IOException {
+        String rounded = "rounding may have made them equal";
         // As JavaScript and Go print the number, and as C does.
-        assertTrue(duplicate("7130316800008389000").startsWith(rounded), () -> "shortest digits");
-        assertTrue(duplicate("7130316800008388608").startsWith(rounded), () -> "all digits");
-        String others = "1 value was given out more than once: ";
-        assertTrue(duplicate("7130316800008389123").startsWith(others), () -> "all 63 bits");
-        assertTrue(duplicate("7").startsWith(others), () -> "a small number");
-        assertTrue(duplicate("\"n1-7\"").startsWith(others), () -> "a text");
+        assertTrue(duplicate("7130316800008389000").contains(rounded), "shortest digits");
+        assertTrue(duplicate("7130316800008388608").contains(rounded), "all digits");
+        assertFalse(duplicate("7130316800008389123").contains(rounded), "all 63 bits");
+        assertFalse(duplicate("7").contains(rounded), "a small number");
+        assertFalse(duplicate("\"n1-7\"").contains(rounded), "a text");
     }
 
     @Test

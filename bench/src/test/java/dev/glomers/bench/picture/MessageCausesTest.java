@@ -76,11 +76,11 @@ final class MessageCausesTest {
         assertEquals("", cause(false));
         send(5000, "c0", "n0", "'read','msg_id':2");
         send(5000, "c1", "n1", "'read','msg_id':2");
-        String fix = "\nFix: if the loop that reads messages waits for this response, wait for it elsewhere.";
+        String fix = "\nHint: if the loop that reads messages waits for this response, wait for it elsewhere.";
         assertEquals("n0 and n1 have sent nothing since their requests to each other." + fix, cause(false));
         send(5001, "n0", "c0", "'read_ok','in_reply_to':2");
         assertEquals(
-                "n1 has sent nothing since its request to n0.\nFix: if the loop that reads messages waits for this response, wait for it elsewhere.",
+                "n1 has sent nothing since its request to n0.\nHint: if the loop that reads messages waits for this response, wait for it elsewhere.",
                 cause(false));
         send(5002, "n1", "c1", "'read_ok','in_reply_to':2");
         assertEquals("", cause(false));
@@ -93,7 +93,7 @@ final class MessageCausesTest {
         send(5000, "c0", "n0", "'read','msg_id':2");
         assertEquals(
                 "n0 has sent nothing since its request to lin-kv.\n"
-                        + "Fix: if the loop that reads messages waits for this response, wait for it elsewhere.",
+                        + "Hint: if the loop that reads messages waits for this response, wait for it elsewhere.",
                 cause(false));
     }
 
@@ -107,7 +107,7 @@ final class MessageCausesTest {
         ask(950, "n1", "seq-kv", 1, "'read','key':'sum'", "'read_ok','value':3");
         assertEquals(
                 "seq-kv gave n1 an old value of key sum, 3 instead of 5, which its consistency model allows.\n"
-                        + "Fix: if this read must be current, write a new value to any key before it.",
+                        + "Hint: if this read must be current, write a new value to any key before it.",
                 cause(false));
         ask(960, "n1", "seq-kv", 2, "'read','key':'sum'", "'read_ok','value':5");
         assertEquals("", cause(false));
@@ -123,7 +123,7 @@ final class MessageCausesTest {
         ask(130, "n1", "lin-kv", 2, "'write','key':'5','value':[1,3]", "'write_ok'");
         assertEquals(
                 "n1's write to key 5 of lin-kv replaced what n0 had written there since n1 read it.\n"
-                        + "Fix: if the new value depends on that read, use cas instead of write, and read again if it fails.",
+                        + "Hint: if the new value depends on that read, use cas instead of write, and read again if it fails.",
                 cause(false));
     }
 
@@ -172,7 +172,7 @@ final class MessageCausesTest {
         send(2100, "n2", "n0", "'gossip_ok','values':[8]");
         assertEquals(
                 "n0 sent 7 to n2 2 times, but it never arrived. n0 did not send it again after a gossip_ok from n2.\n"
-                        + "Fix: if that response ended the retries, let it acknowledge only the values in its request.",
+                        + "Hint: if that response ended the retries, let it acknowledge only the values in its request.",
                 cause(true));
     }
 }

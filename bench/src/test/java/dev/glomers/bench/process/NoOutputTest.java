@@ -34,18 +34,18 @@ final class NoOutputTest {
     void aNodeThatRanMostOfTheTimeIsCalledSlow() {
         assertEquals(
                 "it started too slowly, or is in an endless loop: it printed nothing to stdout in 7.5 s of CPU time, and waited"
-                        + " 2.4 s for a CPU.\nFix: do less before the response to init, and flush stdout after it.",
+                        + " 2.4 s for a CPU.\nHint: do less before the response to init, and flush stdout after it.",
                 after(7.5, 2.4));
         assertEquals(
                 "it started too slowly, or is in an endless loop: it printed nothing to stdout in 9.8 s of CPU time.\n"
-                        + "Fix: do less before the response to init, and flush stdout after it.",
+                        + "Hint: do less before the response to init, and flush stdout after it.",
                 after(9.8, 0.1));
     }
 
     @Test
     void aNodeThatNeitherRanNorWaitedHasBufferedOutput() {
         assertEquals(
-                "it runs, but printed nothing to stdout.\nFix: flush stdout after each message (Python: print(..., flush=True);"
+                "it runs, but printed nothing to stdout.\nHint: flush stdout after each message (Python: print(..., flush=True);"
                         + " Ruby: $stdout.sync = true), or find out what the node waits for.",
                 after(0.1, 0.1));
     }

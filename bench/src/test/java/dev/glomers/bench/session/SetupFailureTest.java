@@ -52,7 +52,7 @@ class SetupFailureTest {
     @Test
     void aCorrectAnswerThatIsOnItsWayAtTheTimeoutIsCalledLate() throws NodeFailure {
         assertEquals(
-                "Node n0 did not answer init within 10 s, Maelstrom's limit: its response came too late. Fix: do less before the response, and stop other programs on this machine.",
+                "Node n0 did not answer init within 10 s, Maelstrom's limit: its response came too late. Hint: do less before the response, and stop other programs on this machine.",
                 explained("c0", "init_ok"));
         assertEquals(
                 "Node n0 did not answer init within 10 s, Maelstrom's limit: it sent no init_ok, but other messages. Fix: answer init with init_ok first. The last one: {\"src\":\"n0\",\"dest\":\"n0\",\"body\":{\"type\":\"hello\",\"in_reply_to\":1}}",

@@ -130,7 +130,7 @@ class SimulationTest {
                 warnings.get(0)
                         .matches("Node n0 was late: \\d responses came after the client had given up, up to 1 s after"),
                 warnings::toString);
-        assertTrue(outcome.toString().contains("Node n0 was late: it answered c"), outcome::toString);
+        assertTrue(outcome.toString().contains("Node n0 was late: 3 responses"), outcome::toString);
     }
 
     private static String failure(Outcome outcome) {
@@ -150,14 +150,14 @@ class SimulationTest {
     }
 
     @Test
-    void aFailedAssertionShowsTheSeedTheAnomalyAndTheLastEvents() {
+    void aFailedAssertionShowsTheSeedTheAnomalyAndItsOps() {
         Outcome outcome = Simulation.of("echo", Parrot::new).seed(8).run();
         outcome.assertInvalid();
         String message = failure(outcome);
         assertTrue(message.contains("seed 8"), message);
         assertTrue(message.contains("Polly"), message);
-        assertTrue(message.contains("n0: heard {"), message);
-        assertTrue(message.contains(":invoke\t:echo"), message);
+        assertTrue(message.contains(": ok echo "), message);
+        assertTrue(outcome.lastEvents().toString().contains("n0: heard {"));
     }
 
     @Test
@@ -203,7 +203,7 @@ class SimulationTest {
         Outcome invalid = Simulation.of("echo", Parrot::new).run();
         assertEquals(Validity.INVALID, invalid.validity());
         String message = failure(invalid);
-        assertTrue(message.contains(invalid.anomalies().get(0).explanation()), message);
+        assertTrue(invalid.anomalies().get(0).explanation().lines().allMatch(message::contains), message);
         assertFalse(message.contains(":valid?"), message);
 
         Outcome crashed = Simulation.of("echo", Fragile::new).run();
@@ -242,7 +242,7 @@ class SimulationTest {
     }
 
     @Test
-    void aScenarioWhoseWritesAllTimeOutIsValidWithAWarning() {
+    void aScenarioWhoseWritesAllTimeOutIsUnknownUnlessAFaultExplainsIt() {
         Protocol onlyReads = node -> {
             node.on("read", message -> node.reply(message, Json.body("read_ok").put("value", 0)));
             node.on("add", message -> {});
@@ -250,8 +250,13 @@ class SimulationTest {
         Simulation test = Simulation.of("g-counter", () -> onlyReads).nodes(1).clients(2);
         String read = "9000 client 1 read nil {:final? true}\n";
 
-        Outcome outcome =
-                test.scenario(Scenario.read("s", "0 client 0 add 1\n" + read)).run();
+        String add = "0 client 0 add 1\n";
+        assertEquals(
+                Status.UNKNOWN,
+                test.scenario(Scenario.read("s", add + read)).run().status());
+
+        Outcome outcome = test.scenario(Scenario.read("s", add + "1 kill n0 :all\n2 start n0 :all\n" + read))
+                .run();
 
         outcome.assertValid();
         assertTrue(

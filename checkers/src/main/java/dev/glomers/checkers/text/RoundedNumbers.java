@@ -16,18 +16,16 @@ public final class RoundedNumbers {
     private RoundedNumbers() {}
 
     /**
-     * What to do about ids that are equal only since they were rounded; empty if not. It says what happened to them,
-     * with examples.
+     * Advice about duplicate ids that look rounded; empty for others. Rounding is only a possible cause, since the ids may
+     * have been equal before they lost any digit.
      */
-    public static Optional<Sentences> advice(Collection<? extends @Nullable Object> ids, String what, String examples) {
+    public static Optional<String> hint(Collection<? extends @Nullable Object> ids) {
         long rounded = ids.stream().filter(RoundedNumbers::isRounded).count();
         return rounded == 0 || rounded < MIN_SHARE * ids.size()
                 ? Optional.empty()
-                : Optional.of(new Sentences(
-                        what + ", since numbers above 2^53 lost their last digits"
-                                + (examples.isEmpty() ? "" : ": " + examples),
-                        "send the id as a string: JavaScript, jq and Go's map[string]any keep only"
-                                + " 53 bits of a number"));
+                : Optional.of(
+                        "check that the ids differ before they are sent. If they do, rounding may have made them equal, so send"
+                                + " them as strings: JavaScript, jq and Go's map[string]any keep only 53 bits of a number");
     }
 
     private static boolean isRounded(@Nullable Object id) {

@@ -7,8 +7,9 @@ package dev.glomers.checkers.text;
  * @param cause may have a beginning that the caller adds to the text: {@code it printed "up" to stdout}
  * @param fix what to do, without "Fix:"; may be empty
  * @param evidence such as a message of a node; may be empty
+ * @param isGuess whether the fix may be wrong, because the evidence allows several causes. It is then shown as "Hint:"
  */
-public record Sentences(String cause, String fix, String evidence) {
+public record Sentences(String cause, String fix, String evidence, boolean isGuess) {
     /** The most lines of a text. */
     public static final int LINES = 3;
 
@@ -18,18 +19,41 @@ public record Sentences(String cause, String fix, String evidence) {
         evidence = Secrets.mask(evidence);
     }
 
+    /** Use this only for a fix that certainly applies, and {@link #withHint} for any other. */
+    public Sentences(String cause, String fix, String evidence) {
+        this(cause, fix, evidence, false);
+    }
+
     public Sentences(String cause, String fix) {
         this(cause, fix, "");
     }
 
+    /** With advice that may not apply. */
+    public static Sentences withHint(String cause, String hint, String evidence) {
+        return new Sentences(cause, hint, evidence, true);
+    }
+
+    public static Sentences withHint(String cause, String hint) {
+        return withHint(cause, hint, "");
+    }
+
+    public Sentences withCause(String other) {
+        return new Sentences(other, fix, evidence, isGuess);
+    }
+
+    public Sentences withEvidence(String other) {
+        return new Sentences(cause, fix, other, isGuess);
+    }
+
     /** The same with a beginning for its cause. */
     public Sentences after(String beginning) {
-        return new Sentences(beginning + cause, fix, evidence);
+        return withCause(beginning + cause);
     }
 
     /** The cause on the first line, the fix on the second, and the evidence on the third. */
     public String text() {
-        String advice = fix.isEmpty() ? sentence(cause) : sentence(cause) + "\nFix: " + sentence(fix);
+        String label = isGuess ? "\nHint: " : "\nFix: ";
+        String advice = fix.isEmpty() ? sentence(cause) : sentence(cause) + label + sentence(fix);
         return evidence.isEmpty() ? advice : more(advice, evidence);
     }
 

@@ -34,6 +34,7 @@ public final class MalformedReplies {
     private static final String AFTER_REASON = "See doc/protocol.md";
     private static final String BEFORE_FORM = "expected a response of the form:";
     private static final String AFTER_FORM = "... but instead received";
+    private static final Symbol NO_ALTERNATIVE = Symbol.of("some-matching-either-clause?");
     private static final int MAX_REASONS = 2;
     private static final int MAX_FIELDS = 3;
     private static final int MAX_SHOWN = 60;
@@ -58,6 +59,9 @@ public final class MalformedReplies {
                     + (malformed.size() == 1 ? " was malformed" : " were malformed")
                     + describe(reasons, malformed.size());
             String where = "The first one is at index " + first.shownIndex() + " (" + first.f()
+                    + wrongStep(message(first))
+                            .map(step -> ", with the step " + excerpt(step))
+                            .orElse("")
                     + "); these ops are indeterminate.";
             return new Sentences(cause, fix(message(first)), where).text();
         });
@@ -93,15 +97,57 @@ public final class MalformedReplies {
         return text instanceof String message ? message : "";
     }
 
-    /** The fields of a correct response, from an exception's message; may be empty. */
+    /** The EDN between two phrases of an exception's message. Null if there is none, or if it mentions a Java object. */
+    private static @Nullable Object between(String message, String before, String after) {
+        int start = message.indexOf(before);
+        if (start < 0) {
+            return null;
+        }
+        int end = message.indexOf(after, start);
+        return Edn.readOrNull(message.substring(start + before.length(), end < 0 ? message.length() : end));
+    }
+
+    /**
+     * The first step of a transaction that fits none of the allowed forms. The schema's error does not say why, and omits
+     * long values, so the step comes from the response.
+     */
+    private static Optional<Object> wrongStep(String message) {
+        if (Edn.at(between(message, BEFORE_REASON, AFTER_REASON), "txn") instanceof List<?> problems) {
+            for (int i = 0; i < problems.size(); i++) {
+                if (NO_ALTERNATIVE.equals(Edn.at(problems, i, 1, 0))) {
+                    return Optional.ofNullable(Edn.at(between(message, AFTER_FORM, BEFORE_REASON), "txn", i));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Keys and written values can be anything, and only txn-list-append restricts what a read returns. */
+    private static String describeStep(Object step) {
+        if (!(step instanceof List<?> parts) || parts.size() != 3) {
+            return "each step of txn must be a list of its function, key and value";
+        }
+        return "r".equals(parts.get(0))
+                ? "a read in txn must return a list, or null"
+                : "a step of txn has the function " + shownValue(parts.get(0)) + ", which this workload does not have";
+    }
+
+    /** Whether the list of {@link #fix} shows what to change. It says nothing about the content of the fields. */
+    private static boolean isAboutFields(Map.Entry<?, ?> problem) {
+        return name(problem.getKey()).equals("type")
+                || MISSING.equals(problem.getValue())
+                || DISALLOWED.equals(problem.getValue())
+                || Symbol.of("sequential?").equals(Edn.at(problem.getValue(), 1, 0));
+    }
+
+    /** The fields of a correct response, from an exception's message. Empty if the node has sent just these. */
     public static String fix(String message) {
-        int start = message.indexOf(BEFORE_FORM);
-        int end = message.indexOf(AFTER_FORM);
+        if (between(message, BEFORE_REASON, AFTER_REASON) instanceof Map<?, ?> problems
+                && problems.entrySet().stream().noneMatch(MalformedReplies::isAboutFields)) {
+            return "";
+        }
         List<String> fields = new ArrayList<>();
-        // Not EDN if it mentions a Java object.
-        if (start >= 0
-                && end >= start
-                && Edn.readOrNull(message.substring(start + BEFORE_FORM.length(), end)) instanceof Map<?, ?> form) {
+        if (between(message, BEFORE_FORM, AFTER_FORM) instanceof Map<?, ?> form) {
             form.forEach((field, schema) -> {
                 // The optional msg_id is not a keyword.
                 if (field instanceof Keyword name) {
@@ -130,7 +176,7 @@ public final class MalformedReplies {
         int end = message.indexOf(AFTER_REASON, start);
         String problems = message.substring(start + BEFORE_REASON.length(), end < 0 ? message.length() : end);
         try {
-            return words(Edn.read(problems));
+            return wrongStep(message).map(MalformedReplies::describeStep).orElse(words(Edn.read(problems)));
         } catch (EdnException e) {
             // Not EDN if it mentions a Java object: then keep the original text.
             return problems.strip().replaceAll("\\s+", " ");
@@ -167,8 +213,8 @@ public final class MalformedReplies {
                 && test.get(0) instanceof Symbol predicate) {
             return name + test(predicate.name(), test);
         }
-        if (Symbol.of("named").equals(kind) && Edn.at(problem, 1) instanceof List<?> inner) {
-            return field(name, inner);
+        if (Symbol.of("named").equals(kind)) {
+            return field(name, Edn.at(problem, 1));
         }
         if (problem instanceof Map<?, ?> parts && !parts.isEmpty()) {
             Map.Entry<?, ?> first = parts.entrySet().iterator().next();
@@ -187,6 +233,11 @@ public final class MalformedReplies {
         String kind = kind(String.valueOf(test.get(1)));
         return switch (predicate) {
             case "integer?" -> found + ", not an integer";
+            case "number?" -> found + ", not a number";
+            case "boolean?" -> found + ", not true or false";
+            case "present?" -> " is missing";
+            case "has-extra-elts?" -> " does not belong there";
+            case "some-matching-either-clause?" -> found + ", which has none of the allowed forms";
             case "map?" -> found + ", not an object";
             case "sequential?" -> found + ", not a list";
             case "=" -> found + " instead of " + shownValue(test.get(1));

@@ -107,9 +107,9 @@ public final class Locks {
                             OpText.time(unordered.get()));
             return ofHolders.validity() == Validity.INVALID
                     ? ofHolders
-                    : Verdict.unknown(
-                            new Sentences(cause, "if it is not a fencing token, rename it: result: {id: $reply.token}")
-                                    .text());
+                    : Verdict.unknown(Sentences.withHint(
+                                    cause, "if it is not a fencing token, rename it: result: {id: $reply.token}")
+                            .text());
         });
     }
 

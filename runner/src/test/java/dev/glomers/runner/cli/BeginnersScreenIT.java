@@ -64,7 +64,7 @@ class BeginnersScreenIT {
         List<String> withoutFix = new ArrayList<>();
         for (String name : names) {
             int first = firstOf(name, lines);
-            if (first < 0 || !lines.get(first + 1).startsWith("    Fix: ")) {
+            if (first < 0 || !lines.get(first + 1).matches("    (Fix|Hint): .*")) {
                 withoutFix.add(name);
             }
             told.addAll(first < 0 ? List.of(name + "?") : lines.subList(first, first + 2));

@@ -78,7 +78,7 @@ public final class ReadinessProbe {
             return new Sentences(
                     cause + ", but it listens at port " + otherOpenPort, fixes.changePort(Optional.of(otherOpenPort)));
         }
-        return new Sentences(
+        return Sentences.withHint(
                 cause,
                 "look in its log for what it waits for. If it listens only at localhost, let it listen at $ADDRESS:"
                         + port + ". If it uses another port, " + fixes.changePort(Optional.empty()));

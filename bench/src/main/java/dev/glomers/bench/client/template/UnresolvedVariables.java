@@ -131,6 +131,6 @@ public final class UnresolvedVariables {
     }
 
     private static Sentences advice(String cause, Variable variable, Tally tally) {
-        return new Sentences(cause, variable.use.fix, "First occurrence: " + tally.why);
+        return Sentences.withHint(cause, variable.use.fix, "First occurrence: " + tally.why);
     }
 }

@@ -36,7 +36,7 @@ record FencingTokens(Map<String, Optional<List<String>>> paths, List<String> war
                     if (path.isEmpty() && schema.equals(Schema.INT)) {
                         String cause = "The lock has no fencing tokens, though " + name + " returns " + field;
                         String fix = "if that is one, write result: {token: $reply." + field + "}";
-                        warnings.add(new Sentences(cause, fix).text());
+                        warnings.add(Sentences.withHint(cause, fix).text());
                     }
                 });
             }

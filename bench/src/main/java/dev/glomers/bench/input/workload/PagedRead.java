@@ -71,7 +71,7 @@ final class PagedRead {
                 String cause = "The second page of " + request.name() + " was equal to the first";
                 mistakes.count(
                         cause,
-                        new Sentences(
+                        Sentences.withHint(
                                 cause, "if the list has more items, correct the name of the parameter below pages"));
             }
             done.accept(items);
@@ -84,7 +84,8 @@ final class PagedRead {
         } else if (pages == MAX_PAGES) {
             String cause = request.name() + " has more than " + MAX_PAGES + " pages";
             mistakes.count(
-                    cause, new Sentences(cause, "ask for larger pages, or correct pages if they lead in a circle"));
+                    cause,
+                    Sentences.withHint(cause, "ask for larger pages, or correct pages if they lead in a circle"));
             exchange.unusableReply(cause);
         } else {
             exchange.call(

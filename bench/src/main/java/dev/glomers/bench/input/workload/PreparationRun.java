@@ -84,7 +84,7 @@ final class PreparationRun {
                 String cause = request.name() + " could not capture " + capture.name();
                 mistakes.count(
                         cause,
-                        new Sentences(
+                        Sentences.withHint(
                                 cause,
                                 "correct the capture, or the request",
                                 "The first time, " + value.problem().get()));

@@ -17,6 +17,7 @@ import dev.glomers.checkers.IndependentChecker;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.warning.ErrorReplies;
 import dev.glomers.checkers.warning.HistoryWarnings;
 import dev.glomers.checkers.warning.MalformedReplies;
 import dev.glomers.checkers.warning.UncheckedAnomalies;
@@ -236,6 +237,9 @@ record CheckBasis(
         boolean isOfNodes = history.asked().isPresent();
         if (kind.equals(WORKLOAD)) {
             MalformedReplies.of(ops).ifPresent(warnings::add);
+            if (Checkers.workloads().contains(name)) {
+                warnings.addAll(ErrorReplies.of(ops, false));
+            }
             (isOfNodes ? UnsentValues.remark(ops) : UnsentValues.withoutFix(ops)).ifPresent(warnings::add);
             Checkers.nothingJudged(name, ops).ifPresent(warnings::add);
         }

@@ -15,6 +15,7 @@ import dev.glomers.bench.session.Assertions;
 import dev.glomers.bench.session.DataRaces;
 import dev.glomers.bench.session.Session;
 import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.session.UncaughtExceptions;
 import dev.glomers.bench.session.recording.LogLines;
 import dev.glomers.bench.session.recording.RaceExplanation;
 import dev.glomers.bench.support.store.Store;
@@ -166,10 +167,11 @@ final class TestAnalysis {
         return texts.stream().map(text -> new Explanation(kind, text)).toList();
     }
 
-    /** A failed assertion or a data race has no operations to draw, and its warning is already on the console and in the picture. */
+    /** What a node has reported itself has no operations to draw, and is explained elsewhere. */
     private static Verdict withoutReportsOfNodes(Verdict verdict) {
         List<Anomaly> others = verdict.anomalies().stream()
-                .filter(anomaly -> !List.of(Assertions.FAILED_ASSERTION, DataRaces.DATA_RACE)
+                .filter(anomaly -> !List.of(
+                                Assertions.FAILED_ASSERTION, DataRaces.DATA_RACE, UncaughtExceptions.UNCAUGHT_EXCEPTION)
                         .contains(anomaly.kind()))
                 .toList();
         if (others.size() == verdict.anomalies().size()) {

@@ -20,6 +20,7 @@ import dev.glomers.checkers.picture.Scene;
 import dev.glomers.checkers.stored.StoredResults;
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.text.Warning;
+import dev.glomers.checkers.warning.ErrorReplies;
 import dev.glomers.checkers.warning.HistoryWarnings;
 import dev.glomers.checkers.warning.UnsentValues;
 import java.io.IOException;
@@ -246,6 +247,9 @@ public final class StoredRun {
         // Our bench has its warnings about the history in the results.
         if (!isOfBench(results) && history.isPresent()) {
             texts.addAll(HistoryWarnings.of(history.get()));
+            if (results.valid().orElse(true)) {
+                texts.addAll(ErrorReplies.of(history.get(), false));
+            }
             store.flatMap(directory -> Recheck.history(directory, history))
                     .ifPresent(stored -> texts.addAll(stored.uncheckedAnomalies()));
         }

@@ -32,11 +32,16 @@ public final class WarningsFile {
     public static synchronized void add(Path store, Warning warning) throws IOException {
         Sentences advice = warning.advice();
         String line = Edn.write(Edn.map(
-                "kind", label(warning.kind()),
-                "node", warning.node(),
-                "cause", advice.cause(),
-                "fix", advice.fix(),
-                "evidence", advice.evidence()));
+                "kind",
+                label(warning.kind()),
+                "node",
+                warning.node(),
+                "cause",
+                advice.cause(),
+                advice.isGuess() ? "hint" : "fix",
+                advice.fix(),
+                "evidence",
+                advice.evidence()));
         Files.writeString(store.resolve(NAME), line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
@@ -54,7 +59,9 @@ public final class WarningsFile {
                             .filter(each -> label(each).equals(name))
                             .findFirst()
                             .orElse(Warning.Kind.OTHER); // of a later version
-                    Sentences advice = new Sentences(text(map, "cause"), text(map, "fix"), text(map, "evidence"));
+                    boolean isGuess = map.containsKey(Keyword.of("hint"));
+                    Sentences advice = new Sentences(
+                            text(map, "cause"), text(map, isGuess ? "hint" : "fix"), text(map, "evidence"), isGuess);
                     warnings.add(new Warning(kind, text(map, "node"), advice));
                 }
             });

@@ -609,7 +609,7 @@ final class DefinitionTest {
         assertEquals(Validity.INVALID, afterEachOther(named + check, "{:token 2}", "{:token 1}"));
         assertEquals(
                 "The lock has no fencing tokens, though reserve returns customer.\n"
-                        + "Fix: if that is one, write result: {token: $reply.customer}.",
+                        + "Hint: if that is one, write result: {token: $reply.customer}.",
                 checker(numbered + check).warnings().get(1));
     }
 

@@ -266,7 +266,7 @@ class HttpWorkloadTest {
         assertEquals(Optional.empty(), client.error());
         assertEquals(List.of("""
                 $reply.value in the result of read did not resolve once, so the op failed.
-                Fix: correct the variable, or if such a response means that there is no value, match it with absent.
+                Hint: correct the variable, or if such a response means that there is no value, match it with absent.
                 First occurrence: there is no field value in {"val":1}"""), client.warnings());
     }
 

@@ -55,7 +55,7 @@ final class LateStartTest {
     void onAQuietMachineOurProgramsAreSlowAndOthersProbablyDoNotFlush() {
         assertTrue(said(true, QUIET, Optional.empty()).contains(": it starts too slowly.\nFix: use fewer nodes"));
         assertTrue(said(false, QUIET, Optional.empty())
-                .contains(": it runs, but printed nothing to stdout.\nFix: flush stdout after each message"));
+                .contains(": it runs, but printed nothing to stdout.\nHint: flush stdout after each message"));
     }
 
     @Test

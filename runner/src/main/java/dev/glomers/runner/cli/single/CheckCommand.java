@@ -1,6 +1,7 @@
 package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.cli.common.CheckFlags;
+import dev.glomers.bench.explain.ShownText;
 import dev.glomers.bench.input.OptionFlags;
 import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.process.program.Launchers;
@@ -156,12 +157,13 @@ public final class CheckCommand extends ArchiveCommand {
                 .title(history + ": " + Plural.of(report.operations(), "operation") + ", checked with --"
                         + report.kind() + " " + name);
         report.notes().forEach(screen::paragraph);
-        report.warnings().forEach(screen::warning);
         terminal().println();
         String failure = verdict.validity() == Validity.INVALID ? ": " + FailureKind.of(verdict) : "";
         screen.headline(verdict.validity(), verdict.validity().name().toLowerCase(Locale.ROOT) + failure);
-        report.explanations().forEach(screen::paragraph);
-        screen.anomalies(verdict.anomalies(), report.explanations());
+        ShownText shown = new ShownText();
+        report.explanations().forEach(text -> screen.paragraph(shown.add(text)));
+        screen.anomalies(verdict.anomalies(), shown);
+        report.warnings().forEach(screen::warning);
         if (verdict.validity() != Validity.VALID && out == null) {
             terminal().println();
             terminal().text("--out DIR draws the ops and the anomalies. --format edn prints the checker's results.");

@@ -1,6 +1,9 @@
 package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.check.evidence.BasisText;
+import dev.glomers.bench.explain.ShownText;
+import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.session.FailureKind;
 import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.TestResult;
@@ -14,12 +17,17 @@ import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.run.Grading;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Prints one test: the warnings while it runs, and then its verdict with everything that explains it. */
+/**
+ * Prints one test. A failure begins with its cause, and ends with the warnings that add something to it. Only a test on the
+ * real clock, for which the user has to wait, prints the nodes' mistakes while it runs.
+ */
 final class TestSummary implements TestProgress {
     private final Terminal terminal;
     private final ProgressLine progress;
@@ -27,10 +35,20 @@ final class TestSummary implements TestProgress {
     /** A test that starts again reports its warnings again. */
     private final Set<String> printed = new LinkedHashSet<>();
 
+    /** The texts of the warnings that wait for the verdict, each with the time at which it occurred. */
+    private final Map<String, String> heldBack = new LinkedHashMap<>();
+
+    private boolean isLive;
+
     TestSummary(Terminal terminal, ProgressLine progress) {
         this.progress = progress;
         this.terminal = terminal;
         screen = new VerdictScreen(terminal);
+    }
+
+    @Override
+    public void started(PreparedTest request) {
+        isLive = request.plan().clock() == TestPlan.Clock.REAL;
     }
 
     @Override
@@ -40,7 +58,11 @@ final class TestSummary implements TestProgress {
 
     @Override
     public void warned(Warning warning, String at) {
-        warnOnce(at, warning.text());
+        if (isLive) {
+            warnOnce(at, warning.text());
+        } else {
+            heldBack.putIfAbsent(warning.text(), at);
+        }
     }
 
     /** A warning that was printed before the test may come again with a sentence more, which is then printed alone. */
@@ -59,33 +81,49 @@ final class TestSummary implements TestProgress {
     /** @param store the test's store, as the user can name it */
     void print(FinishedTest test, Grading grading, Path store) {
         TestResult result = test.result();
-        result.warnings().stream()
-                .filter(warning -> !test.request().notes().contains(warning.text()))
-                .forEach(warning -> warnOnce("", warning.text()));
-        result.coverage().lines().forEach(screen::paragraph);
-        terminal.println();
-
-        printHeadline(grading);
-        List<String> reasons = reasons(grading, store);
-        List<String> shown = new ArrayList<>();
-        for (String reason : reasons) {
-            // The first reason stands below the headline, even if it was a warning while the test ran.
-            if (shown.isEmpty() || !printed.contains(reason)) {
-                shown.add(withoutRepetition(reason, shown, result.anomalies()));
-            }
+        Set<String> warnings = new LinkedHashSet<>();
+        // The result of a test that ended early has the warnings that still matter.
+        if (result.verdict().isPresent()) {
+            warnings.addAll(heldBack.keySet());
         }
-        shown.forEach(screen::paragraph);
-        screen.anomalies(result.anomalies(), reasons);
-        result.basis().ifPresent(basis -> screen.paragraph(BasisText.of(basis)));
+        result.warnings().forEach(warning -> warnings.add(warning.text()));
+        test.request().notes().forEach(warnings::remove);
+        ShownText shown = new ShownText();
+        if (grading.hasPassed() && result.isValid()) {
+            printRemarks(warnings, result, shown);
+            printVerdict(grading, store, shown);
+        } else {
+            printVerdict(grading, store, shown);
+            printRemarks(warnings, result, shown);
+        }
         terminal.println();
     }
 
+    private void printRemarks(Set<String> warnings, TestResult result, ShownText shown) {
+        for (String warning : warnings) {
+            if (!warning.lines().allMatch(shown::has)) {
+                warnOnce(heldBack.getOrDefault(warning, ""), warning);
+            }
+        }
+        result.coverage().lines().forEach(screen::paragraph);
+    }
+
+    private void printVerdict(Grading grading, Path store, ShownText shown) {
+        TestResult result = grading.result().test();
+        terminal.println();
+        printHeadline(grading);
+        for (String reason : reasons(grading, store)) {
+            screen.paragraph(shown.add(withoutRepetition(reason, shown, result.anomalies())));
+        }
+        screen.anomalies(result.anomalies(), shown);
+        result.basis().ifPresent(basis -> screen.paragraph(BasisText.of(basis)));
+    }
+
     /** The text about a picture describes its anomaly, as the checker's summary may just have done. Its end remains. */
-    private static String withoutRepetition(String text, List<String> shown, List<Anomaly> anomalies) {
+    private static String withoutRepetition(String text, ShownText shown, List<Anomaly> anomalies) {
         for (Anomaly anomaly : anomalies.subList(0, Math.min(anomalies.size(), Anomaly.MAX_PER_KIND))) {
             String words = anomaly.explanation();
-            boolean isShown = shown.stream().anyMatch(earlier -> VerdictScreen.says(earlier, words));
-            if (isShown && text.contains(words) && !text.endsWith(words)) {
+            if (shown.has(words) && text.contains(words) && !text.endsWith(words)) {
                 return text.substring(text.indexOf(words) + words.length()).strip();
             }
         }

@@ -1,25 +1,21 @@
 package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.cli.common.Screen;
+import dev.glomers.bench.explain.ProvingOps;
+import dev.glomers.bench.explain.ShownText;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.Validity;
-import dev.glomers.checkers.edn.Edn;
-import dev.glomers.checkers.history.Op;
-import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
 import dev.glomers.runner.report.command.NextStep;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** Prints the parts of a verdict that {@code test}, {@code replay} and {@code check} have in common. */
 record VerdictScreen(Terminal terminal) implements Screen {
     private static final String INDENT = "  ";
-    private static final int MAX_OPS = 6;
-    private static final int MAX_OP_LENGTH = 160;
 
     /** For example {@code ✗ invalid: lost-write}. */
     @Override
@@ -63,9 +59,9 @@ record VerdictScreen(Terminal terminal) implements Screen {
     /**
      * Prints each kind of anomaly with its first example, and the operations that prove that example.
      *
-     * @param printed the sentences that the user has just read, which are not repeated
+     * @param shown what the user has just read, which is not repeated
      */
-    void anomalies(List<Anomaly> anomalies, List<String> printed) {
+    void anomalies(List<Anomaly> anomalies, ShownText shown) {
         Map<String, List<Anomaly>> byKind = new LinkedHashMap<>();
         for (Anomaly anomaly : anomalies) {
             byKind.computeIfAbsent(anomaly.kind().name(), kind -> new ArrayList<>())
@@ -74,28 +70,11 @@ record VerdictScreen(Terminal terminal) implements Screen {
         byKind.forEach((kind, all) -> {
             Anomaly first = all.get(0);
             String count = all.size() == 1 ? "" : " (" + all.size() + " times)";
-            boolean isPrinted = printed.stream().anyMatch(text -> says(text, first.explanation()));
+
             terminal.println();
-            paragraph(kind + count + ": " + first.kind().description() + (isPrinted ? "" : "\n" + first.explanation()));
-            first.ops().stream().limit(MAX_OPS).forEach(op -> terminal.detail(describe(op)));
-            if (first.ops().size() > MAX_OPS) {
-                terminal.detail("and " + Plural.of(first.ops().size() - MAX_OPS, "more operation"));
-            }
+            paragraph(kind + count + ": " + first.kind().description() + "\n" + shown.add(first.explanation()));
+            ProvingOps.lines(first).forEach(terminal::detail);
         });
-    }
-
-    /** Whether a text contains a sentence, whose first letter and final period it may have changed. */
-    static boolean says(String text, String sentence) {
-        return text.toLowerCase(Locale.ROOT)
-                .contains(sentence.toLowerCase(Locale.ROOT).replaceFirst("\\.$", ""));
-    }
-
-    private static String describe(Op op) {
-        String time =
-                op.timeNanos() == Op.NO_TIME ? "" : String.format(Locale.ROOT, " at %.3f s", op.timeNanos() / 1e9);
-        String who = op.isClient() ? "process " + op.shownProcess() : "nemesis";
-        return "index " + op.shownIndex() + time + ", " + who + ": " + op.type().label() + " " + op.f() + " "
-                + Edn.excerpt(op.value(), MAX_OP_LENGTH);
     }
 
     void next(NextStep step) {

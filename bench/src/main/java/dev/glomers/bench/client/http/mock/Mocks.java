@@ -99,7 +99,7 @@ public final class Mocks {
                         + ". The first call had the value " + OpText.value(calls.get(0));
                 String fix = "if it should have, give both routes the same value, or name a field of the reply, as in"
                         + " undoes: " + other + ".id";
-                warnings.add(new Sentences(cause, fix).text());
+                warnings.add(Sentences.withHint(cause, fix).text());
             }
         }
         return warnings;
