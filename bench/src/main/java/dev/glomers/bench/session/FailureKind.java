@@ -67,7 +67,7 @@ public record FailureKind(String part, Map<AnomalyKind, Set<String>> anomalies, 
                 Status.HUNG.label()));
         Stream.of(EvidenceGap.Kind.values()).forEach(gap -> names.add(gap.label()));
         AnomalyKinds.all().forEach(kind -> names.add(kind.name()));
-        Stream.of(Assertions.class, DataRaces.class, ServerErrors.class)
+        Stream.of(Assertions.class, DataRaces.class, UncaughtExceptions.class, ServerErrors.class)
                 .flatMap(source -> AnomalyKind.declaredBy(source).stream())
                 .forEach(kind -> names.add(kind.name()));
         return names;

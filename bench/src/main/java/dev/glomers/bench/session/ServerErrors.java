@@ -108,7 +108,7 @@ public final class ServerErrors {
             warnings.add(new Warning(
                     Warning.Kind.REMARK,
                     "",
-                    new Sentences(
+                    Sentences.withHint(
                             Plural.of(early.size(), "request") + " got the status " + status(early.get(0))
                                     + " before the first one succeeded",
                             "if the system was still starting, say with ready when it can serve requests")));

@@ -102,7 +102,7 @@ final class UnexpectedResponses {
         }
         if (outcome instanceof RequestOutcome.WrongBody wrong) {
             Optional<String> syntaxError = ResponseBody.of(response).syntaxError();
-            return Optional.of(new Sentences(
+            return Optional.of(Sentences.withHint(
                     name + " got a response with " + wrong.problem(),
                     syntaxError.isPresent() ? "" : fixOfBody(request, response),
                     syntaxError.map(error -> "The first problem: " + error).orElse(evidence)));
@@ -124,7 +124,7 @@ final class UnexpectedResponses {
         if (response.status() / 100 == 2) {
             got += ", which does not match ok";
         }
-        return Optional.of(new Sentences(got, fixOfStatus(request, response.status()), evidence));
+        return Optional.of(Sentences.withHint(got, fixOfStatus(request, response.status()), evidence));
     }
 
     private static String fixOfBody(HttpRequestSpec request, HttpMessage response) {

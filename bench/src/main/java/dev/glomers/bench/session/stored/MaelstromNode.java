@@ -79,12 +79,9 @@ record MaelstromNode(String id, List<Sent> journal, Optional<Panic> panic, Strin
         }
         Sentences why = new NoOutput(nanos, 0, 0, panic).explain().why();
         return new Silence(
-                new Sentences(
-                        why.cause(),
-                        why.fix(),
-                        (lastLine.isEmpty() ? "" : "On stderr it said: " + Sentences.sentence(lastLine) + " ")
-                                + "Maelstrom also ignores all that a node prints after a line that begins like a list,"
-                                + " such as \"[2026-01-01 10:00] up\", and does not say so."),
+                why.withEvidence((lastLine.isEmpty() ? "" : "On stderr it said: " + Sentences.sentence(lastLine) + " ")
+                        + "Maelstrom also ignores all that a node prints after a line that begins like a list,"
+                        + " such as \"[2026-01-01 10:00] up\", and does not say so."),
                 true);
     }
 
