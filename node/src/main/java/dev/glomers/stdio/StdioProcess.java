@@ -27,9 +27,9 @@ final class StdioProcess {
         run(protocols, false);
     }
 
-    /** Runs one of the built-in programs, after a {@link WarmUp}. */
+    /** Runs one of the built-in programs, after a {@link WarmUp}, unless it is told that computing takes no time. */
     static void runAfterWarmUp(Supplier<Protocol> protocols) {
-        run(protocols, true);
+        run(protocols, !Boolean.getBoolean("glomers.traced"));
     }
 
     private static void run(Supplier<Protocol> protocols, boolean warmsUp) {

@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Our patch to Maelstrom, {@code docker/shortcuts/user.clj}, which skips work that no verdict needs. It changes what
+ * Our patch to Maelstrom, {@code docker/shortcuts/user.clj}, which skips work that no verdict needs, and seeds the nemesis. It changes what
  * Maelstrom's JVM executes, and with that the history of a seed, so a run records how it was set.
  *
  * @param plots the value of {@link #PLOTS_VARIABLE}; empty if it is not set
@@ -21,7 +21,7 @@ public record MaelstromPatch(boolean isOn, String plots) {
     /** The image's script {@code maelstrom} leaves the patch off its class path if this is {@code off}. */
     private static final String SWITCH_VARIABLE = "MAELSTROM_PATCH";
 
-    /** With {@code all}, the patch lets Maelstrom draw all plots. */
+    /** With {@code all}, the patch lets Maelstrom draw all plots, and with {@code none}, only anomalies. */
     private static final String PLOTS_VARIABLE = "MAELSTROM_PLOTS";
 
     private static final String FACT = "maelstrom-patch";

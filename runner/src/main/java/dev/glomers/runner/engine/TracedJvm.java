@@ -1,6 +1,7 @@
 package dev.glomers.runner.engine;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Options that make a JVM under the tracer execute the same steps on every machine, and with every limit on its heap.
@@ -11,15 +12,29 @@ import java.util.List;
  * its threads.
  */
 final class TracedJvm {
-    /** For all JVMs of a test. Without it, a JVM looks for other JVMs in /tmp. */
-    static final List<String> EVERYWHERE = List.of("-XX:-UsePerfData");
+    /** For all JVMs of a test. */
+    static final List<String> EVERYWHERE = List.of(
+            // Without it, a JVM looks for other JVMs in /tmp.
+            "-XX:-UsePerfData",
+            // Our patch and our nodes then skip work that only pays off on the real clock.
+            "-Dglomers.traced=true");
 
     /**
      * For all JVMs of a test in our image, whose Java version is known: they see the same machine and the same user,
      * whoever starts the container with whichever limits. A node that chooses no heap size of its own gets 2 GiB.
      */
-    static final List<String> IN_IMAGE = List.of(
-            "-XX:-UsePerfData", "-XX:-UseContainerSupport", "-XX:MaxRAM=8g", "-Duser.name=glomers", "-Duser.home=/tmp");
+    static final List<String> IN_IMAGE = Stream.concat(
+                    EVERYWHERE.stream(),
+                    Stream.of(
+                            "-XX:-UseContainerSupport",
+                            "-XX:MaxRAM=8g",
+                            "-Duser.name=glomers",
+                            "-Duser.home=/tmp",
+                            // In a test, compiling costs more than it saves, except for hot code.
+                            "-XX:Tier3InvocationThreshold=1000",
+                            "-XX:Tier3MinInvocationThreshold=500",
+                            "-XX:Tier3CompileThreshold=4000"))
+            .toList();
 
     /** Less than any default limit, so a smaller heap is always one that the user chose. */
     private static final long INITIAL_HEAP_MIB = 512;

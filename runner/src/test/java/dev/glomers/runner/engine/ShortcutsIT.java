@@ -1,6 +1,7 @@
 package dev.glomers.runner.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What Maelstrom skips with docker/shortcuts on its class path. */
+/** What Maelstrom does differently with docker/shortcuts on its class path. */
 @Tag("long")
 final class ShortcutsIT {
     /** Says what it would plot, in place of Jepsen. */
@@ -73,9 +74,63 @@ final class ShortcutsIT {
         write("jepsen/tests", "kafka.clj", KAFKA);
 
         assertEquals(FEW, run(ANALYSIS, Map.of()));
+        assertEquals("", run(ANALYSIS, Map.of("MAELSTROM_PLOTS", "none")));
         assertEquals(
                 "unseen\n" + FEW + "realtime-lag-key/7.png\nrealtime-lag-thread-key/[1 7].png\n",
                 run(ANALYSIS, Map.of("MAELSTROM_PLOTS", "all")));
+    }
+
+    @Test
+    void underTheTracerKnossosRacesOnlyIfOneAlgorithmFindsNoLinearization() throws Exception {
+        write("knossos", "competition.clj", """
+                (ns knossos.wgl)
+                (defn analysis [model verdict] {:valid? verdict :analyzer :wgl})
+                (ns knossos.competition)
+                (defn analysis [model verdict] :raced)
+                """);
+        String program = "(map #(knossos.competition/analysis nil %) [true false :unknown])";
+
+        String printed = run(program, Map.of("JAVA_TOOL_OPTIONS", "-Dglomers.traced=true"));
+
+        assertTrue(printed.endsWith("({:valid? true} :raced :raced)\n"), printed);
+    }
+
+    @Test
+    void partitionsFollowFromTheSeedHoweverOftenJepsenAsksForThem() throws Exception {
+        write("jepsen/nemesis", "combined.clj", """
+                (ns jepsen.generator (:refer-clojure :exclude [update]))
+                (defprotocol Generator (op [this test context]) (update [this test context event]))
+                (ns jepsen.nemesis.combined)
+                (defn grudge [] (shuffle (range 9)))
+                (defn partition-package [options]
+                  {:generator (reify jepsen.generator/Generator
+                                (op [this _ _] [[(rand 6) (rand-nth (range 1000))] this])
+                                (update [this _ _ _] this))})
+                """);
+        String program = """
+                (alias 'gen 'jepsen.generator)
+                (alias 'nemesis 'jepsen.nemesis.combined)
+                (letfn [(draw [seed questions]
+                          (.setSeed seeds seed)
+                          (loop [generator (:generator (nemesis/partition-package {})), ops [], sides []]
+                            (dotimes [_ questions] (rand) (gen/op generator nil nil))
+                            (let [[op after] (gen/op (gen/update generator nil nil nil) nil nil)]
+                              (if (= 3 (count ops))
+                                (into ops sides)
+                                (recur after (conj ops op) (conj sides (nemesis/grudge)))))))]
+                  {:same (= (draw 7 0) (draw 7 50)) :distinct (count (set (into (draw 7 0) (draw 8 0))))})
+                """;
+
+        assertEquals("{:same true, :distinct 12}\n", run(program, Map.of()));
+    }
+
+    @Test
+    void aLibraryThatTestsDoNotNeedIsLoadedOnceAtItsFirstCall() throws Exception {
+        write("META-INF/maven/maelstrom/maelstrom", "pom.properties", "version=0.2.4\n");
+        write("jepsen", "web.clj", "(ns jepsen.web) (println :loaded) (defn serve! [port] port)");
+        String program = "(require '[jepsen.web :as web]) :required (web/serve! 1) (web/serve! 2)";
+
+        assertEquals(":required\n:loaded\n1\n2\n", run(program, Map.of()));
     }
 
     @Test
