@@ -120,6 +120,13 @@
     <!-- Failsafe no longer reads -DskipTests itself, and would run the full matrix. -DskipITs skips only the matrix. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
+    <!-- After the tests, verify runs the matrix on Maelstrom, unless the command skips tests or selects some. -->
+    <maelstrom.skip>${skipITs}</maelstrom.skip>
+    <!-- Whether the build fails without a Docker daemon, or without a network for the image. -->
+    <maelstrom.required>false</maelstrom.required>
+    <!-- The cells to run on Maelstrom, as for glomers run, and options for glomers image build. -->
+    <maelstrom.only>*,repeat=1</maelstrom.only>
+    <maelstrom.image-options/>
     <!-- Allows -am with -Dtest: the other modules have no test of that name. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
 
@@ -717,6 +724,31 @@
       </activation>
       <properties>
         <skipped.tests/>
+        <maelstrom.skip>true</maelstrom.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- -Dit.test runs only the integration tests that it names. -->
+      <id>named-integration-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <maelstrom.skip>true</maelstrom.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- -Dgroups runs only the tests with these tags. -->
+      <id>tagged-tests</id>
+      <activation>
+        <property>
+          <name>groups</name>
+        </property>
+      </activation>
+      <properties>
+        <maelstrom.skip>true</maelstrom.skip>
       </properties>
     </profile>
     <profile>
@@ -770,6 +802,7 @@
         <make-archive>[ -z "$GLOMERS_ARCHIVES" ] || [ "$1.jsa" -nt "$1.jar" ] || ../node/bin/make-archive --nice "$1.jar" "$2" &lt;/dev/null >/dev/null 2>&amp;1 &amp;</make-archive>
         <compiler.warnings>-nowarn</compiler.warnings>
         <compiler.plugin>-proc:none</compiler.plugin>
+        <maelstrom.skip>true</maelstrom.skip>
       </properties>
       <build>
         <plugins>
@@ -941,13 +974,13 @@
       </build>
     </profile>
     <profile>
-      <!-- In place of the tests, builds the image, runs the matrix on the simulator and on Maelstrom, and compares them. -->
+      <!-- In place of the tests, runs all repeats of the matrix on both engines, and fails if Maelstrom can't run. -->
       <id>maelstrom</id>
       <properties>
         <skipTests>true</skipTests>
-        <!-- The cells to run, as for glomers run, and options for glomers image build. -->
+        <maelstrom.skip>false</maelstrom.skip>
+        <maelstrom.required>true</maelstrom.required>
         <maelstrom.only>*</maelstrom.only>
-        <maelstrom.image-options/>
       </properties>
     </profile>
     <profile>
@@ -966,6 +999,7 @@
       <id>docker-it</id>
       <properties>
         <docker.it>true</docker.it>
+        <maelstrom.skip>true</maelstrom.skip>
         <runner.forks>1</runner.forks>
       </properties>
       <build>

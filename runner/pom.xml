@@ -314,6 +314,41 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <!-- Unlike exec-maven-plugin, it adds no stack trace to the error of a command. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
+        <executions>
+          <execution>
+            <!-- Follows Failsafe in this phase, so it runs only if all tests have passed. -->
+            <id>compare-engines</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${maelstrom.skip}</skip>
+              <target xmlns:if="ant:if" xmlns:unless="ant:unless">
+                <!-- Otherwise FullMatrixIT has just filled this directory. -->
+                <delete dir="${project.build.directory}/full-matrix" quiet="true" if:true="${skipITs}"/>
+                <exec executable="${project.basedir}/bin/compare-engines" dir="${maven.multiModuleProjectDirectory}"
+                      resultproperty="status">
+                  <arg value="--if-possible" unless:true="${maelstrom.required}"/>
+                  <arg value="${project.build.directory}/full-matrix"/>
+                  <arg value="${maelstrom.only}"/>
+                  <arg line="${maelstrom.image-options}"/>
+                </exec>
+                <fail message="The matrix did not pass on both engines. The lines above say why. -Dmaelstrom.skip leaves Maelstrom out.">
+                  <condition>
+                    <isfailure code="${status}"/>
+                  </condition>
+                </fail>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
@@ -367,45 +402,6 @@
                     <argument>${project.basedir}/bin/summary</argument>
                     <argument>${maven.build.timestamp}</argument>
                   </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- See this profile in the parent. -->
-      <id>maelstrom</id>
-      <build>
-        <plugins>
-          <plugin>
-            <!-- Unlike exec-maven-plugin, it adds no stack trace to the error of a command. -->
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <version>3.1.0</version>
-            <executions>
-              <execution>
-                <id>compare-engines</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <delete dir="${project.build.directory}/full-matrix" quiet="true"/>
-                    <exec executable="${project.basedir}/bin/compare-engines" dir="${maven.multiModuleProjectDirectory}"
-                          resultproperty="status">
-                      <arg value="${project.build.directory}/full-matrix"/>
-                      <arg value="${maelstrom.only}"/>
-                      <arg line="${maelstrom.image-options}"/>
-                    </exec>
-                    <fail message="The matrix did not pass on both engines. The lines above say why. -Pmaelstrom needs a running Docker engine.">
-                      <condition>
-                        <isfailure code="${status}"/>
-                      </condition>
-                    </fail>
-                  </target>
                 </configuration>
               </execution>
             </executions>

@@ -1,5 +1,6 @@
 # Builds and tests Glomers with ./mvnw verify, on the oldest Java that it supports and on the newest LTS release.
-# The long tests, and those that need Docker, Slurm or an emulated arm64 machine, are left to .ci/run --release.
+# That includes the matrix on the real Maelstrom.
+# The long tests, and the others that need Docker, Slurm or an emulated arm64 machine, are left to .ci/run --release.
 name: verify
 on:
   push:
@@ -46,8 +47,9 @@ jobs:
         run: |
           make -j -C tracer
           tracer/build/virtual-time -a 198.18.0.1 -w true
+      # Maelstrom runs on the Java of its image, so one of the jobs is enough for it.
       - name: Build and test
-        run: ./mvnw --batch-mode --no-transfer-progress verify
+        run: ./mvnw --batch-mode --no-transfer-progress verify -Dmaelstrom.skip=${{ matrix.java != 17 }}
       - name: Keep the test reports
         if: failure()
         uses: actions/upload-artifact@v7

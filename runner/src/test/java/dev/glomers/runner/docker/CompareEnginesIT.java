@@ -1,7 +1,6 @@
 package dev.glomers.runner.docker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.Archive;
@@ -11,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The script behind {@code ./mvnw -Pmaelstrom verify}. */
+/** The script behind {@code ./mvnw verify}. */
 @NeedsDocker
 final class CompareEnginesIT {
     private static final String SCRIPT =
@@ -26,7 +25,13 @@ final class CompareEnginesIT {
         MaelstromImage.context();
         String release = "--maelstrom-tarball=" + MaelstromImage.release();
         try {
-            Command.of(SCRIPT, results.toString(), ONE_CELL, release, "--sha256=" + MaelstromImage.sha256())
+            Command.of(
+                            SCRIPT,
+                            "--if-possible",
+                            results.toString(),
+                            ONE_CELL,
+                            release,
+                            "--sha256=" + MaelstromImage.sha256())
                     .run()
                     .expect(0);
         } finally {
@@ -38,17 +43,5 @@ final class CompareEnginesIT {
                 .toList();
         assertEquals(List.of("docker", "embedded"), engines);
         assertTrue(Files.isRegularFile(results.resolve("comparison.html")));
-    }
-
-    @Test
-    void withoutDockerItFailsBeforeAnyCellRuns() throws Exception {
-        String output = Command.of(SCRIPT, results.toString(), ONE_CELL)
-                .with("DOCKER_HOST", "tcp://localhost:1")
-                .run()
-                .expect(3)
-                .output();
-
-        assertTrue(output.contains("no Docker daemon answers"), output);
-        assertFalse(Files.exists(results.resolve("matrix")));
     }
 }

@@ -15,11 +15,16 @@ import dev.glomers.runner.engine.image.Checkout;
 import dev.glomers.runner.engine.image.ImageBuild;
 import dev.glomers.runner.engine.image.MaelstromRelease;
 import dev.glomers.runner.engine.image.ProxySettings;
+import dev.glomers.runner.engine.image.Unreachable;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.run.Provenance;
 import dev.glomers.runner.support.UserError;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -85,6 +90,15 @@ public final class ImageBuildCommand extends GlomersCommand {
             description = "Rebuild all layers of the image, for example to get Debian's newest packages.")
     private boolean fromScratch;
 
+    /** For runner/bin/compare-engines, since the exit code is the same for all failures of a build. */
+    @Option(
+            names = "--unreachable-to",
+            paramLabel = "FILE",
+            hidden = true,
+            description =
+                    "If the build fails for lack of a Docker daemon or a network, write the reason to this new file.")
+    private @Nullable Path reasonFile;
+
     @Override
     protected ExitCode run() {
         if (target == Target.bench) {
@@ -92,8 +106,24 @@ public final class ImageBuildCommand extends GlomersCommand {
             refuse("--maelstrom-version", version);
             refuse("--sha256", sha256);
         }
-        make(terminal());
+        try {
+            make(terminal());
+        } catch (UserError error) {
+            Unreachable.reasonOf(error).ifPresent(this::writeReason);
+            throw error;
+        }
         return ExitCode.MET;
+    }
+
+    private void writeReason(String reason) {
+        if (reasonFile == null) {
+            return;
+        }
+        try {
+            Files.writeString(reasonFile, Terminal.multiline(reason) + "\n", StandardOpenOption.CREATE_NEW);
+        } catch (IOException e) {
+            throw new UncheckedIOException(reasonFile + " can't be created: " + e.getMessage(), e);
+        }
     }
 
     private static void refuse(String option, @Nullable Object value) {
@@ -115,7 +145,7 @@ public final class ImageBuildCommand extends GlomersCommand {
             Optional<MaelstromRelease> wanted =
                     target == Target.bench ? Optional.empty() : Optional.of(release(checkout));
             Docker.problem().ifPresent(why -> {
-                throw UserError.ofMachine("no image can be built: " + why);
+                throw Unreachable.error(why, "no image can be built: " + why);
             });
             Optional<ImageBuild.WithRelease> release = wanted.map(
                     each -> new ImageBuild.WithRelease(each, each.file(checkout, tarball, proxies, progress)));

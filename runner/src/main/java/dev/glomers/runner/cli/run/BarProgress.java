@@ -16,10 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import me.tongfei.progressbar.ProgressBar;
 
-/**
- * Moves also while a cell runs. The time left follows from estimates, because a cell can take a hundred times as long
- * as another.
- */
+/** Moves also while a cell runs. */
 final class BarProgress implements Progress {
     private static final String BUILD = "";
     private static final int LABEL_WIDTH = 32;
@@ -28,13 +25,11 @@ final class BarProgress implements Progress {
 
     private final ProgressBar bar;
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
-    private final Map<String, Duration> estimates;
+    private final TimeLeft left;
     private final Map<String, Running> running = new LinkedHashMap<>();
     /** How far the tests of the running cells have come, by id. */
     private final Map<String, String> progress = new LinkedHashMap<>();
 
-    private final long totalMillis;
-    private long doneMillis;
     private int done;
     private int missed;
 
@@ -48,9 +43,7 @@ final class BarProgress implements Progress {
 
     /** @param estimates how long each cell should take, by id */
     BarProgress(Map<String, Duration> estimates) {
-        this.estimates = estimates;
-        this.totalMillis =
-                estimates.values().stream().mapToLong(Duration::toMillis).sum();
+        this.left = new TimeLeft(estimates);
         this.bar = BarLine.bar("cells", estimates.size() * STEPS_OF_CELL, true)
                 .setUnit("", STEPS_OF_CELL)
                 .hideEta()
@@ -66,14 +59,14 @@ final class BarProgress implements Progress {
         } else if (event instanceof RunEvent.BuildEnded) {
             running.remove(BUILD);
         } else if (event instanceof RunEvent.CellBegan cell) {
-            begin(cell.cell(), cell.shown(), Math.max(1, estimateMillis(cell.cell())));
+            begin(cell.cell(), cell.shown(), Math.max(1, left.estimateMillis(cell.cell())));
         } else if (event instanceof RunEvent.CellRunning cell) {
             progress.put(cell.cell(), Terminal.printable(cell.progress()));
         } else if (event instanceof CellEnded cell && cell.retryReason().isEmpty()) {
             running.remove(cell.cell());
             progress.remove(cell.cell());
             missed += cell.grade() == Grade.MISSED ? 1 : 0;
-            doneMillis += estimateMillis(cell.cell());
+            left.ended(cell.cell());
             done++;
         } else if (event instanceof CellEnded cell) {
             // The library draws the bar again below this line.
@@ -84,10 +77,6 @@ final class BarProgress implements Progress {
 
     private void begin(String id, String name, double estimateMillis) {
         running.put(id, new Running(Terminal.printable(name), System.nanoTime(), estimateMillis));
-    }
-
-    private long estimateMillis(String cell) {
-        return estimates.getOrDefault(cell, Duration.ZERO).toMillis();
     }
 
     private synchronized void show() {
@@ -105,11 +94,9 @@ final class BarProgress implements Progress {
     }
 
     private String timeLeft() {
-        if (doneMillis == 0) {
-            return "";
-        }
-        long millis = bar.getTotalElapsed().toMillis() * (totalMillis - doneMillis) / doneMillis;
-        return "about " + Timing.show(Duration.ofMillis(millis)) + " left, ";
+        return left.after(bar.getTotalElapsed())
+                .map(time -> "about " + Timing.show(time) + " left, ")
+                .orElse("");
     }
 
     @Override

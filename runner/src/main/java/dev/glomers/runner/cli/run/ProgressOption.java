@@ -11,7 +11,6 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
@@ -45,7 +44,7 @@ final class ProgressOption {
                 ? new JsonProgress(out)
                 : terminal.isInteractive() && !verbose
                         ? new BarProgress(estimates)
-                        : new PlainProgress(terminal.out(), err, estimates.size(), verbose, new AtomicInteger());
+                        : new PlainProgress(terminal.out(), err, estimates, verbose);
     }
 
     private record JsonProgress(PrintWriter out) implements Progress {
@@ -68,8 +67,23 @@ final class ProgressOption {
         return "%s: trying again after attempt %s because %s".formatted(cell.shown(), cell.tries(), cell.retryReason());
     }
 
-    private record PlainProgress(PrintWriter out, PrintWriter err, int total, boolean isVerbose, AtomicInteger done)
-            implements Progress {
+    private static final class PlainProgress implements Progress {
+        private final PrintWriter out;
+        private final PrintWriter err;
+        private final int total;
+        private final TimeLeft left;
+        private final boolean isVerbose;
+        private final long startNanos = System.nanoTime();
+        private int done;
+
+        PlainProgress(PrintWriter out, PrintWriter err, Map<String, Duration> estimates, boolean isVerbose) {
+            this.out = out;
+            this.err = err;
+            this.total = estimates.size();
+            this.left = new TimeLeft(estimates);
+            this.isVerbose = isVerbose;
+        }
+
         @Override
         public void accept(RunEvent event) {
             if (event instanceof RunEvent.BuildBegan build) {
@@ -86,7 +100,15 @@ final class ProgressOption {
                 err.println(Terminal.printable(cell.shown() + " is running: " + cell.progress()));
             } else if (event instanceof CellEnded cell) {
                 String read = cell.read() == null ? "" : "; read " + cell.read();
-                print((cell.retryReason().isEmpty() ? result(cell) : retry(cell)) + read);
+                if (cell.retryReason().isEmpty()) {
+                    done++;
+                    left.ended(cell.cell());
+                    print(result(cell) + read);
+                    left.nextLogLine(Duration.ofNanos(System.nanoTime() - startNanos))
+                            .ifPresent(err::println);
+                } else {
+                    print(retry(cell) + read);
+                }
             }
         }
 
@@ -101,13 +123,7 @@ final class ProgressOption {
                 case MET, NONE -> "";
             };
             return "[%s/%s] %s: %s in %s%s"
-                    .formatted(
-                            done.incrementAndGet(),
-                            total,
-                            cell.shown(),
-                            cell.status().label(),
-                            Timing.show(cell.durationS()),
-                            missed);
+                    .formatted(done, total, cell.shown(), cell.status().label(), Timing.show(cell.durationS()), missed);
         }
     }
 }

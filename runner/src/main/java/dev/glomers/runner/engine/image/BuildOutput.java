@@ -19,6 +19,14 @@ final class BuildOutput extends ResultCallback.Adapter<BuildResponseItem> {
     private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;]*m|\\p{Cntrl}");
     private static final int LAST_LINES = 20;
 
+    /** How the daemon reports a registry that it can't reach. Like apt, it has no code for that, only text. */
+    private static final Pattern NO_REGISTRY = Pattern.compile(
+            "dial (tcp|udp)|proxyconnect|Client\\.Timeout|context deadline exceeded|TLS handshake timeout");
+
+    private static final Pattern NO_MIRROR = Pattern.compile(
+            "^[WE]: Failed to fetch .*(Temporary failure resolving"
+                    + "|Could not (resolve|connect)|Unable to connect|Cannot initiate the connection|Connection (failed|timed out))");
+
     private final ImageBuild.Watcher watcher;
     final List<String> lastLines = new ArrayList<>();
     /** The short ids of all layers of the build. */
@@ -44,6 +52,16 @@ final class BuildOutput extends ResultCallback.Adapter<BuildResponseItem> {
                     .map(line -> COLOUR.matcher(line).replaceAll(""))
                     .forEach(this::line);
         }
+    }
+
+    /** What the failed step could not download for lack of a network. Empty if it failed for another reason. */
+    Optional<String> unreachable() {
+        if (lastStep.startsWith("FROM ")) {
+            return failure.filter(NO_REGISTRY.asPredicate()).map(message -> "the base image");
+        }
+        return lastLines.stream().anyMatch(NO_MIRROR.asPredicate())
+                ? Optional.of("Debian's packages")
+                : Optional.empty();
     }
 
     private void line(String line) {

@@ -83,7 +83,10 @@ public record ImageBuild(
             throw new UncheckedIOException("the image can't be built: " + e.getMessage(), e);
         }
         output.failure.ifPresent(failure -> {
-            throw UserError.ofMachine(failed(output, failure));
+            String message = failed(output, failure);
+            throw output.unreachable()
+                    .map(what -> Unreachable.error("Docker has no network to download " + what, message))
+                    .orElseGet(() -> UserError.ofMachine(message));
         });
         GlomersImage image = Docker.image(tag)
                 .orElseThrow(() -> UserError.ofMachine("Docker built the image, but does not have " + tag));

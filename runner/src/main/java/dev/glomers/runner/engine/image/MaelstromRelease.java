@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import javax.net.ssl.SSLException;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
@@ -118,17 +119,42 @@ public record MaelstromRelease(String version, URI url, String sha256) {
             check(part, "a proxy may have changed it; download it from elsewhere, or");
             Files.move(part, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw UserError.ofMachine("Maelstrom's release can't be downloaded: " + reason(e)
+            String message = "Maelstrom's release can't be downloaded: " + reason(e)
                     + "\n    from " + url + "; " + proxies.described()
                     + "\n  You can:"
                     + "\n    download it on another machine, and copy it to " + file
                     + "\n    use a proxy: https_proxy=http://HOST:PORT ./glomers image build"
-                    + "\n    use the simulator instead of Maelstrom: ./glomers image build --target bench");
+                    + "\n    use the simulator instead of Maelstrom: ./glomers image build --target bench";
+            throw e instanceof NoResponse
+                    ? Unreachable.error(
+                            "Maelstrom's release can't be downloaded from " + url.getHost() + ": " + reason(e), message)
+                    : UserError.ofMachine(message);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw UserError.ofMachine("interrupted while downloading " + url);
         } finally {
             FileUtils.deleteQuietly(part.toFile());
+        }
+    }
+
+    /** The request did not get through to the server. */
+    private static final class NoResponse extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        NoResponse(IOException cause) {
+            super(cause);
+        }
+    }
+
+    private static HttpResponse<InputStream> send(HttpClient client, HttpRequest request)
+            throws IOException, InterruptedException {
+        try {
+            return client.send(request, HttpResponse.BodyHandlers.ofInputStream());
+        } catch (SSLException e) {
+            // A server has answered, for example with a wrong certificate.
+            throw e;
+        } catch (IOException e) {
+            throw new NoResponse(e);
         }
     }
 
@@ -144,7 +170,7 @@ public record MaelstromRelease(String version, URI url, String sha256) {
         });
         HttpRequest request =
                 HttpRequest.newBuilder(url).timeout(PATIENCE.multipliedBy(3)).build();
-        HttpResponse<InputStream> response = client.build().send(request, HttpResponse.BodyHandlers.ofInputStream());
+        HttpResponse<InputStream> response = send(client.build(), request);
         try (InputStream in = response.body();
                 OutputStream out = Files.newOutputStream(to)) {
             if (response.statusCode() != 200) {

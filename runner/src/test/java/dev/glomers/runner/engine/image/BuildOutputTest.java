@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,27 @@ final class BuildOutputTest {
 
         assertEquals(List.of("1 of 2 FROM x", "2 of 2 RUN y"), steps);
         assertEquals(Set.of("0123456789ab", "fedcba987654"), output.layers);
+    }
+
+    @Test
+    void aMirrorThatIsUnreachableDiffersFromAPackageThatIsMissing() {
+        String missing = "E: Unable to locate package git\n";
+        says("Step 1/2 : RUN apt-get update\n");
+        says("W: Failed to fetch http://mirror/InRelease  Temporary failure resolving 'mirror'\n", missing);
+        assertEquals(Optional.of("Debian's packages"), output.unreachable());
+
+        says("Step 2/2 : RUN apt-get update\n", "E: Failed to fetch http://mirror/git.deb  404  Not Found\n", missing);
+        assertEquals(Optional.empty(), output.unreachable());
+    }
+
+    @Test
+    void aRegistryThatIsUnreachableDiffersFromAnImageThatIsMissing() {
+        says("Step 1/2 : FROM debian:x\n");
+        output.failure = Optional.of("Get \"https://registry/v2/\": dial tcp: lookup registry: no such host");
+        assertEquals(Optional.of("the base image"), output.unreachable());
+
+        output.failure = Optional.of("manifest for debian:x not found: manifest unknown");
+        assertEquals(Optional.empty(), output.unreachable());
     }
 
     @Test
