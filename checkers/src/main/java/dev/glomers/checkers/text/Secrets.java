@@ -75,6 +75,11 @@ public final class Secrets {
         return possible.isEmpty() ? text : outsideReferences(text, part -> mask(part, possible));
     }
 
+    /** Replaces each quote of a secret, and each reference, with the same text. */
+    public static String maskWith(String replacement, String text) {
+        return Secret.REFERENCE.matcher(mask(text)).replaceAll(Matcher.quoteReplacement(replacement));
+    }
+
     private static String mask(String text, List<Spelling> possible) {
         StringBuilder masked = new StringBuilder();
         int start = 0;

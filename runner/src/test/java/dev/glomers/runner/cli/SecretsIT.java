@@ -129,6 +129,8 @@ final class SecretsIT {
         assertEquals(List.of(), withSecrets(project.files("{junit.xml,summary.md,regressions/*}")));
         assertFalse(hasSecret(screens), screens);
 
+        assertFalse(project.read(project.files("results/**/plays.csv").get(0)).contains("secret:"), "in a signature");
+
         Files.delete(directory.resolve(".env"));
         for (String report : project.files("results/*/*/report.html")) {
             Files.delete(directory.resolve(report));
@@ -145,7 +147,7 @@ final class SecretsIT {
         TestProject project = project();
         assertFalse(hasSecret(project.glomers(1, "test @/ids.yaml --cell app.env.MODE=answer")));
         List<String> plans = project.files("results/**/plan.json");
-        assertEquals(List.of(), withSecrets(plans));
+        assertEquals(List.of(), withSecrets(project.files("results/**/{plan.json,ids.yaml}")));
         String replay = "replay @/" + plans.get(0);
 
         String same = project.glomers(1, replay);

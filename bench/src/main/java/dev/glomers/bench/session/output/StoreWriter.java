@@ -21,6 +21,7 @@ import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.Secrets;
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.text.Warning;
 import java.io.IOException;
@@ -99,8 +100,10 @@ final class StoreWriter implements SessionObserver, AutoCloseable {
         Store directory = store.orElseThrow();
         NamedWorkload workload = request.plan().workload();
         if (workload.definition().isPresent()) {
+            // Only the checks of this copy are used. Unlike a reference, a plain word fits into any string of YAML.
             directory.write(
-                    TestDescription.definition(workload), workload.definition().get());
+                    TestDescription.definition(workload),
+                    Secrets.maskWith("secret", workload.definition().get()));
         }
         StoredPlan.write(request, directory.directory());
         StoreLogs logs = new StoreLogs(directory, request.plan(), session::elapsedNanos);

@@ -12,7 +12,6 @@ import dev.glomers.bench.session.recording.Recording;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
-import dev.glomers.checkers.text.Secrets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -55,7 +54,7 @@ record Trial(Variation test, TestResult outcome, Optional<Scenario> effective) {
     boolean shows(String bug) {
         FailureKind failure = failure();
         // Files of earlier releases name only a kind.
-        return failure.signatures().stream().anyMatch(each -> each.isSameAfterEdits(Secrets.mask(bug)))
+        return failure.signatures().stream().anyMatch(each -> each.isSameAfterEdits(bug))
                 || failure.toString().equals(bug)
                 || failure.anomalies().keySet().stream()
                         .anyMatch(kind -> kind.name().equals(bug));
