@@ -5,6 +5,7 @@ import dev.glomers.bench.process.nodelog.ConstantText;
 import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.elle.ElleKinds;
 import dev.glomers.checkers.text.Cut;
+import dev.glomers.checkers.text.Secrets;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.MatchResult;
@@ -30,8 +31,13 @@ public record Signature(String kind, String subject, String place) {
         kind = oneLine(kind);
         subject = oneLine(subject);
         place = Stream.of(place.split(ConstantText.SAYING, 2))
-                .map(part -> oneLine(Cut.at(part, MAX_PLACE_LENGTH)))
+                .map(part -> oneLine(Cut.at(withoutSecrets(part), MAX_PLACE_LENGTH)))
                 .collect(Collectors.joining(ConstantText.SAYING));
+    }
+
+    /** The signatures in files of earlier releases can also have secrets. */
+    private static String withoutSecrets(String text) {
+        return Secrets.maskWith("#", text);
     }
 
     private static String oneLine(String text) {
@@ -64,14 +70,15 @@ public record Signature(String kind, String subject, String place) {
 
     /** Whether a user's pattern names this signature. In a pattern, * stands for anything, and the message may be left out. */
     public boolean matches(String pattern) {
-        String regex =
-                Stream.of(pattern.strip().split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
+        String regex = Stream.of(withoutSecrets(pattern).strip().split("\\*", -1))
+                .map(Pattern::quote)
+                .collect(Collectors.joining(".*"));
         return toString().matches(regex) || withoutMessage().toString().matches(regex);
     }
 
     /** Whether this is the signature with that text, apart from line numbers, which change when a program is edited. */
     public boolean isSameAfterEdits(String text) {
-        String wanted = LINE_NUMBER.matcher(text).replaceAll("");
+        String wanted = LINE_NUMBER.matcher(withoutSecrets(text)).replaceAll("");
         return Stream.of(this, withoutMessage())
                 .anyMatch(form ->
                         LINE_NUMBER.matcher(form.toString()).replaceAll("").equals(wanted));

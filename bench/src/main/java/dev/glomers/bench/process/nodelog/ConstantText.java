@@ -1,5 +1,6 @@
 package dev.glomers.bench.process.nodelog;
 
+import dev.glomers.checkers.text.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -65,7 +66,7 @@ public final class ConstantText {
     /** The strings that are phrases, or have the key of an error. Other strings are most likely data. */
     private static List<String> quotedMessages(String line) {
         List<String> messages = new ArrayList<>();
-        Matcher string = STRING.matcher(line.substring(0, Math.min(line.length(), MAX_LENGTH)));
+        Matcher string = STRING.matcher(beginning(line));
         while (string.find()) {
             String key = Objects.requireNonNullElse(string.group("key"), "");
             String text = string.group("text").replace("\\\"", "\"").replaceAll("\\\\[nrt]", " ");
@@ -98,8 +99,14 @@ public final class ConstantText {
         return SERIES.matcher(words).replaceAll("#").replaceFirst("^# ?", "");
     }
 
+    /** A secret becomes a digit, since it varies as any id does. */
+    private static String beginning(String line) {
+        String masked = Secrets.maskWith("0", line);
+        return masked.substring(0, Math.min(masked.length(), MAX_LENGTH));
+    }
+
     public static String of(String line) {
-        String text = line.substring(0, Math.min(line.length(), MAX_LENGTH)).strip();
+        String text = beginning(line).strip();
         Matcher message = MESSAGE.matcher(text);
         if (message.find()) {
             text = message.group(1).replace("\\\"", "\"");
