@@ -11,6 +11,12 @@ matrix:
 repeats: 3
 
 cases:
+  # Maelstrom gives each key of lin-kv two clients per node. So 3, 5 and 7 nodes have 5, 3 and 2 keys at a time, and
+  # 7 nodes use 28 of the clients.
+  - name: lin-kv
+    workload: lin-kv
+    node: {program: lin-kv, args: {strategy: raft}}
+
   - name: broadcast
     workload: broadcast
     node: {program: broadcast, args: {strategy: epoch}}
@@ -19,9 +25,3 @@ cases:
   - name: g-counter
     workload: g-counter
     node: {program: g-counter, args: {strategy: crdt}}
-
-  # Maelstrom gives each key of lin-kv two clients per node. So 3, 5 and 7 nodes have 5, 3 and 2 keys at a time, and
-  # 7 nodes use 28 of the clients.
-  - name: lin-kv
-    workload: lin-kv
-    node: {program: lin-kv, args: {strategy: raft}}
