@@ -66,6 +66,7 @@ class ReleasedArchivesTest {
     /** Replaces the headings and captions that today's screens word differently. The data must stay the same. */
     private static String inTodaysWords(String screen) {
         return screen.replace(" hunt plays ", " hunt tests ")
+                .replace(" embedded bench ", " simulator bench ")
                 .replace(
                         "Figures are medians, with the first and the third quartile behind them.",
                         "Metrics are medians, followed by the first and the third quartile.");

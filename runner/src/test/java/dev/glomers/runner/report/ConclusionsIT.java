@@ -1,11 +1,13 @@
 package dev.glomers.runner.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.cli.Printed;
+import dev.glomers.runner.report.analysis.CaseSummary;
+import dev.glomers.runner.report.analysis.Variation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,34 +34,13 @@ final class ConclusionsIT {
         return Files.readString(Archive.open(results).runs().get(0).resolve(file));
     }
 
-    private List<String> summary() throws IOException {
-        return read("report.md")
-                .lines()
-                .takeWhile(line -> !line.equals("## Pass rates"))
-                .filter(line -> line.startsWith("- "))
-                .toList();
-    }
-
     @Test
-    void partitionsCostRaftOutagesAndThroughput() throws IOException {
+    void theOverviewShowsThatPartitionsCostRaftOutages() throws IOException {
         run("summary-denies-partition-effect/raft.yaml");
-        List<String> summary = summary();
-        assertTrue(summary.get(0).matches("- With partitions, [1-5] of 5 cells had an outage, .*"), summary::toString);
-        assertTrue(summary.get(1).startsWith("- Partitions lower throughput by "), summary::toString);
-        assertTrue(summary.get(2).contains("of the operations were indeterminate"), summary::toString);
-        assertTrue(read("report-faults.svg").contains("class=\"shade\""), "the partitions are shaded");
-        assertTrue(read("report.html").contains("<figure id=\"faults\">"));
-    }
-
-    @Test
-    void theDelayOfTheHarnessIsNeitherFirstNorAFactor() throws IOException {
-        run("summary-leads-with-harness-delay/counter.yaml");
-        List<String> summary = summary();
-        assertFalse(summary.get(0).contains("operation latency rises"), summary::toString);
-        assertTrue(
-                summary.stream()
-                        .anyMatch(line -> line.matches(".*latency rises by \\S+ ms .*comes from the harness.*")),
-                summary::toString);
+        CaseSummary summary = CaseSummary.of(
+                        Variation.of(Archive.read(Archive.open(results).runs().get(0))))
+                .get(0);
+        assertEquals(List.of(Metric.MSGS_PER_OP, Metric.OP_P50, Metric.DOWNTIME), summary.metrics());
     }
 
     @Test

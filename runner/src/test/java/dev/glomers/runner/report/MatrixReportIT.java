@@ -29,21 +29,14 @@ final class MatrixReportIT {
         String markdown = Files.readString(run.resolve("report.md"));
         String page = Files.readString(run.resolve("report.html"));
 
-        Pattern effects = Pattern.compile("(?s)Partitions raise the maximum stable latency (by \\S+ ms|\\S+ times).*"
-                + "From 3 to 5 nodes, messages per operation rise 2\\.\\d times.*the noise is unknown");
+        Pattern effects = Pattern.compile("oing from .* raises the .*, in a single repeat");
         for (String text : List.of(printed.out(), markdown, page)) {
             assertTrue(effects.matcher(text).find(), text);
-            assertFalse(text.contains("Fewest messages") || text.contains("Lowest median"), text);
+            assertFalse(text.contains("has the fewest") || text.contains("has the lowest"), text);
         }
-        assertTrue(
-                Pattern.compile("are met\\. Measured on the simulator \\(bench \\S+\\), in virtual time\\.\\*\\*")
-                        .matcher(markdown)
-                        .find(),
-                markdown);
         assertTrue(page.contains("\"ranked\":false"), "the grid frames no winner");
         assertFalse(Files.exists(run.resolve("report-tradeoff.svg")));
-        assertTrue(Files.readString(run.resolve("report-effects.svg"))
-                .contains("messages per operation, from 3 to 5 nodes"));
-        assertTrue(Files.readString(run.resolve("effects.csv")).contains(",msgs-per-op,node-count,3,5,,4,"));
+        assertTrue(
+                Files.readString(run.resolve("effects.csv")).contains(",msgs-per-op,node-count,3,5,nemesis=none,2,"));
     }
 }

@@ -1,7 +1,5 @@
 package dev.glomers.runner.report.analysis;
 
-import static java.util.stream.Collectors.toSet;
-
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
@@ -57,17 +55,6 @@ public record CaseSummary(String name, List<CellRecord> cells, List<Metric> metr
 
     public List<Finding> findings(Metric metric) {
         return findings.stream().filter(finding -> finding.metric() == metric).toList();
-    }
-
-    /** Whether there are several settings, and all ran with the same seeds. */
-    public boolean isPaired() {
-        List<CellGroup> settings =
-                CellGroup.of(cells.stream().filter(cell -> cell.seed() != null).toList());
-        long seedSets = settings.stream()
-                .map(setting -> setting.cells().stream().map(CellRecord::seed).collect(toSet()))
-                .distinct()
-                .count();
-        return settings.size() > 1 && seedSets == 1;
     }
 
     /** Imported tests are no experiment: the program may have changed from each test to the next. */

@@ -2,7 +2,6 @@ package dev.glomers.runner.report.analysis;
 
 import static java.util.Comparator.comparing;
 
-import dev.glomers.checkers.text.Plural;
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.CellGroup;
@@ -47,20 +46,6 @@ public record ScalingSeries(String name, Parameter over, List<CellGroup> steps) 
             }
         });
         return all;
-    }
-
-    /** {@code 1 of 9 scaled cases reached a limit: raft at rate 1000.} Empty if no case was scaled. */
-    public static String sentence(Variation variation) {
-        List<ScalingSeries> all = of(variation);
-        List<String> limits = all.stream()
-                .filter(it -> it.limit().isPresent())
-                .map(it -> "%s at %s %s".formatted(it.name, it.parameter(), it.limitAt()))
-                .toList();
-        String count = limits.isEmpty() ? "None" : UnitFormat.count(limits.size());
-        String names = limits.isEmpty() ? "" : ": " + String.join(", ", limits);
-        return all.isEmpty()
-                ? ""
-                : "%s of %s reached a limit%s.".formatted(count, Plural.of(all.size(), "scaled case"), names);
     }
 
     /** The name of the number that varies. */

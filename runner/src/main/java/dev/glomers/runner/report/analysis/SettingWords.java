@@ -61,7 +61,7 @@ public final class SettingWords {
         return TestOption.of(parameter)
                 .map(option -> switch (option) {
                     case NODE_COUNT -> isOne ? "node" : "nodes";
-                    case LATENCY -> "ms of network latency";
+                    case LATENCY -> "ms of latency";
                     case RATE -> isOne ? "operation per second" : "operations per second";
                     default -> "";
                 })

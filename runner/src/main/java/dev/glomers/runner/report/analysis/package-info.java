@@ -1,5 +1,5 @@
 /**
- * Analyses the cells of a run for its report: how they vary, which values are best, and how metrics grow or change.
+ * Analyses the cells of a run for its report: how they vary, which metrics matter, and what clearly changes them.
  */
 @NullMarked
 package dev.glomers.runner.report.analysis;

@@ -29,10 +29,6 @@ public record Change(
         return before > 0 && after > 0 && !isAdditive;
     }
 
-    public boolean isAlwaysZero() {
-        return before == 0 && after == 0;
-    }
-
     /** Orders changes of different metrics. Doubling and halving have the same size. */
     public double size() {
         return Math.abs(StrictMath.log(hasRatio() ? ratio() : (after + offset) / (before + offset)));
@@ -40,19 +36,10 @@ public record Change(
 
     /** The 95 % confidence interval of the {@link #ratio}; empty if the noise is unknown, or there is no ratio. */
     public Optional<Interval> ratioInterval() {
-        return afterInterval()
-                .filter(any -> hasRatio())
-                .map(interval -> new Interval(interval.low() / before, interval.high() / before));
-    }
-
-    /** The 95 % confidence interval of the measurement after, given the one before; empty if the noise is unknown. */
-    Optional<Interval> afterInterval() {
-        return estimate.map(Estimate::margin).map(margin -> {
-            if (isAdditive) {
-                return new Interval(Math.max(0, after - margin), after + margin);
-            }
-            double factor = StrictMath.exp(margin);
-            return new Interval(Math.max(0, (after + offset) / factor - offset), (after + offset) * factor - offset);
+        return estimate.filter(any -> hasRatio()).map(known -> {
+            double factor = StrictMath.exp(known.margin());
+            double low = Math.max(0, (after + offset) / factor - offset);
+            return new Interval(low / before, ((after + offset) * factor - offset) / before);
         });
     }
 

@@ -53,16 +53,12 @@ public record Condition(TestOption option, List<String> values) {
         return values.stream().allMatch(Condition::isNumber);
     }
 
-    static boolean isNumber(String value) {
+    private static boolean isNumber(String value) {
         return NUMBER.matcher(value).matches();
     }
 
     public String name() {
         return option.label();
-    }
-
-    public boolean isNumeric() {
-        return areNumbers(values);
     }
 
     String of(CellRecord cell) {

@@ -2,9 +2,6 @@ package dev.glomers.runner.report.effects;
 
 import dev.glomers.runner.archive.CsvText;
 import dev.glomers.runner.archive.RunManifest;
-import dev.glomers.runner.report.effects.Effect.Evidence;
-import dev.glomers.runner.report.effects.Effect.Interaction;
-import dev.glomers.runner.report.effects.Effect.Part;
 import dev.glomers.runner.support.statistics.Estimate;
 import dev.glomers.runner.support.statistics.Interval;
 import java.math.BigDecimal;
@@ -17,8 +14,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code effects.csv}: a row for each effect, found or not, followed by two rows for the parts of its interaction, if
- * it has one.
+ * {@code effects.csv}: a row for each effect, found or not.
  */
 public final class EffectTable {
     public static final String FILE = "effects.csv";
@@ -34,21 +30,14 @@ public final class EffectTable {
         for (VariantEffects ofVariant : all) {
             Variant variant = ofVariant.variant();
             for (Effect effect : ofVariant.effects()) {
-                rows.add(row(manifest, variant, effect, "", effect.change(), effect.evidence()));
-                if (effect.interaction().isPresent()) {
-                    Interaction interaction = effect.interaction().get();
-                    for (Part part : List.of(interaction.stronger(), interaction.weaker())) {
-                        String where = interaction.with().name() + "=" + part.value();
-                        rows.add(row(manifest, variant, effect, where, part.change(), part.evidence()));
-                    }
-                }
+                rows.add(row(manifest, variant, effect));
             }
         }
         return CsvText.table(rows);
     }
 
-    private static Map<String, @Nullable Object> row(
-            RunManifest manifest, Variant variant, Effect effect, String where, Change change, Evidence evidence) {
+    private static Map<String, @Nullable Object> row(RunManifest manifest, Variant variant, Effect effect) {
+        Change change = effect.change();
         Map<String, @Nullable Object> row = new LinkedHashMap<>();
         row.put("experiment", manifest.experiment());
         row.put("run-id", manifest.runId());
@@ -57,7 +46,7 @@ public final class EffectTable {
         row.put("condition", effect.condition().name());
         row.put("from", effect.from());
         row.put("to", effect.to());
-        row.put("where", where);
+        row.put("where", effect.where());
         row.put("settings", change.settings());
         row.put("before", rounded(change.before()));
         row.put("after", rounded(change.after()));
@@ -66,7 +55,7 @@ public final class EffectTable {
         row.put("ratio:low", rounded(interval.map(Interval::low).orElse(Double.NaN)));
         row.put("ratio:high", rounded(interval.map(Interval::high).orElse(Double.NaN)));
         row.put("p-value", rounded(change.estimate().map(EffectTable::pValue).orElse(Double.NaN)));
-        row.put("evidence", evidence.label());
+        row.put("evidence", effect.evidence().label());
         return row;
     }
 

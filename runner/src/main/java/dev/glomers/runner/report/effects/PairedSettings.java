@@ -61,18 +61,11 @@ record PairedSettings(Metric metric, double offset, List<Pair> pairs) {
         };
     }
 
-    /** The pairs in which another condition has this value. */
-    PairedSettings where(Condition other, String value) {
-        return with(pairs.stream()
-                .filter(pair -> other.of(pair.before().get(0)).equals(value))
-                .toList());
-    }
-
-    /** The values of another condition for which there are pairs, in their order. */
-    List<String> valuesOf(Condition other) {
-        List<String> present =
-                pairs.stream().map(pair -> other.of(pair.before().get(0))).toList();
-        return other.values().stream().filter(present::contains).toList();
+    /** If so, the luck of a single seed can make a large change in any direction. */
+    boolean hasFaultsOnBothSides() {
+        Pair first = pairs.get(0);
+        return Repeats.hasFaults(first.before().get(0).parameters())
+                && Repeats.hasFaults(first.after().get(0).parameters());
     }
 
     private PairedSettings with(List<Pair> some) {
@@ -89,15 +82,8 @@ record PairedSettings(Metric metric, double offset, List<Pair> pairs) {
                 level(Pair::after),
                 pairs.size(),
                 offset,
-                estimate(terms(1)),
+                estimate(terms()),
                 metric.isUsuallyZero());
-    }
-
-    /** By how much the change is larger here than in other pairs, as a difference of {@link #scaled} measurements. */
-    Optional<Estimate> excessOver(PairedSettings other) {
-        List<Weighted> terms = terms(1);
-        terms.addAll(other.terms(-1));
-        return estimate(terms);
     }
 
     private double level(Function<Pair, List<CellRecord>> side) {
@@ -121,11 +107,11 @@ record PairedSettings(Metric metric, double offset, List<Pair> pairs) {
         return metric.isUsuallyZero() ? measurement : StrictMath.log(measurement + offset);
     }
 
-    private List<Weighted> terms(double sign) {
+    private List<Weighted> terms() {
         List<Weighted> terms = new ArrayList<>();
         for (Pair pair : pairs) {
-            terms.add(new Weighted(-sign / pairs.size(), pair.before()));
-            terms.add(new Weighted(sign / pairs.size(), pair.after()));
+            terms.add(new Weighted(-1.0 / pairs.size(), pair.before()));
+            terms.add(new Weighted(1.0 / pairs.size(), pair.after()));
         }
         return terms;
     }

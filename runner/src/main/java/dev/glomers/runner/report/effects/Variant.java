@@ -50,11 +50,4 @@ public record Variant(String label, List<CellRecord> cells, List<Condition> cond
     public List<CellRecord> measured() {
         return cells.stream().filter(Variant::isMeasured).toList();
     }
-
-    /** Those of the {@link #measured} cells in which a condition has this value. */
-    List<CellRecord> measured(Condition condition, String value) {
-        return measured().stream()
-                .filter(cell -> condition.of(cell).equals(value))
-                .toList();
-    }
 }

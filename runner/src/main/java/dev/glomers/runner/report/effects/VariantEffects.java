@@ -9,15 +9,13 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What each condition does to the verdicts and to each key metric of one variant.
+ * What each condition does to each key metric of one variant.
  *
  * @param effects all that could be measured, found or not, the largest first
  */
-public record VariantEffects(Variant variant, List<Effect> effects, List<Failures> failures) {
+public record VariantEffects(Variant variant, List<Effect> effects) {
     /** The share of a run's effects that may be chance. */
     private static final double FALSE_EFFECTS = 0.05;
-    /** Interactions are rarer than effects, so they need stronger evidence. */
-    private static final double FALSE_INTERACTIONS = 0.02;
 
     /**
      * Analyzes the cells of a run. Variants about which there is nothing to say, because no condition varies, are left
@@ -27,24 +25,20 @@ public record VariantEffects(Variant variant, List<Effect> effects, List<Failure
         List<Variant> variants = Variant.of(cells);
         List<List<Candidate>> candidates =
                 variants.stream().map(VariantEffects::candidates).toList();
-        List<Estimate> changes = new ArrayList<>();
-        List<Estimate> interactions = new ArrayList<>();
-        for (Candidate candidate : candidates.stream().flatMap(List::stream).toList()) {
-            candidate.change().estimate().ifPresent(changes::add);
-            candidate.splits().forEach(split -> interactions.add(split.difference()));
-        }
+        List<Estimate> changes = candidates.stream()
+                .flatMap(List::stream)
+                .flatMap(candidate -> candidate.change().estimate().stream())
+                .toList();
         double cutoff = FalseDiscoveryRate.cutoff(changes, FALSE_EFFECTS);
-        double interactionCutoff = FalseDiscoveryRate.cutoff(interactions, FALSE_INTERACTIONS);
         List<VariantEffects> all = new ArrayList<>();
         for (int i = 0; i < variants.size(); i++) {
             List<Effect> effects = candidates.get(i).stream()
-                    .map(candidate -> candidate.judge(cutoff, interactionCutoff))
+                    .map(candidate -> candidate.judge(cutoff))
                     .sorted(Comparator.comparingDouble(
-                            effect -> -effect.largest().size()))
+                            effect -> -effect.change().size()))
                     .toList();
-            List<Failures> failures = Failures.of(variants.get(i));
-            if (!effects.isEmpty() || !failures.isEmpty()) {
-                all.add(new VariantEffects(variants.get(i), effects, failures));
+            if (!effects.isEmpty()) {
+                all.add(new VariantEffects(variants.get(i), effects));
             }
         }
         return all;
@@ -56,9 +50,5 @@ public record VariantEffects(Variant variant, List<Effect> effects, List<Failure
             variant.conditions().forEach(condition -> candidates.addAll(Candidate.of(variant, metric, condition)));
         }
         return candidates;
-    }
-
-    public List<Effect> found() {
-        return effects.stream().filter(Effect::isFound).toList();
     }
 }

@@ -141,7 +141,7 @@ final class CaseSummaryTest {
 
         assertEquals(
                 List.of(
-                        "With no faults, going from 10 to 100 ms of network latency raises the maximum stable latency from 50 ms to 400 ms, in a single repeat."),
+                        "With no faults, going from 10 to 100 ms of latency raises the maximum stable latency from 50 ms to 400 ms, in a single repeat."),
                 sentences());
     }
 

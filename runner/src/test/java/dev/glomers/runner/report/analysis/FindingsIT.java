@@ -66,7 +66,8 @@ final class FindingsIT {
     void theOutagesOfARingAreBlamedOnNeitherLatencyNorNodeCount() {
         CaseSummary summary = summary(run("outages-blamed-on-wrong-condition/latencies.yaml", 8));
 
-        assertTrue(summary.isPaired());
+        assertEquals(
+                3, summary.cells().stream().map(CellRecord::seed).distinct().count());
         assertTrue(new CellGroup(summary.cells())
                         .spread(Metric.DOWNTIME)
                         .orElseThrow()

@@ -119,12 +119,6 @@ final class ScalingSeriesTest {
     }
 
     @Test
-    void theAnswerNamesTheEnds() {
-        Variation variation = variation(cell(10, 100, 10), cell(100, 1000, 10), cell(200, 200, 10));
-        assertEquals("1 of 1 scaled case reached a limit: raft at rate 200.", ScalingSeries.sentence(variation));
-    }
-
-    @Test
     void twoValuesOrTwoParametersAreNoRamp() {
         assertTrue(ScalingSeries.of(variation(cell(10, 100, 10), cell(100, 1000, 10)))
                 .isEmpty());
