@@ -1,5 +1,5 @@
 // The repository's Markdown as a site. Pages keep their paths, and links between them are written for GitHub.
-import { cpSync, existsSync, readFileSync, statSync } from 'node:fs'
+import { cpSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
@@ -102,6 +102,8 @@ export default {
     for (const run of published) {
       cpSync(join(project, run), join(outDir, run), { recursive: true })
     }
-    cpSync(join(project, 'results/published.html'), join(outDir, 'results/published.html'))
+    // The index links to comparisons in Markdown, which are pages here.
+    const index = read('results/published.html').replaceAll(/(href="[^"]+)\.md"/g, '$1.html"')
+    writeFileSync(join(outDir, 'results/published.html'), index)
   },
 }

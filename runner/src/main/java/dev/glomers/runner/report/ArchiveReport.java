@@ -88,7 +88,10 @@ public record ArchiveReport(
     public record HuntRow(String link, HuntManifest hunt) {
         public StatusMark mark() {
             HuntManifest.HuntOutcome outcome = hunt.outcome();
-            return outcome == null ? StatusMark.ABSENT : outcome.found() == 0 ? StatusMark.GOOD : StatusMark.BAD;
+            if (outcome == null) {
+                return StatusMark.ABSENT;
+            }
+            return outcome.found() > 0 ? StatusMark.BAD : outcome.hasGaps() ? StatusMark.UNSURE : StatusMark.GOOD;
         }
 
         private Answer answer() {

@@ -10,7 +10,10 @@ import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.picture.Scene;
 import dev.glomers.runner.archive.FaultImpact;
 import dev.glomers.runner.archive.PartitionShape;
+import java.io.IOException;
 import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -93,6 +96,17 @@ final class FaultImpactsTest {
         nemesis(2000, "kill", "{\"n0\" :killed, \"n1\" :killed}");
         nemesis(2200, "start", "{\"n0\" :started, \"n1\" :started}");
         assertEquals(List.of(new FaultImpact("kill", 2, 2.2, null, false, 4, false)), withOutage(2000, 6000));
+    }
+
+    @Test
+    void thePartitionsOfMaelstromHaveShapesToo() throws IOException {
+        Path file = Path.of("../checkers/src/test/resources/reference/broadcast/ok-latency-partition/history.edn");
+        History history = HistoryFile.read(new StringReader(Files.readString(file)), "history.edn");
+        assertEquals(
+                List.of(PartitionShape.MINORITY, PartitionShape.RING, PartitionShape.ONE_NODE),
+                FaultImpacts.of(new Scene("broadcast", "", List.of(), 5, Fault.kinds(), history)).stream()
+                        .map(FaultImpact::shape)
+                        .toList());
     }
 
     /** Each word lists the nodes that one node hears. */
