@@ -137,7 +137,7 @@ static bool rewrite_messages(struct thread *t, const struct netlink_socket *from
     static _Alignas(struct nlmsghdr) char bytes[64 << 10];
     if (size > sizeof bytes || !read_memory(t, at, bytes, size)) return false;
     bool is_known = true;
-    int left = (int) size;
+    long left = (long) size;
     for (struct nlmsghdr *message = (void *) bytes; NLMSG_OK(message, left); message = NLMSG_NEXT(message, left)) {
         // A send without an address does not stop, so the kernel may have bound the socket.
         if (message->nlmsg_pid == (uint32_t) t->process->pid) message->nlmsg_pid = (uint32_t) t->vpid;
