@@ -148,6 +148,15 @@ def check_routine_probes(namespaces):
     expect("system services reached", [], reached(servers))
 
 
+def check_quiet_sockets(namespaces):
+    connect_to = "s = socket.socket(AF_INET, SOCK_DGRAM); s.connect_ex(('127.0.0.1', {})); print('done')"
+    for flags in namespaces:
+        expect(f"{flags}: musl's probe", ["output done"], run(flags + " -i hold", connect_to.format(65535)))
+        expect(f"{flags}: a socket that never sends", ["output done"], run(flags, connect_to.format(8125)))
+        expect(f"{flags}: one that sends later", ["output done", "outside loopback 127.0.0.1:8125"],
+               sorted(run(flags, connect_to.format(8125) + "; select.select([], [], [], 0.5); os.write(s.fileno(), b'x')")))
+
+
 def check_unix_sockets():
     with subprocess.Popen(node("-u registry", "serve('own.sock')"), text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as owner:
         expect("a node's own socket", "output connected\n", next(line for line in owner.stdout if line.startswith(("output", "ended"))))
@@ -179,5 +188,6 @@ else:
         allowed = [flags for flags in namespaces if run(flags, "") == []]
         check_other_programs(allowed)
         check_routine_probes(allowed)
+        check_quiet_sockets(allowed)
         check_unix_sockets()
         check_ports()

@@ -14,6 +14,7 @@
 #include "debug/debugger.h"
 #include "debug/inspect.h"
 #include "disk/disk.h"
+#include "isolation/policy.h"
 #include "jvm/archives.h"
 #include "jvm/options.h"
 #include "net/tcp.h"
@@ -146,6 +147,7 @@ static void run_step(nanos time, nanos steps_end, nanos continues_until) {
     else tcp_emit_segments();
     end_disk_step();
     watch_response(false);
+    report_sent_datagrams();
     emit_first_occurrences();
     emit_sharing();
     report_guest();

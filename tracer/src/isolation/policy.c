@@ -7,6 +7,7 @@
 #include "core/causes.h"
 #include "core/memory.h"
 #include "core/resume.h"
+#include "isolation/quiet_sockets.h"
 #include "isolation/unix_sockets.h"
 #include "net/address.h"
 #include "net/name_server.h"
@@ -76,6 +77,15 @@ static void note_ip_socket(void) {
     shared->steps_end = 0;
 }
 
+static void report_destination(const struct socket_address *to) { report_once(&destinations, to); }
+
+void report_sent_datagrams(void) { check_quiet_sockets(report_destination); }
+
+// Returns whether the syscall succeeds, and counts as an attempt only if a datagram follows.
+static bool only_asks_for_route(struct thread *t, const struct socket_address *to) {
+    return has_namespace && policy == REFUSE && is_loopback(to) && connects_udp_socket(t) && watch_quiet_socket(t, to);
+}
+
 static struct verdict check_ip_destination(struct thread *t, const struct socket_address *to) {
     note_ip_socket();
     if (is_test_address(&to->ipv6)) {
@@ -86,8 +96,9 @@ static struct verdict check_ip_destination(struct thread *t, const struct socket
     uint16_t port = port_of(to);
     if (needs_namespace() ? port && is_own_socket(t, to) : is_loopback(to) && is_own_port(port))
         return (struct verdict){0};
-    // C libraries connect to port 0 to see whether there is a route to an address.
-    bool is_outside = port && port != DNS_PORT;
+    // C libraries connect to port 0 to see whether there is a route to an address, and musl to the last port.
+    bool is_probe = !port || (port == UINT16_MAX && is_loopback(to) && connects_udp_socket(t));
+    bool is_outside = !is_probe && port != DNS_PORT && !only_asks_for_route(t, to);
     if (port == DNS_PORT) report_once(&lookups, to);
     if (is_outside) report_once(&destinations, to);
     return (struct verdict){!needs_namespace() ? 0 : is_loopback(to) ? ECONNREFUSED : ENETUNREACH, is_outside};
@@ -147,6 +158,7 @@ static nanos next_attempt(void) {
 
 bool intercept_destination(struct thread *t) {
     if (policy == UNCHECKED) return false;
+    report_sent_datagrams();
     struct verdict verdict = check_syscall(t);
     t->restart_deadline = 0;
     nanos allowed_at = !verdict.is_outside || !is_isolated() ? shared->now : policy == HOLD ? NEVER : next_attempt();

@@ -14,6 +14,9 @@ void set_isolation_policy(const char *name);
 // false if the caller should go ahead with the syscall.
 bool intercept_destination(struct thread *t);
 
+// Reports the destinations to which connected UDP sockets have begun to send. Call it at the end of each step.
+void report_sent_datagrams(void);
+
 // Checks bind. Returns true if it has completed the syscall and resumed the thread, and false if the caller should go
 // ahead.
 bool intercept_bind(struct thread *t);
