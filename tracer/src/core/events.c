@@ -89,7 +89,7 @@ static pid_t next_event(int *status, int options) {
 
 bool is_stopped_in_shim(struct thread *t) {
     struct registers r;
-    return get_registers(t->tid, &r) && is_shim_address(REG_PC(&r));
+    return get_registers(t->tid, &r) && is_shim_address(REG_PC(&r)) && !is_signal_point(REG_PC(&r));
 }
 
 bool owns_tables(struct thread *t) { return shared->table_owner == (uint32_t) thread_index(t) + 1; }

@@ -76,6 +76,7 @@ static void observe_entry(struct thread *t) {
     struct observed *o = observed_of(t);
     struct registers r;
     if (!has_command_started || !t->process || t->state == EXITING || !get_registers(t->tid, &r)) return;
+    if (REG_SYSCALL(&r) == TAKE_SIGNALS) return;
     if (REG_SYSCALL(&r) == ANSWERED_IN_SHIM) return observe_answer_of_shim(t, &r);
     struct syscall call = {REG_SYSCALL(&r), {0}};
     for (int i = 0; i < 6; i++) call.args[i] = REG_ARG(&r, i);

@@ -11,6 +11,7 @@
 #include "shared/nanos.h"
 #include "shared/run_queue.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/ptrace.h>
@@ -29,6 +30,9 @@ struct status {
 
 // This has the siginfo of the last deferred signal of each thread.
 static siginfo_t deferred_info[MAX_THREADS];
+
+// The address after the syscall TAKE_SIGNALS, which is the same in all processes. It is 0 until a thread gets there.
+static uint64_t signal_point;
 
 static struct status read_status(struct thread *t) {
     struct status status = {0};
@@ -91,6 +95,13 @@ void resend_deferred_signals(struct thread *t) {
     for (int signal = 1; t->deferred_signals; t->deferred_signals >>= 1, signal++)
         if (t->deferred_signals & 1) syscall(SYS_tgkill, t->process->pid, t->tid, signal);
 }
+
+void deliver_signals_in_vdso(struct thread *t) {
+    if (is_shim_address(REG_PC(&t->registers))) signal_point = REG_PC(&t->registers);
+    return_from_syscall(t, -ENOSYS);
+}
+
+bool is_signal_point(uint64_t address) { return address == signal_point; }
 
 void virtualize_siginfo(siginfo_t *info) {
     bool has_sender =

@@ -25,6 +25,12 @@ void defer_signal(struct thread *t, int signal);
 // Sends the deferred signals of `t` again. Call it just before the thread continues outside the shim.
 void resend_deferred_signals(struct thread *t);
 
+// Handles TAKE_SIGNALS, and resumes the thread, whose signal handlers then run inside its read of the clock.
+void deliver_signals_in_vdso(struct thread *t);
+
+// Returns whether those handlers interrupt a thread at this address. It is the only one in the shim at which they may.
+bool is_signal_point(uint64_t address);
+
 // Replaces the sender's id with the virtual one. A signal from the tracer stands for a timer, so it appears to come
 // from the kernel.
 void virtualize_siginfo(siginfo_t *info);

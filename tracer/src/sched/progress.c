@@ -255,7 +255,7 @@ void check_progress(void) {
     int probe_length = state == 'R' ? probe_length_due(t, cpu) : 0;
     // Preemption makes the run irreproducible, so the longest search comes before it.
     if (spins && !t->is_sliced) probe_length = MAX_CYCLE_LENGTH;
-    if (!sleeps && !spins && !probe_length && !t->deferred_signals) return;
+    if (!sleeps && !spins && !probe_length) return;
     // At the resulting stop, stops.c finds out what the thread was doing.
     t->is_spinning = spins;
     t->probe_length = probe_length;

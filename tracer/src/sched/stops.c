@@ -60,6 +60,7 @@ static void on_seccomp_stop(struct thread *t) {
     if (t->state == EXITING || t->state == IN_KERNEL) return continue_thread(t, 0);
     if (t != shared->current) fail_with_bug(t, "made a syscall without a turn");
     read_registers(t);
+    if (syscall_number(t) == TAKE_SIGNALS) return deliver_signals_in_vdso(t);
     if (!has_made_too_many_calls(t)) return dispatch_syscall(t);
     counters.busy_waits++;
     block_thread(t, WAIT_PAUSE, shared->now + PAUSE_AFTER_CALLS);
@@ -92,7 +93,7 @@ static bool handle_counter_read(struct thread *t) {
 }
 
 // Handles a signal-delivery-stop. No signal handler may run on the shim's stack, so a thread in the shim gets its
-// signal later: at its next stop, or at a tick.
+// signal later, when it leaves the shim.
 static void on_signal(struct thread *t, int signal) {
     if (signal == SIGTRAP && (handle_debugger_trap(t) || handle_breakpoint(t))) return;
     if (signal == SIGTRAP && emulate_random_instruction(t)) return continue_thread(t, 0);
@@ -163,7 +164,7 @@ static void on_long_computation(struct thread *t) {
     else continue_thread(t, 0);
 }
 
-// Handles the stop after progress.c has interrupted a thread that made no progress or has deferred signals.
+// Handles the stop after progress.c has interrupted a thread that made no progress.
 static void on_interrupt(struct thread *t) {
     // The request has been served, so core/observer.c must not repeat it.
     t->interrupted_turn = 0;

@@ -42,6 +42,9 @@ enum {
 // No syscall has this number. Its arguments are the address of an answered `struct syscall`, and the number it had.
 enum { ANSWERED_IN_SHIM = 0x5670 };
 
+// No syscall has this number either. With it, a function of the vDSO asks for the deferred signals of its thread.
+enum { TAKE_SIGNALS = 0x5671 };
+
 // Says what a thread is doing, from the scheduler's point of view.
 enum thread_state {
     EXITED,     // The slot in the thread table is free.

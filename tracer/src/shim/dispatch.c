@@ -73,7 +73,7 @@ __attribute__((used)) bool shim_dispatch(struct syscall *call) {
     if (shared->is_observed && is_handled && !t->deferred_signals)
         raw_syscall(&(struct syscall){ANSWERED_IN_SHIM, {(uint64_t) call, number}});
     if (is_from_vdso) {
-        // The vDSO has no syscall instruction at which the thread could stop.
+        // The vDSO does not repeat its yield, and asks for any signals itself.
         t->resumption = RESUME_EXECUTE;
     } else if (is_handled && t->deferred_signals) {
         // Signals have arrived meanwhile. The thread stops at its syscall instruction, and gets the result there.

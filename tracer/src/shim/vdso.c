@@ -17,6 +17,18 @@
 #define __vdso_gettimeofday __kernel_gettimeofday
 #endif
 
+// Lets the handlers of deferred signals run. The tracer recognizes this syscall instruction as a place outside the
+// shim's stack, so it must exist only once, and cannot be that of raw_syscall.
+__attribute__((noinline)) static void take_signals(void) {
+#ifdef __x86_64__
+    long call = TAKE_SIGNALS;
+    __asm__ volatile("syscall" : "+a"(call) : : "rcx", "r11", "memory");
+#else
+    register long call __asm__("x8") = TAKE_SIGNALS;
+    __asm__ volatile("svc #0" : : "r"(call) : "x0", "memory");
+#endif
+}
+
 // A thread that keeps reading the clock may be waiting for another thread.
 static void yield_if_spinning(void) {
     if (shared->now <= shared->yield_after) return;
@@ -27,6 +39,7 @@ static void yield_if_spinning(void) {
     register long call __asm__("x8") = SYS_sched_yield, result __asm__("x0");
     __asm__ volatile("bl shim_enter" : "=r"(result) : "r"(call) : "x16", "x17", "x30", "memory");
 #endif
+    if (shared->current->deferred_signals) take_signals();
 }
 
 int __vdso_clock_gettime(int clock, struct timespec *time) {

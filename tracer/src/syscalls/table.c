@@ -470,7 +470,9 @@ static void add_actions(struct filter *f) {
 
 bool install_seccomp_filter(void) {
     static struct filter f;
-    // The shim's own syscalls never stop. The upper half of the address identifies it.
+    add_load(&f, offsetof(struct seccomp_data, nr));
+    add_return_if_equal(&f, TAKE_SIGNALS, SECCOMP_RET_TRACE);
+    // The shim's other syscalls never stop. The upper half of the address identifies it.
     add_load(&f, offsetof(struct seccomp_data, instruction_pointer) + 4);
     add_return_if_equal(&f, SHIM_ADDRESS >> 32, SECCOMP_RET_ALLOW);
 
