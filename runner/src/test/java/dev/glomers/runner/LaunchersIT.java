@@ -108,7 +108,7 @@ final class LaunchersIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"})
+    @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
     @Tag("long")
     void aUsersGarbageCollectorWins(String variable) throws IOException, InterruptedException {
         Map<String, String> options = Map.of(variable, "-XX:+UseG1GC -Xms256m");
@@ -247,6 +247,24 @@ final class LaunchersIT {
         cloneWithMaven("printf '[%s]' \"$@\"");
 
         assertEquals("[verify][-Dname=two words]", said("sh", "-c", "cd clone && ./mvnw verify '-Dname=two words'"));
+    }
+
+    @Test
+    void theTracerIsBuiltAgainOnceAfterItsSourcesHaveChanged() throws IOException, InterruptedException {
+        Optional<Path> make = SearchPath.ours().find("make");
+        assumeTrue(make.isPresent(), "make is not in the PATH");
+        Files.createSymbolicLink(tools.resolve("make"), make.get());
+        Path clone = cloneWithMaven("");
+        Files.writeString(clone.resolve("tracer/Makefile"), "build/virtual-time: src/main.c\n\tcp src/main.c $@\n");
+        said("sh", "-c", """
+                cd clone && mkdir runner/target tracer/src tracer/build && touch runner/target/glomers.jar
+                touch -t 202001010000 tracer/build/virtual-time tracer/Makefile && printf new >tracer/src/main.c
+                """);
+        String build = clone.resolve("runner/bin/build").toString();
+
+        assertEquals("Building the tracer.", said(build).strip());
+        assertEquals("new", Files.readString(clone.resolve("tracer/build/virtual-time")));
+        assertEquals("", said(build));
     }
 
     @Test
