@@ -27,6 +27,8 @@ final class DockerClient {
     static Optional<String> find(String name) throws IOException {
         Result result = run(List.of("image", "inspect", "--format={{.Id}}", "--", name));
         Optional<String> digest = result.lines().stream()
+                // Podman leaves out the name of the hash function.
+                .map(line -> line.contains(":") ? line : "sha256:" + line)
                 .filter(line -> line.matches(Image.DIGEST))
                 .findFirst();
         if (digest.isEmpty()) {
@@ -68,8 +70,31 @@ final class DockerClient {
         }
     }
 
+    /** Returns a text that is the same for images with the same layers and configuration. Empty if the engine gives none. */
+    static Optional<String> contentOf(String id) throws IOException {
+        return inspect(id, "{{json .RootFS.Layers}} {{json .Config}} {{.Architecture}}")
+                .filter(content -> content.contains("sha256:"));
+    }
+
+    /** Removes an image, unless it has a name or a container. The layers of other images stay. */
+    static void removeIfUnnamed(String id) throws IOException {
+        if (inspect(id, "{{len .RepoTags}}").equals(Optional.of("0"))) {
+            run(List.of("rmi", "--no-prune", id));
+        }
+    }
+
+    private static Optional<String> inspect(String id, String template) throws IOException {
+        // This tells the answer from the engine's warnings.
+        String mark = "answer:";
+        Result result = run(List.of("image", "inspect", "--format=" + mark + template, "--", id));
+        return result.lines().stream()
+                .filter(line -> result.isSuccess() && line.startsWith(mark))
+                .map(line -> line.substring(mark.length()))
+                .findFirst();
+    }
+
     static void save(Image image, Path file) throws IOException {
-        Result result = run(List.of("save", "--output=" + file, image.digest()));
+        Result result = run(List.of("save", "--output=" + file, EqualBuilds.idInEngine(image.digest())));
         if (!result.isSuccess()) {
             throw failure(
                     "that Docker cannot save " + image.name() + " with the digest " + image.digest() + ": "
@@ -85,7 +110,7 @@ final class DockerClient {
     }
 
     private static void requireEngine() throws IOException {
-        Result version = run(List.of("version", "--format={{.Server.Version}}"));
+        Result version = run(List.of("version", "--format={{.Client.Version}}"));
         if (!version.isSuccess()) {
             throw new ImageException(
                     "no Docker engine that answers: " + version.end(),

@@ -99,7 +99,7 @@ public final class Images {
                 return UNKNOWN_DIGEST;
             }
             progress.accept("Building the image of " + build.context() + ".");
-            return DockerClient.build(build);
+            return EqualBuilds.digestOf(DockerClient.build(build));
         });
     }
 
@@ -281,7 +281,7 @@ public final class Images {
         }
     }
 
-    private static ImageException unwritableCache() {
+    static ImageException unwritableCache() {
         return new ImageException(
                 "that the cache " + cache() + " cannot be written", "set XDG_CACHE_HOME to a directory of yours");
     }
