@@ -9,6 +9,7 @@ import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.session.output.FinishedTest;
 import dev.glomers.bench.session.output.TestProgress;
+import dev.glomers.bench.support.store.Store;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.text.Sentences;
@@ -63,6 +64,11 @@ final class TestSummary implements TestProgress {
         } else {
             heldBack.putIfAbsent(warning.text(), at);
         }
+    }
+
+    @Override
+    public void aborted(Store store) {
+        heldBack.forEach((text, at) -> warnOnce(at, text));
     }
 
     /** A warning that was printed before the test may come again with a sentence more, which is then printed alone. */

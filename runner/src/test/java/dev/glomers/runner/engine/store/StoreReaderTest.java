@@ -340,6 +340,17 @@ final class StoreReaderTest {
     }
 
     @Test
+    void errorsThatMaelstromAcceptsCauseAWarning() throws IOException {
+        Path reference = Path.of("../checkers/src/test/resources/reference/g-set/add-errors");
+        Files.copy(reference.resolve("history.edn"), folder.resolve("history.edn"));
+
+        CellResult result = readResults(0, Files.readString(reference.resolve("results.edn")));
+
+        assertEquals(CellStatus.VALID, result.status());
+        assertTrue(result.warnings().toString().contains("add requests got the error"), result.warnings()::toString);
+    }
+
+    @Test
     void aCheckerWithoutAnythingToJudgeDidNotFail() throws IOException {
         Checker checker = new CrashSafeChecker(new OnceChecker());
         String nothing = Edn.write(checker.check(new History(List.of())).toEdn());
