@@ -50,6 +50,10 @@ record Aggregate(Scope scope, Metric metric, List<Delta> deltas, boolean isGeome
         return deltas.stream().flatMap(delta -> delta.pairs().stream()).toList();
     }
 
+    boolean hasSameSeeds() {
+        return pairs().stream().allMatch(Pair::hasOneSeed);
+    }
+
     boolean isIdentical() {
         return pairs().stream().allMatch(pair -> pair.difference() == 0);
     }
@@ -196,7 +200,7 @@ record Aggregate(Scope scope, Metric metric, List<Delta> deltas, boolean isGeome
      * test). {@link #doSeedsAgree} limits the risk where the pairs still depend on each other.
      */
     private boolean isConsistent(Criteria criteria, double risk) {
-        if (!pairs().stream().allMatch(Pair::hasOneSeed) || !doSeedsAgree()) {
+        if (!hasSameSeeds() || !doSeedsAgree()) {
             return false;
         }
         int all = distinct(pairs());

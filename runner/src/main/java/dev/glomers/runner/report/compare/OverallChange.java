@@ -33,7 +33,7 @@ record OverallChange(Aggregate values, Judgement judgement, Optional<Yardstick> 
         List<OverallChange> changes = new ArrayList<>();
         for (Candidates candidates : all) {
             List<OverallChange> shown = new ArrayList<>(judged(candidates.main(), criteria, amongMain));
-            for (OverallChange part : judged(candidates.partsByChange(), criteria, amongParts)) {
+            for (OverallChange part : judged(candidates.partsByChange(criteria), criteria, amongParts)) {
                 if (part.isFinding(criteria) && shown.stream().noneMatch(it -> it.covers(part, criteria))) {
                     shown.add(part);
                 }
@@ -45,9 +45,11 @@ record OverallChange(Aggregate values, Judgement judgement, Optional<Yardstick> 
 
     /** One metric of one case. */
     private record Candidates(List<Aggregate> main, List<Aggregate> parts) {
-        List<Aggregate> partsByChange() {
+        /** Between versions with different seeds, a search among parts would mostly find the luck of those seeds. */
+        List<Aggregate> partsByChange(Criteria criteria) {
             return parts.stream()
                     .filter(Aggregate::hasSeveralSettings)
+                    .filter(part -> criteria.comparesEngines() || part.hasSameSeeds())
                     .sorted(comparing(part -> -Math.abs(part.change())))
                     .toList();
         }
