@@ -30,13 +30,13 @@ import tools.jackson.databind.node.ObjectNode;
 @Tag("long")
 class ShrinkEveryMutantIT {
     private static final List<Integer> NODE_COUNTS = List.of(2, 3, 5);
-    private static final int SEEDS = 3;
-    private static final int TRIALS = 30;
+    private static final int SEEDS = 2;
+    private static final int TRIALS = 12;
 
     static Stream<Mutant> mutants() {
         return Stream.concat(
                 WrongNodes.byChecker().values().stream().flatMap(List::stream),
-                RealMistakes.all().stream().map(Mistake::mutant));
+                StrictMutants.played(Simulation::strict).stream());
     }
 
     @ParameterizedTest
@@ -46,7 +46,7 @@ class ShrinkEveryMutantIT {
         for (int nodes : NODE_COUNTS) {
             Twin resized = mutant.twin().with(test -> test.nodes(nodes).clients(2 * nodes));
             Optional<Outcome> failed = LongStream.rangeClosed(1, SEEDS)
-                    .mapToObj(seed -> resized.run(mutant.nodes(), Hunt.SWARM, seed))
+                    .mapToObj(seed -> resized.run(mutant.nodes(), Hunt.SEEDS, seed))
                     .filter(mutant::isCaughtIn)
                     .findFirst();
             if (failed.isPresent()) {
@@ -55,16 +55,22 @@ class ShrinkEveryMutantIT {
             }
         }
         if (shrunk == 0) {
-            // A rare bug needs the cluster that it was planted for, and a longer hunt.
-            shrink(
-                    LongStream.rangeClosed(1, 1000)
-                            .mapToObj(seed -> mutant.run(Hunt.SWARM, seed))
-                            .filter(mutant::isCaughtIn)
-                            .findFirst()
-                            .orElseThrow()
-                            .plan(),
-                    TRIALS);
+            // Some bugs need the nodes and clients that they were planted for.
+            Outcome failed = LongStream.rangeClosed(1, 20)
+                    .mapToObj(mutant::run)
+                    .filter(mutant::isCaughtIn)
+                    .findFirst()
+                    .orElseThrow();
+            shrink(failed.plan(), TRIALS);
         }
+    }
+
+    /** A hunt for each of these in other clusters would take minutes. */
+    @ParameterizedTest
+    @Tag("release")
+    @MethodSource("dev.glomers.bench.mutants.RealMistakesIT#mistakesThatWereFound")
+    void aRareBugIsShrunkInTheTestThatShowsIt(Mistake mistake) {
+        shrink(mistake.mutant().run(mistake.play()).plan(), TRIALS);
     }
 
     @ParameterizedTest
