@@ -20,6 +20,9 @@
 @for(String gap : page.hunt().verdict().describeGaps())
 <p class="trouble">${gap}</p>
 @endfor
+@for(String warning : page.hunt().manifest().describeWarnings())
+<p class="quiet">Warning: ${warning}</p>
+@endfor
 @if(page.news() != null)
 <h2>Since ${page.news().since()}</h2>
 <ul class="changes">

@@ -13,6 +13,10 @@
 ${gap}
 
 @endfor
+@for(String warning : page.hunt().manifest().describeWarnings())
+Warning: ${warning}
+
+@endfor
 @if(page.news() != null)
 Since ${page.news().since()}:
 

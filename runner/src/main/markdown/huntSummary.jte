@@ -9,6 +9,9 @@ ${run.question()}
 @for(String gap : page.hunt().verdict().describeGaps())
 - ? ${gap}
 @endfor
+@for(String warning : page.hunt().manifest().describeWarnings())
+- Warning: ${warning}
+@endfor
 @for(ReportedFailure find : page.finds())
 - ${(find.find().known() == null ? "✗ " : "known: ") + find.title() + ". " + find.met()}.
 @endfor

@@ -14,6 +14,8 @@ for count, line in enumerate(sys.stdin):
         os.abort()
     if body["type"] == "init":
         began = time.monotonic()
+        if "complains" in TRAITS:
+            print('Traceback (most recent call last):\n  File "set.py", line 1, in f\nOSError: full', file=sys.stderr)
     elif body["type"] == "generate":
         reply["id"] = max(count, 2)  # The first id is handed out twice.
     elif body["type"] == "add" and not ("forgets" in TRAITS and body["element"] % 5 == 0):

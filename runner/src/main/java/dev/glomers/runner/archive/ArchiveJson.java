@@ -160,6 +160,7 @@ final class ArchiveJson {
         }
         if (content.has("budgetMs")) {
             content.putIfAbsent("isCpuBudget", MAPPER.valueToTree(false));
+            content.putIfAbsent("warnings", MAPPER.createObjectNode());
             if (content.path("outcome") instanceof ObjectNode outcome) {
                 outcome.putIfAbsent("evidence", tree(HuntEvidence.NONE));
                 outcome.putIfAbsent("hasGaps", MAPPER.valueToTree(false));

@@ -1,8 +1,14 @@
 package dev.glomers.runner.archive;
 
+import dev.glomers.bench.support.Enumeration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param isCpuBudget whether that limit is on CPU time, and not on wall time
  * @param outcome null until the hunt ends
  * @param known the known failures; empty until the hunt ends
+ * @param warnings those of the first test of each cell that passed with warnings, by the id of the cell
  */
 public record HuntManifest(
         RunManifest run,
@@ -23,7 +30,8 @@ public record HuntManifest(
         long budgetMs,
         boolean isCpuBudget,
         @Nullable HuntOutcome outcome,
-        List<KnownFailure> known) {
+        List<KnownFailure> known,
+        Map<String, List<String>> warnings) {
     /** Tests of a cell differ only in their seed. */
     public static final String SEEDS = "seeds";
 
@@ -31,6 +39,7 @@ public record HuntManifest(
         Objects.requireNonNull(run);
         Objects.requireNonNull(method);
         known = List.copyOf(known);
+        warnings = Collections.unmodifiableMap(new TreeMap<>(warnings));
     }
 
     /** A hunt that starts with the run, whose id becomes that of the hunt. */
@@ -42,12 +51,13 @@ public record HuntManifest(
                 budgetMs,
                 false,
                 null,
-                List.of());
+                List.of(),
+                Map.of());
     }
 
     /** The same hunt with its budget in CPU time, or in wall time. */
     public HuntManifest withCpuBudget(boolean isCpu) {
-        return new HuntManifest(run, method, seeds, budgetMs, isCpu, outcome, known);
+        return new HuntManifest(run, method, seeds, budgetMs, isCpu, outcome, known, warnings);
     }
 
     /** Differences that prevent this hunt from being resumed as another one. */
@@ -74,17 +84,33 @@ public record HuntManifest(
     }
 
     HuntManifest withRun(RunManifest newRun) {
-        return new HuntManifest(newRun, method, seeds, budgetMs, isCpuBudget, outcome, known);
+        return new HuntManifest(newRun, method, seeds, budgetMs, isCpuBudget, outcome, known, warnings);
     }
 
     /** The seeds and the time limit may be higher than before. */
     HuntManifest resumed(RunManifest.Resumption resumption, long newSeeds, long newBudgetMs) {
         return new HuntManifest(
-                run.withResumption(resumption), method, newSeeds, newBudgetMs, isCpuBudget, null, List.of());
+                run.withResumption(resumption), method, newSeeds, newBudgetMs, isCpuBudget, null, List.of(), warnings);
+    }
+
+    HuntManifest withWarnings(String cell, List<String> texts) {
+        Map<String, List<String>> all = new TreeMap<>(warnings);
+        all.put(cell, texts);
+        return new HuntManifest(run, method, seeds, budgetMs, isCpuBudget, outcome, known, all);
+    }
+
+    /** Each warning once, after the cells that have it. */
+    public List<String> describeWarnings() {
+        Map<String, List<String>> cells = new LinkedHashMap<>();
+        warnings.forEach((cell, texts) -> texts.forEach(
+                text -> cells.computeIfAbsent(text, first -> new ArrayList<>()).add(cell)));
+        return cells.entrySet().stream()
+                .map(each -> Enumeration.and(each.getValue()) + ", " + each.getKey())
+                .toList();
     }
 
     HuntManifest ended(Instant end, HuntOutcome newOutcome, List<KnownFailure> newKnown) {
-        return new HuntManifest(run.withEnd(end), method, seeds, budgetMs, isCpuBudget, newOutcome, newKnown);
+        return new HuntManifest(run.withEnd(end), method, seeds, budgetMs, isCpuBudget, newOutcome, newKnown, warnings);
     }
 
     public enum HuntStop implements Labeled {

@@ -62,6 +62,14 @@ public final class HuntWriter {
         ArchiveJson.write(finds().resolve(find.name() + ".json"), find);
     }
 
+    /** Keeps the warnings of only one test of each cell, since those of the others mostly repeat them. */
+    public synchronized void addWarnings(String cell, List<String> warnings) {
+        if (!warnings.isEmpty() && !manifest.warnings().containsKey(cell)) {
+            manifest = manifest.withWarnings(cell, warnings);
+            writeManifest();
+        }
+    }
+
     /** Removes a find. Its plays then no longer count, so that a resumed hunt repeats them. */
     public void remove(HuntFailure find) {
         Path file = finds().resolve(find.name() + ".json");

@@ -27,6 +27,7 @@ record MergedHunt(List<HuntRecord> shards) {
         try {
             shards.forEach(shard -> shard.plays(writer::add));
             shards.forEach(shard -> BehaviourFile.read(shard.directory(), writer::add));
+            shards.forEach(shard -> shard.manifest().warnings().forEach(writer::addWarnings));
             copyFinds(writer);
             Instant end = last(hunt -> Objects.requireNonNull(hunt.run().end()));
             // If a shard did not try all of its seeds, its reason counts.

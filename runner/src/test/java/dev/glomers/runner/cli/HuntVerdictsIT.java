@@ -9,6 +9,8 @@ import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.HuntRecord;
+import dev.glomers.runner.report.hunt.HuntJUnitXml;
+import dev.glomers.runner.report.hunt.HuntReport;
 import dev.glomers.runner.report.hunt.ReportedFailure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +39,7 @@ final class HuntVerdictsIT {
     private static final String CALM = SET + "options: {node-count: 1, time-limit: 1, rate: 10}\n";
     private static final String KILLS =
             SET + "options: {node-count: 1, time-limit: 3, rate: 10, nemesis: kill, nemesis-interval: 1}\n";
-    private static final String HUNT = "hunt --seeds 1 --no-shrink";
+    private static final String HUNT = "hunt --hunt swarm --seeds 1 --no-shrink";
 
     @TempDir
     private Path folder = Path.of("");
@@ -106,7 +108,7 @@ final class HuntVerdictsIT {
         glomers(0, HUNT, KILLS, "");
         Files.delete(folder.resolve("known-failures.yaml"));
 
-        glomers(1, "hunt --seeds 2 --hunt seeds --no-shrink --failures 1 --resume", KILLS, "");
+        glomers(1, "hunt --seeds 2 --no-shrink --failures 1 --resume", KILLS, "");
 
         assertEquals(1, lastHunt().news().get(0).seed());
     }
@@ -168,5 +170,16 @@ final class HuntVerdictsIT {
                 2,
                 Printed.by("shrink", second.toString(), "--scenario-out", second.toString())
                         .exitCode());
+    }
+
+    @Test
+    void aHuntThatPassesShowsTheWarningsOfATest() throws IOException {
+        String screen = glomers(0, HUNT, CALM, "complains");
+
+        HuntRecord hunt = lastHunt();
+        String report = Files.readString(hunt.directory().resolve("report.html"));
+        for (String text : List.of(screen, report, HuntReport.summary(hunt), HuntJUnitXml.of(hunt))) {
+            assertTrue(text.contains("OSError"), text);
+        }
     }
 }

@@ -6,6 +6,7 @@ import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.bench.session.Session;
 import dev.glomers.bench.session.SessionObserver;
+import dev.glomers.bench.session.SessionSetup;
 import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.session.divergence.ReplayComparison;
 import dev.glomers.bench.support.store.Store;
@@ -73,10 +74,20 @@ public final class TestRunner {
                 first.map(result -> ReplayComparison.of(result, second.result())));
     }
 
+    /** A hunt shows the warnings about a user's programs. Our own, which run in this JVM, are spared that cost. */
+    private static final class WarningsOfProcesses implements SessionObserver {
+        @Override
+        public void prepare(SessionSetup setup) {
+            if (setup.plan().hasProcesses()) {
+                setup.findAllWarnings();
+            }
+        }
+    }
+
     /** Returns empty if the test cannot run. A run with a store then reports the error. */
     private static Optional<TestResult> runInMemory(PreparedTest request) {
         try {
-            return Optional.of(Session.run(request.plan(), request.scenario()));
+            return Optional.of(Session.run(request.plan(), request.scenario(), new WarningsOfProcesses()));
         } catch (ScenarioException | UncheckedIOException | OutOfMemoryError e) {
             return Optional.empty();
         }

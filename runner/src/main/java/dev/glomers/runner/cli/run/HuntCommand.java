@@ -345,6 +345,11 @@ public final class HuntCommand extends SearchCommand {
         }
 
         @Override
+        public void passed(String cell, List<String> warnings) {
+            writer.addWarnings(cell, warnings);
+        }
+
+        @Override
         public void waitsForFirstTest() {
             line.clear();
             terminal.text(

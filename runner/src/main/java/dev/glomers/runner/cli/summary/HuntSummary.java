@@ -91,6 +91,7 @@ public record HuntSummary(Terminal terminal) {
     }
 
     public void printResult(HuntRecord hunt) {
+        hunt.manifest().describeWarnings().forEach(text -> terminal.remark("warning", Style.DOUBTFUL, text));
         terminal.println();
         terminal.println("Tried: " + Plural.of(hunt.played(), "test") + " in "
                 + Timing.show(Duration.ofMillis(hunt.spentMs()))

@@ -42,7 +42,7 @@ public final class HuntJUnitXml {
                 .toString();
     }
 
-    /** Nothing for a cell that has passed. */
+    /** A cell that has passed has at most its warnings. */
     private static Markup result(HuntVerdict verdict, HuntRecord.Tally cell) {
         Markup xml = new Markup();
         List<HuntFailure> news = verdict.newsOf(cell);
@@ -55,6 +55,10 @@ public final class HuntJUnitXml {
         verdict.gapOf(cell)
                 .ifPresent(gap -> xml.add(
                         "<error type=\"not-decided\" message=\"$\">Next: $.</error>", gap.reason(), gap.advice()));
-        return xml;
+        List<String> warnings =
+                verdict.hunt().manifest().warnings().getOrDefault(cell.cell().id(), List.of());
+        return warnings.isEmpty()
+                ? xml
+                : xml.add("<system-err>warning: $</system-err>", String.join("\nwarning: ", warnings));
     }
 }

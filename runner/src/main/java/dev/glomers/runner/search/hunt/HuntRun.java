@@ -113,6 +113,9 @@ public final class HuntRun {
         /** A test has shown behaviours that no test with a lower seed has shown in this session. */
         default void showed(BehaviourFile.Row behaviours) {}
 
+        /** A test has passed, perhaps with warnings. */
+        default void passed(String cell, List<String> warnings) {}
+
         /** The budget is spent, but the hunt goes on until its first test has ended. */
         default void waitsForFirstTest() {}
 
@@ -355,6 +358,8 @@ public final class HuntRun {
             failure = failing.failure().nameOf(decision.main());
             signature = decision.main().toString();
             isWanted = decision.isWanted();
+        } else if (test.hasPassed()) {
+            watcher.passed(cell.id(), test.reached().warnings());
         }
         List<Long> news =
                 behaviours.add(cell.id(), seed, test.reached().assertions().behaviours());

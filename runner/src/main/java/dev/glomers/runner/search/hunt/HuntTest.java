@@ -1,5 +1,6 @@
 package dev.glomers.runner.search.hunt;
 
+import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.hunt.Hunt;
 import dev.glomers.bench.input.PlanFlags;
 import dev.glomers.bench.input.PreparedTest;
@@ -13,6 +14,7 @@ import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.FailureKind;
 import dev.glomers.bench.session.Recovery;
 import dev.glomers.bench.session.TestResult;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
@@ -21,9 +23,11 @@ import dev.glomers.runner.run.Grading;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -37,6 +41,9 @@ import java.util.TreeMap;
  */
 public record HuntTest(
         PreparedTest test, SortedMap<String, String> conditions, Cell expected, boolean mayTimeOut, double load) {
+    /** The load, the latencies and the faults of a hunt can cause these in a correct system. */
+    private static final Set<Warning.Kind> OF_CONDITIONS = EnumSet.of(
+            Warning.Kind.UNANSWERED, Warning.Kind.IDLE_NODES, Warning.Kind.NODE_CPU, Warning.Kind.LATE_RESPONSES);
 
     /** @param method how to choose the conditions; {@code seeds} to use those of the cell */
     static HuntTest of(Cell cell, long seed, String method) {
@@ -120,6 +127,20 @@ public record HuntTest(
                         .filter(fault -> Fault.of(fault).isPresent() && !struck.contains(fault))
                         .distinct()
                         .toList();
+    }
+
+    /** The warnings that the hunt has not caused itself. It judges missed faults over all tests. */
+    List<String> warningsOf(TestResult result) {
+        List<String> ofFaults = result.observed().stream()
+                .filter(each -> each.kind() == Explanation.Kind.MISSED_FAULT)
+                .map(Explanation::text)
+                .toList();
+        return result.warnings().stream()
+                .filter(warning -> !isVaried() || !OF_CONDITIONS.contains(warning.kind()))
+                .map(Warning::text)
+                .filter(text -> !ofFaults.contains(text))
+                .map(text -> "seed " + test.plan().seed() + ": " + text)
+                .toList();
     }
 
     /** Limits apply only to unchanged cells. If there are any, every second test leaves the cell unchanged. */

@@ -73,11 +73,11 @@ public record HuntTestResult(
     }
 
     /**
-     * What happened in the test, of all that has to happen in some test of the hunt.
+     * What happened in the test beside its verdict.
      *
      * @param missedFaults the faults of the cell that have affected no node
      */
-    public record Reached(List<String> missedFaults, AssertionCoverage assertions) {}
+    public record Reached(List<String> missedFaults, AssertionCoverage assertions, List<String> warnings) {}
 
     /** The files of the test. They exist until the test's directory is removed. */
     public record Output(WatchedTest test, Path console) {

@@ -121,7 +121,7 @@ public record HuntTestRunner(TestPool pool, Predicate<TestFailure> needsFiles) {
         CellResult result = test.result(cell, attempt);
         HuntTestResult.Output output = new HuntTestResult.Output(test, attempt.console());
         HuntTestResult.Reached reached = new HuntTestResult.Reached(
-                planned.missedFaults(result.test()), result.test().coverage());
+                planned.missedFaults(result.test()), result.test().coverage(), planned.warningsOf(result.test()));
         Grading grading = Grading.of(planned.expected(), result, test.disturbance());
         boolean hasPassed = !planned.isFailure(grading);
         Optional<ReplayRecord> replay = test.outcome() instanceof HarnessOutcome.Completed completed
