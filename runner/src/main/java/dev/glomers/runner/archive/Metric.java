@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The metrics of a cell. A new one needs a constant here, and a line in metrics.txt. A key one also needs an aspect in the summary. */
+/** The metrics of a cell. A new one needs a constant here, and a line in metrics.txt. */
 public enum Metric {
     OPS("ops", "operations", Unit.COUNT, false, Use.DATA, "stats count"),
     OK_COUNT("ok-count", "successful operations", Unit.COUNT, false, Use.DATA, "stats ok-count"),
