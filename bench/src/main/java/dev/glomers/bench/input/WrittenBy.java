@@ -26,6 +26,10 @@ public enum WrittenBy {
         if (text.lines().anyMatch(line()::equals)) {
             return THIS_BUILD;
         }
+        // A regression test belongs to its user, and has variations of its own.
+        if (text.contains("#: bug ")) {
+            return USER;
+        }
         return text.contains(PREFIX) || text.contains("# Events: time in ms, who, what.") ? ANOTHER_BUILD : USER;
     }
 

@@ -91,6 +91,7 @@ final class StoredFailuresIT {
         }
 
         assertTrue(project.glomers(1, "replay @/shrunk.txt").contains("counter-too-low"));
+        project.glomers(0, "debug @/shrunk.txt -c help");
     }
 
     @Test

@@ -20,13 +20,11 @@ import java.util.Optional;
  */
 public record OldFailure(String name, Optional<UnshrunkTest> unshrunk) {
     private static final String PASSES =
-            "Another version of Glomers stored this test, and it does not fail in this one";
+            "Another version of Glomers may have stored this test. It does not fail in this one";
 
     /** Runs the test with a store. If only a variation fails, the result and the store are those of that variation. */
     public FinishedTest run(PreparedTest test, TestRunner runner) throws IOException, InterruptedException {
-        if (test.scenario().flatMap(RegressionFile::of).isPresent()) {
-            return Regression.run(test, runner);
-        }
+
         Recording recording = new Recording();
         FinishedTest first = runner.run(test, recording);
         if (FailureKind.of(first.result()).isFailure() || first.plan().clock() == TestPlan.Clock.REAL) {
@@ -42,12 +40,13 @@ public record OldFailure(String name, Optional<UnshrunkTest> unshrunk) {
         return runner.run(failing.get());
     }
 
-    /** Returns a variation that fails if the test itself does not, and otherwise the test. */
-    public PreparedTest findAgain(PreparedTest test) {
+    /** Returns a variation that fails. Empty if none does, or if the test itself still fails. */
+    public Optional<PreparedTest> findAgain(PreparedTest test) {
+        if (test.plan().clock() == TestPlan.Clock.REAL) {
+            return Optional.empty();
+        }
         Trial exact = Trial.of(unchanged(test));
-        return exact.failure().isFailure()
-                ? test
-                : failingVariation(test, exact).orElse(test);
+        return exact.failure().isFailure() ? Optional.empty() : failingVariation(test, exact);
     }
 
     private static Variation unchanged(PreparedTest test) {

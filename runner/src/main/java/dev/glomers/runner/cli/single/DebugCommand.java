@@ -77,6 +77,11 @@ public final class DebugCommand extends SingleTestCommand {
     }
 
     @Override
+    boolean needsFailure() {
+        return true;
+    }
+
+    @Override
     ExitCode run(LoadedTest loaded) throws IOException, InterruptedException {
         if (loaded.test().plan().clock() != TestPlan.Clock.VIRTUAL) {
             throw new UserError("This test runs on the real clock, so it cannot be stopped or repeated."

@@ -119,17 +119,18 @@ public final class KeepCommand extends SingleTestCommand {
     }
 
     @Override
+    boolean needsFailure() {
+        return true;
+    }
+
+    @Override
     ExitCode run(LoadedTest loaded) throws IOException {
         if (loaded.test().plan().clock() == TestPlan.Clock.REAL) {
             throw new UserError(
                     "Found a test on the real clock, where a failure does not reproduce reliably;"
                             + " expected a test in virtual time\n    glomers doctor says whether this machine has virtual time");
         }
-        PreparedTest test = loaded.stored()
-                .flatMap(StoredFailure::ofAnotherVersion)
-                .map(old -> old.findAgain(loaded.test()))
-                .orElse(loaded.test());
-        test.notes().stream().skip(loaded.test().notes().size()).forEach(new VerdictScreen(terminal())::warning);
+        PreparedTest test = loaded.test();
         Optional<Failure> failure = smallFailure(test.plan(), test.scenario());
         if (failure.isEmpty()) {
             terminal()

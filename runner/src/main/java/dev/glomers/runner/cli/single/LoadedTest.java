@@ -42,6 +42,14 @@ record LoadedTest(
         return new LoadedTest(test, origin, expectations, allExpectations, earlier, Optional.of(path));
     }
 
+    /** Replaces a failure of another version that passes in this one with a variation that fails. A note then says so. */
+    LoadedTest foundAgain() {
+        return stored().flatMap(StoredFailure::ofAnotherVersion)
+                .flatMap(old -> old.findAgain(test))
+                .map(varied -> new LoadedTest(varied, origin, expectations, allExpectations, Optional.empty(), file))
+                .orElse(this);
+    }
+
     Optional<StoredFailure> stored() {
         return file.map(path -> new StoredFailure(path, this));
     }

@@ -110,7 +110,9 @@ public final class LogsCommand extends ArchiveCommand {
                 return print(stored.get());
             }
             SingleTestCommand.handOver(this, loaded.test(), archive.folder());
-            return print(replay(loaded, stored, missing, scratch));
+            LoadedTest shown = stored.isPresent() ? loaded : loaded.foundAgain();
+            shown.test().notes().forEach(this::note);
+            return print(replay(shown, stored, missing, scratch));
         } catch (UserError | InvalidTestException | ScenarioException | TracerFailure e) {
             String why = e instanceof UserError error ? error.text() : String.valueOf(e.getMessage());
             if (stored.isEmpty() || isStopped) {

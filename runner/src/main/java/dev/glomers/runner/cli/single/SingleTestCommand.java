@@ -49,6 +49,11 @@ abstract class SingleTestCommand extends ArchiveCommand {
         return loader.any();
     }
 
+    /** Whether the command works on the failure of a test, so that a variation will do if only that still fails. */
+    boolean needsFailure() {
+        return false;
+    }
+
     abstract ExitCode run(LoadedTest loaded) throws IOException, InterruptedException;
 
     /** Called on another thread after Ctrl-C. By default, this interrupts the test and ends its nodes. */
@@ -90,6 +95,9 @@ abstract class SingleTestCommand extends ArchiveCommand {
             LoadedTest loaded = load(new TestLoader(arguments, values, archived, new CellLoader(this, builds)));
             requireNodes(loaded.test().plan());
             handOver(this, loaded.test(), archive.folder());
+            if (needsFailure() && arguments.seed == null) {
+                loaded = loaded.foundAgain();
+            }
             terminal().title(loaded.title());
             loaded.test().notes().forEach(new VerdictScreen(terminal())::warning);
             return run(loaded);

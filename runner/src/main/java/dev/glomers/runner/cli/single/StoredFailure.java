@@ -10,6 +10,7 @@ import dev.glomers.bench.session.regression.OldFailure;
 import dev.glomers.runner.archive.CellStatus;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -66,8 +67,8 @@ record StoredFailure(Path path, LoadedTest loaded) {
             return loaded.earlier()
                     .get()
                     .status()
-                    .filter(status -> status == CellStatus.VALID)
-                    .isEmpty();
+                    .filter(List.of(CellStatus.INVALID, CellStatus.CRASHED, CellStatus.HUNG)::contains)
+                    .isPresent();
         }
         Scenario scenario = loaded.test().scenario().orElseThrow();
         return isSmall(scenario)
