@@ -73,6 +73,11 @@ public final class ShrinkCommand extends SingleTestCommand {
     void stop(Thread running) {}
 
     @Override
+    boolean needsFailure() {
+        return true;
+    }
+
+    @Override
     ExitCode run(LoadedTest loaded) throws IOException {
         ScenarioOut.checkIsNotInput(scenarioOut, loaded.test().scenario(), Path.of(""));
         TestPlan plan = loaded.test().plan();
