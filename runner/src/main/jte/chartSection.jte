@@ -1,6 +1,8 @@
+@import dev.glomers.runner.archive.Metric
 @import dev.glomers.runner.report.ChartSection
 @import dev.glomers.runner.report.chart.DotChart
 @param ChartSection section
+@param String worstFault
 @param boolean isFirst
 <div class="chart tests">
 <header>
@@ -25,6 +27,9 @@
 <svg class="drawn plot" role="img" aria-label="${chart.title()}" height="${chart.plot().height()}" style="--left:${chart.plot().left()}px">
 $unsafe{chart.plot().markup().toString()}</svg>
 </div></div>
+@if(chart.metric() == Metric.DOWNTIME && !worstFault.isEmpty())
+<p>Fault with the longest outage<br><a href="#faults">${worstFault}</a></p>
+@endif
 @if(!entry.sentences().isEmpty())
 <figcaption>@for(String sentence : entry.sentences())<p>${sentence}</p>@endfor</figcaption>
 @endif

@@ -92,7 +92,7 @@ $unsafe{Chart.shapes()}
 @if(!page.sections().isEmpty())
 <section id="overview" class="opens">
 @for(ChartSection section : page.sections())
-@template.chartSection(section = section, isFirst = section.equals(page.sections().get(0)))
+@template.chartSection(section = section, worstFault = page.faults().longest(section.heading()).orElse(""), isFirst = section.equals(page.sections().get(0)))
 @endfor
 </section>
 @endif

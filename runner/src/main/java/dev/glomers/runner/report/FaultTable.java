@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -117,6 +118,18 @@ public record FaultTable(List<String> columns, List<Row> rows, List<String> note
                         strikes.stream()
                                 .filter(strike -> !stopped.contains(strike.system()))
                                 .toList()));
+    }
+
+    /** The fault with a case's longest outage. It stands below the chart of outages, whose axes can't show that cause. */
+    public Optional<String> longest(String caseName) {
+        return rows.stream()
+                .flatMap(row -> row.counts().stream())
+                .flatMap(count -> count.strikes().stream())
+                .filter(strike -> strike.cell().name().equals(caseName))
+                .map(Strike::impact)
+                .max(comparingDouble(FaultImpact::downtime))
+                .map(impact ->
+                        impact.kind() + (Boolean.FALSE.equals(impact.hasMajority()) ? ", no connected majority" : ""));
     }
 
     private static Stream<Strike> strikes(Run run, CellRecord cell, String system) {

@@ -25,14 +25,18 @@ public final class Axes {
 
     private Axes() {}
 
-    /** The names of the parameters that vary, without repeats, and without those that follow from another one. */
+    /**
+     * The names of the parameters that vary, without repeats, and without those of the node that follow from another
+     * axis. An option always stays, or a chart would credit its effect to the axis that it changes with.
+     */
     public static List<String> of(List<CellRecord> cells) {
         Set<String> names = new LinkedHashSet<>(PREFERRED);
         cells.forEach(cell -> names.addAll(cell.parameters().keySet()));
         names.removeAll(CellGroup.REPETITION);
         List<String> axes = new ArrayList<>();
         for (String name : names) {
-            if (varies(cells, name) && axes.stream().noneMatch(axis -> determines(cells, axis, name))) {
+            if (varies(cells, name)
+                    && (OPTIONS.containsKey(name) || axes.stream().noneMatch(axis -> determines(cells, axis, name)))) {
                 axes.add(name);
             }
         }

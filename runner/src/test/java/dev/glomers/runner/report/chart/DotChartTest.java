@@ -71,6 +71,13 @@ final class DotChartTest {
     }
 
     @Test
+    void noLineJoinsSettingsThatDifferInTwoOptions() {
+        List<CellRecord> cells = new ArrayList<>(matrix("node-count=3 latency=10"));
+        cells.addAll(matrix("node-count=5 latency=50"));
+        assertEquals(List.of(), all("(\"mean\")", plot(cells)));
+    }
+
+    @Test
     void noMeanMixesTestsWithAndWithoutFaults() {
         String plot = plot(matrix("node-count=3,5 nemesis=none,kill"));
         List<String> heights =
