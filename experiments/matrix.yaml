@@ -15,7 +15,8 @@ cases:
   # 7 nodes use 28 of the clients.
   - name: lin-kv
     workload: lin-kv
-    node: {program: lin-kv, args: {strategy: raft}}
+    # Clients wait for 1 s, and a write takes 0.6 s at the highest latency. That leaves little time to wait for an election.
+    node: {program: lin-kv, args: {strategy: raft, leader-timeout: 250ms}}
 
   - name: broadcast
     workload: broadcast

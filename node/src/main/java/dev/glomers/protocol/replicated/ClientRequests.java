@@ -33,15 +33,13 @@ final class ClientRequests {
     static final String TYPE = "forward";
     static final String ANSWER_TYPE = "forwarded";
 
-    /** How long to wait for a leader. Clients of this workload wait for at least a second. */
-    private static final Duration LEADER_TIMEOUT = Duration.ofMillis(800);
-
     /** How long to wait for the answer, from the beginning. */
     private static final Duration TIMEOUT = Duration.ofMillis(2500);
 
     private final Node node;
     private final RaftNode raftNode;
     private final Duration batchDelay;
+    private final Duration leaderTimeout;
     private final long life;
     private final Alarm nextBatch;
     private final Map<Long, Batch> unanswered = new TreeMap<>();
@@ -54,10 +52,11 @@ final class ClientRequests {
     private record Batch(long term, String leader, long sentNanos, List<@Nullable ClientRequest> requests) {}
 
     /** @param batchDelay how long a request for another node waits for others */
-    ClientRequests(Node node, RaftNode raftNode, Duration batchDelay) {
+    ClientRequests(Node node, RaftNode raftNode, Duration batchDelay, Duration leaderTimeout) {
         this.node = node;
         this.raftNode = raftNode;
         this.batchDelay = batchDelay;
+        this.leaderTimeout = leaderTimeout;
         this.life = node.newLife();
         this.nextBatch = new Alarm(node, this::sendBatch);
         node.on(ANSWER_TYPE, this::receiveAnswer);
@@ -183,7 +182,7 @@ final class ClientRequests {
         ClientRequest(Message request, JsonNode command) {
             this.command = command;
             this.reply = new ClientReply(node, request, TIMEOUT);
-            node.after(LEADER_TIMEOUT, () -> {
+            node.after(leaderTimeout, () -> {
                 if (!isWithLeader) {
                     refuse();
                 }
@@ -198,7 +197,7 @@ final class ClientRequests {
                 return;
             }
             isWithLeader = false;
-            if (node.nowNanos() - startNanos >= LEADER_TIMEOUT.toNanos()) {
+            if (node.nowNanos() - startNanos >= leaderTimeout.toNanos()) {
                 refuse();
             } else {
                 route(this);

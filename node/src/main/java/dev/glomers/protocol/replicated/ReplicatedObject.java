@@ -44,10 +44,12 @@ public record ReplicatedObject(Arguments arguments, Membership membership, List<
             "raft: how long a request waits for others, to share messages with them");
     static final Parameter<Integer> COMPACT_AFTER = Parameter.integer(
             "compact-after", 1, 1_000_000, 1000, "raft: number of log entries after which a node makes a snapshot");
+    static final Parameter<Duration> LEADER_TIMEOUT = Parameter.duration(
+            "leader-timeout", Duration.ofMillis(800), "raft: how long a request waits for a leader before it fails");
 
     /** The parameters that every program with such an object needs. */
     public static final List<Parameter<?>> PARAMETERS =
-            List.of(ELECTION_TIMEOUT, HEARTBEAT_INTERVAL, BATCH_DELAY, COMPACT_AFTER);
+            List.of(ELECTION_TIMEOUT, HEARTBEAT_INTERVAL, BATCH_DELAY, COMPACT_AFTER, LEADER_TIMEOUT);
 
     private static final String ADD = "add_member";
     private static final String REMOVE = "remove_member";
@@ -69,7 +71,8 @@ public record ReplicatedObject(Arguments arguments, Membership membership, List<
         List<Operation> all = new ArrayList<>(operations);
         all.addAll(memberOperations(node.nodeIds()));
         RaftNode raftNode = new RaftNode(node, arguments, membership, all);
-        ClientRequests requests = new ClientRequests(node, raftNode, arguments.get(BATCH_DELAY));
+        ClientRequests requests =
+                new ClientRequests(node, raftNode, arguments.get(BATCH_DELAY), arguments.get(LEADER_TIMEOUT));
         node.on(ClientRequests.TYPE, new LeaderForwarding(node, raftNode)::receive);
         all.forEach(each -> node.on(each.type(), request -> {
             raftNode.requireMember();
