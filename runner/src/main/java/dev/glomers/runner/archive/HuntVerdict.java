@@ -61,7 +61,8 @@ public record HuntVerdict(HuntRecord hunt, @Nullable HuntStop stop) {
                     "no test had enough evidence",
                     "raise time-limit or nemesis-interval. glomers run says what a test lacks");
         }
-        if (!cell.hasPass()) {
+        // A single seed repeats one test, which may be asked for precisely because it has a known failure.
+        if (!cell.hasPass() && hunt.manifest().seeds() > 1) {
             return gap(
                     "no test has passed, so the known failures may hide others",
                     "fix a known failure, or declare with expectations that the cell always fails");

@@ -98,8 +98,15 @@ final class HuntVerdictsIT {
 
         String screen = glomers(0, HUNT, KILLS, "");
         assertTrue(screen.contains("known-failures.yaml:1: "), screen);
-        glomers(4, HUNT, KILLS, "forgets");
+        glomers(4, "hunt --seeds 2 --no-shrink", KILLS, "forgets");
         glomers(1, HUNT, KILLS, "invents");
+    }
+
+    @Test
+    void aSingleSeedMayFailAsItsEntrySays() throws IOException {
+        known("signature: lost-element");
+
+        glomers(0, HUNT, CALM, "forgets");
     }
 
     @Test
