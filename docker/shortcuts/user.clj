@@ -64,7 +64,7 @@
   ; at once in any case. This is in microseconds.
   (wrap! 'jepsen.generator.interpreter 'max-pending-interval (constantly 100000))
   ; Knossos races two algorithms. Under the tracer, a thread that computes keeps the processor, so the faster one can't win. The
-  ; algorithm "linear" starts first, and can take minutes for a valid history with indeterminate ops.
+  ; algorithm "linear" starts first, and takes about ten times as long as "wgl" for valid histories with indeterminate ops.
   (wrap! 'knossos.competition 'analysis
          (fn [race]
            (fn [& arguments]
