@@ -69,6 +69,14 @@ record CellRun(
 
     private record Ended(
             Cell cell, PreparedTest task, HarnessOutcome outcome, Instant start, Duration duration, Grading grading) {
+        private long preemptions() {
+            return grading.result()
+                    .test()
+                    .basis()
+                    .map(VerdictBasis::preemptions)
+                    .orElse(0L);
+        }
+
         private Ended with(CellReplay replay) {
             return new Ended(cell, task, outcome, start, duration, replay.addTo(grading));
         }
@@ -216,6 +224,15 @@ record CellRun(
         long seed = first.task().plan().seed();
         Path work = directory.resolve(WORK);
         Ended dense = runAside(ChallengeRaces.testOf(cell, true), seed, work);
+        long preemptions = dense.preemptions();
+        for (int round = 1;
+                round < ChallengeRaces.rounds(cell) && dense.grading().hasPassed() && preemptions > 0;
+                round++) {
+            Removal.remove(work);
+            seed++;
+            dense = runAside(ChallengeRaces.testOf(cell, true), seed, work);
+            preemptions += dense.preemptions();
+        }
         CellResult result = dense.grading().result();
         Optional<Ended> control = dense.grading().failure().isFailure()
                 ? Optional.of(runAside(ChallengeRaces.testOf(cell, false), seed, work.resolve("control")))
@@ -240,8 +257,7 @@ record CellRun(
             best = new Try(own.cell(), failed, own.quality(), "", false);
         }
         Removal.remove(work);
-        return new Races(
-                best, result.test().basis().map(VerdictBasis::preemptions).orElse(0L), warnings);
+        return new Races(best, preemptions, warnings);
     }
 
     /** Runs a test that is no try of its cell, and leaves its files in {@code work}. */

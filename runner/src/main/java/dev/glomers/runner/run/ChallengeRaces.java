@@ -76,6 +76,11 @@ public final class ChallengeRaces {
         return Math.max(MIN_SECONDS, (int) Math.ceil(requests / rate(cell)));
     }
 
+    /** A short test repeats with other seeds for as long as the challenge lasts, since one survey may miss a handler. */
+    static int rounds(Cell cell) {
+        return (int) Math.ceil(cell.number(TestOption.TIME_LIMIT) / seconds(cell));
+    }
+
     /** The cell as such a test. It keeps its number of nodes, since a solution may rely on that. */
     static Cell testOf(Cell cell, boolean preempts) {
         return cell.withoutLimits()

@@ -24,7 +24,7 @@ public enum ExitCode {
     NOT_JUDGED(
             4,
             "Something was not decided: a single test or history has no verdict, a hunt left a cell or a fault"
-                    + " untested, a test that should be shrunk does not fail, a comparison with a threshold lacks"
+                    + " untested, a test that should be shrunk does not fail, a run or a comparison with a threshold lacks"
                     + " results, or a run missed limits only while the machine was busy."),
     INTERRUPTED(130, "Ctrl-C stopped the command. The report of a run covers the finished cells."),
     TERMINATED(143, "SIGTERM stopped the command. The report of a run covers the finished cells.");
