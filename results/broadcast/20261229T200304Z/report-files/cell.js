@@ -140,7 +140,13 @@ function startPanels(panels) {
   panels.addEventListener("pointerenter", () => { marks = null; });
   panels.addEventListener("pointermove", event => point(nearest(event)));
   panels.addEventListener("pointerleave", () => point(null));
-  panels.addEventListener("click", event => open(nearest(event)));
+  panels.addEventListener("click", event => {
+    // With a modifier key, the browser opens the link of a dot in its own way.
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+    // Where dots overlap, the one with the tip opens, and not the topmost one.
+    event.preventDefault();
+    open(nearest(event));
+  });
   panels.addEventListener("focus", () => { marks = null; if (panels.matches(":focus-visible")) go(place); });
   panels.addEventListener("blur", () => point(null));
   panels.addEventListener("keydown", event => {
@@ -174,7 +180,7 @@ function startCharts() {
   document.querySelectorAll(".plot use > title").forEach(title => { title.parentNode.dataset.words = title.textContent; title.remove(); });
   for (const chart of document.querySelectorAll(".chart")) {
     chart.querySelectorAll(".panels").forEach(startPanels);
-    chart.querySelectorAll(".keys > span").forEach(key => startKey(key, chart));
+    chart.querySelectorAll(".keys > [data-s]").forEach(key => startKey(key, chart));
   }
   for (const figure of document.querySelectorAll("figure")) {
     const charts = [...figure.querySelectorAll(":scope > .chart")], controls = figure.querySelector(":scope > .controls");

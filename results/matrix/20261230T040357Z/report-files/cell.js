@@ -1,0 +1,217 @@
+"use strict";
+(() => {
+// What every page of ours needs: figures and elements. All text goes into the page as text, never as HTML.
+
+const NOTHING = "–";
+
+/** A figure as people read it, by the same rules as Numbers in Java. */
+function shown(figure, unit) {
+  if (figure === null || figure === undefined) return NOTHING;
+  if (unit === "count") return Math.round(figure).toLocaleString("en-US");
+  // Cut, not rounded: one lost op of a million must not read as 1.
+  if (unit === "fraction" && figure > 0 && figure < 1e-4) return figure.toLocaleString("en-US", {maximumSignificantDigits: 1});
+  if (unit === "fraction") return (Math.floor(figure * 1e4 + 1e-9) / 1e4).toString();
+  if (Math.abs(figure) >= 100) return Math.round(figure).toLocaleString("en-US");
+  return Number(figure.toPrecision(3)).toString();
+}
+
+/** Makes an element with attributes and children; strings become text. */
+function element(name, attributes = {}, ...children) {
+  const made = document.createElement(name);
+  for (const [key, value] of Object.entries(attributes)) {
+    if (key.startsWith("on")) made.addEventListener(key.slice(2), value);
+    else if (value !== null && value !== false) made.setAttribute(key, value === true ? "" : value);
+  }
+  made.append(...children);
+  return made;
+}
+
+/** A labelled choice; options are pairs of value and text. */
+function choice(label, options, chosen, onChange) {
+  const select = element("select", {onchange: () => onChange(select.value)},
+    ...options.map(([value, text]) => element("option", {value, selected: value === chosen}, text)));
+  return element("label", {}, label, select);
+}
+
+/** Who wants to know that the rows or the focus changed. */
+const listeners = [];
+const changed = () => listeners.forEach(listener => listener());
+
+// Light, dark, or as the system has it.
+
+const THEMES = ["auto", "light", "dark"];
+const remembered = {
+  read: () => { try { return localStorage.getItem("glomers-theme"); } catch { return null; } },
+  write: theme => { try { localStorage.setItem("glomers-theme", theme); } catch { /* not kept, then */ } },
+};
+
+function setTheme(theme) {
+  if (theme === "auto") delete document.documentElement.dataset.theme;
+  else document.documentElement.dataset.theme = theme;
+  const button = document.getElementById("theme");
+  button.textContent = `theme: ${theme}`;
+  button.onclick = () => {
+    const next = THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length];
+    remembered.write(next);
+    setTheme(next);
+  };
+}
+
+function startTheme() {
+  const theme = remembered.read();
+  setTheme(THEMES.includes(theme) ? theme : "auto");
+  document.getElementById("theme").hidden = false;
+}
+
+// Charts come drawn. This adds a tip at the pointer, keys that go from mark to mark, a legend that hides, and a choice among
+// the drawings of a figure.
+
+/** How far from a mark the pointer still means it, in pixels. */
+const NEAR = 24;
+
+/** What a page that knows its cells says of a mark without words, and does when one is clicked. */
+const cellMarks = {words: () => "", open: null};
+
+/** The figure at a place of an axis. */
+function figureAt(ends, part) {
+  const [low, high, isLogarithmic] = ends.split(" ");
+  return isLogarithmic ? low * (high / low) ** part : Number(low) + part * (high - low);
+}
+
+/** Each mark and dot that can be seen: where it lies across as a share of its plot, and down in pixels. */
+function marksIn(panels) {
+  return [...panels.querySelectorAll(".plot")].flatMap(plot => {
+    const marks = [...plot.querySelectorAll("use")].map(element =>
+      ({plot, element, across: parseFloat(element.getAttribute("x")) / 100, down: Number(element.getAttribute("y"))}));
+    const dots = [...plot.querySelectorAll(".dots")].flatMap(element =>
+      [...element.getAttribute("d").matchAll(/M([\d.]+) ([\d.]+)/g)].map(([, x, y]) => ({plot, element, across: x / 1000, down: Number(y)})));
+    const isSeen = new Map([...marks, ...dots].map(({element}) => [element, element.getClientRects().length > 0]));
+    return [...marks, ...dots].filter(({element}) => isSeen.get(element));
+  });
+}
+
+function wordsOf({plot, element, across, down}) {
+  const template = element.dataset.words ?? element.closest("[data-words]")?.dataset.words;
+  if (!template) return cellMarks.words(element);
+  const bottom = Number(plot.dataset.bottom), top = Number(plot.dataset.top);
+  return template.replace("{x}", () => shown(figureAt(plot.dataset.x, across)))
+    .replace("{y}", () => shown(figureAt(plot.dataset.y, (bottom - down) / (bottom - top))));
+}
+
+const tip = element("p", {class: "tip", role: "status", hidden: true});
+let ring = null;
+
+/** Puts the tip beside a mark, inside of the window; nothing takes it away. */
+function point(mark) {
+  tip.hidden = !mark;
+  ring?.remove();
+  if (!mark) return;
+  ring ??= document.createElementNS(mark.plot.namespaceURI, "circle");
+  const box = mark.plot.getBoundingClientRect();
+  const x = box.left + mark.across * box.width, y = box.top + mark.down;
+  for (const [name, value] of [["class", "at"], ["r", 10], ["cx", `${100 * mark.across}%`], ["cy", mark.down]]) ring.setAttribute(name, value);
+  mark.plot.append(ring);
+  tip.textContent = wordsOf(mark);
+  const wide = tip.offsetWidth, tall = tip.offsetHeight, room = document.documentElement.clientWidth;
+  tip.style.left = `${scrollX + Math.max(8, x + 16 + wide < room ? x + 16 : Math.min(x - 16 - wide, room - wide - 8))}px`;
+  tip.style.top = `${scrollY + (y - tall - 12 > 0 ? y - tall - 12 : y + 16)}px`;
+}
+
+function startPanels(panels) {
+  let marks = null, place = -1;
+  const nearest = event => {
+    const plot = event.target.closest(".panel")?.querySelector(".plot");
+    if (!plot) return null;
+    marks ??= marksIn(panels);
+    const box = plot.getBoundingClientRect();
+    const distance = mark => Math.hypot(box.left + mark.across * box.width - event.clientX, box.top + mark.down - event.clientY);
+    const near = marks.filter(mark => mark.plot === plot).map(mark => [distance(mark), mark]).filter(([far]) => far < NEAR);
+    return near.length ? near.reduce((one, other) => other[0] < one[0] ? other : one)[1] : null;
+  };
+  const go = to => {
+    marks ??= marksIn(panels);
+    place = Math.max(0, Math.min(marks.length - 1, to));
+    point(marks[place]);
+  };
+  // Where nothing opens, a finger gets the tip that a mouse has already.
+  const open = mark => { if (mark && cellMarks.open) cellMarks.open(mark.element); else point(mark); };
+  const steps = {ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1, Home: -Infinity, End: Infinity};
+  panels.tabIndex = 0;
+  panels.addEventListener("pointerenter", () => { marks = null; });
+  panels.addEventListener("pointermove", event => point(nearest(event)));
+  panels.addEventListener("pointerleave", () => point(null));
+  panels.addEventListener("click", event => {
+    // With a modifier key, the browser opens the link of a dot in its own way.
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+    // Where dots overlap, the one with the tip opens, and not the topmost one.
+    event.preventDefault();
+    open(nearest(event));
+  });
+  panels.addEventListener("focus", () => { marks = null; if (panels.matches(":focus-visible")) go(place); });
+  panels.addEventListener("blur", () => point(null));
+  panels.addEventListener("keydown", event => {
+    if (event.key in steps) go(place + steps[event.key]);
+    else if (event.key === "Enter") open(marks?.[place]);
+    else if (event.key === "Escape") point(null);
+    else return;
+    event.preventDefault();
+  });
+}
+
+/** A key of a legend hides what it stands for, and shows it again. */
+function startKey(key, chart) {
+  const turn = () => {
+    const isShown = key.getAttribute("aria-pressed") !== "true";
+    key.setAttribute("aria-pressed", `${isShown}`);
+    chart.querySelectorAll(`.plot [data-s="${key.dataset.s}"]`).forEach(marks => marks.classList.toggle("off", !isShown));
+  };
+  for (const [name, value] of [["role", "button"], ["tabindex", "0"], ["aria-pressed", "true"]]) key.setAttribute(name, value);
+  key.addEventListener("click", turn);
+  key.addEventListener("keydown", event => {
+    if (event.key !== "Enter" && event.key !== " ") return;
+    event.preventDefault();
+    turn();
+  });
+}
+
+function startCharts() {
+  document.body.append(tip);
+  // A browser's own tip would stand beside ours.
+  document.querySelectorAll(".plot use > title").forEach(title => { title.parentNode.dataset.words = title.textContent; title.remove(); });
+  for (const chart of document.querySelectorAll(".chart")) {
+    chart.querySelectorAll(".panels").forEach(startPanels);
+    chart.querySelectorAll(".keys > [data-s]").forEach(key => startKey(key, chart));
+  }
+  for (const figure of document.querySelectorAll("figure")) {
+    const charts = [...figure.querySelectorAll(":scope > .chart")], controls = figure.querySelector(":scope > .controls");
+    if (charts.length < 2) continue;
+    controls.append(choice(controls.dataset.label, charts.map(({dataset: {name}}) => [name, name]), charts[0].dataset.name, name => {
+      charts.forEach(chart => { chart.hidden = chart.dataset.name !== name; });
+      changed();
+    }));
+    controls.hidden = false;
+  }
+}
+
+// Buttons that copy.
+
+async function copy(button, text) {
+  const before = button.textContent;
+  try { await navigator.clipboard.writeText(text); button.textContent = "copied"; } catch { button.textContent = "the browser refused"; }
+  setTimeout(() => { button.textContent = before; }, 1500);
+}
+
+function startCommands() {
+  for (const command of document.querySelectorAll("pre.command")) {
+    const text = command.textContent;
+    const button = element("button", {type: "button", "aria-label": "copy this command", onclick: () => copy(button, text)}, "copy");
+    command.before(element("div", {class: "copied"}, button));
+    command.previousSibling.append(command);
+  }
+}
+
+startTheme();
+startCharts();
+startCommands();
+
+})();
