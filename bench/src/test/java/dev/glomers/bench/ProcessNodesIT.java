@@ -85,11 +85,10 @@ class ProcessNodesIT {
         assertEquals(255, run.exitCode(), run::toString);
         assertTrue(
                 run.console()
-                        .contains("Test crashed! Node n0 crashed with exit status 3. It said: out of luck. Before"
-                                + " crashing, it wrote to STDOUT:\n\n"
-                                + "{\"src\":\"n0\",\"dest\":\"c0\",\"body\":{\"type\":\"init_ok\""),
+                        .contains("Test crashed! Node n0 crashed with exit status 3. It said: out of luck.\n"
+                                + "Its last lines on STDERR:\n  out of luck\nIts last lines on STDOUT:\n"
+                                + "  {\"src\":\"n0\",\"dest\":\"c0\",\"body\":{\"type\":\"init_ok\""),
                 run::toString);
-        assertTrue(run.console().contains("Its last lines on STDERR:\n  out of luck\n"), run::toString);
         assertTrue(
                 run.console()
                         .contains("Full STDERR logs are available in "

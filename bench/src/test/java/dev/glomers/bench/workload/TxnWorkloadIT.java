@@ -291,9 +291,10 @@ class TxnWorkloadIT {
                 .timeLimit(Duration.ofSeconds(2))
                 .run();
         outcome.assertInvalid();
-        assertTrue(outcome.toString().contains("G-single-item-realtime #0\n  Let:\n    T1 = "), outcome::toString);
-        assertTrue(outcome.toString().contains("< T2, because T"), outcome::toString);
-        assertTrue(outcome.toString().contains("before the invocation of"), outcome::toString);
+        String proof = String.join("\n", outcome.verdict().explanations().values());
+        assertTrue(proof.contains("G-single-item-realtime #0\nLet:\n  T1 = "), proof);
+        assertTrue(proof.contains("< T2, because T"), proof);
+        assertTrue(proof.contains("before the invocation of"), proof);
     }
 
     @Test

@@ -41,7 +41,7 @@ final class CompareEnginesIT {
         List<String> engines = Archive.open(results).runs().stream()
                 .map(run -> Archive.manifest(run).engine())
                 .toList();
-        assertEquals(List.of("docker", "embedded"), engines);
+        assertEquals(List.of("embedded", "docker"), engines, "the newest run comes first");
         assertTrue(Files.isRegularFile(results.resolve("comparison.html")));
     }
 }

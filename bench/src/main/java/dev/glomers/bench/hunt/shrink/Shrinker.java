@@ -6,6 +6,7 @@ import dev.glomers.bench.input.UnshrunkTest;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.session.FailureKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -57,11 +58,14 @@ public final class Shrinker {
         save(smallest, unshrunk, options);
         int failedReruns = search.failsAgain(reruns(plan));
         List<String> preemptions = search.explainPreemptions();
+        // Nothing could interrupt a judge that began after the stop.
+        FailureKind shown =
+                control.isStopped() ? search.kind() : criterion.judge().apply(search.result());
         return new ShrinkResult.Shrunk(
                 search.kind(),
                 original,
                 smallest,
-                criterion.judge().apply(search.result()).signatures(),
+                shown.signatures(),
                 search.trials(),
                 search.isComplete(),
                 control.isStopped() ? 0 : reruns(plan),

@@ -276,6 +276,7 @@ class ShrinkerIT {
         assertFalse(shrunk.isComplete());
         assertEquals(0, shrunk.reruns());
         assertNotEquals(shrunk.original(), shrunk.smallest());
-        assertEquals(shrunk.smallest().text(file), Files.readString(file));
+        String withoutLastComments = Files.readString(file).replaceFirst("\n(#.*\n)+\\z", "");
+        assertEquals(shrunk.smallest().text(file), withoutLastComments);
     }
 }
