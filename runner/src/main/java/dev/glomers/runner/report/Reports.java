@@ -67,7 +67,7 @@ public final class Reports {
 
     /** Writes Markdown for a comment on a pull request. */
     public static void writeSummary(Run run, Path file) {
-        AtomicFile.write(file, Markdown.render("summary.jte", Page.ofVerdicts(Variation.of(run))));
+        OutputFile.write(file, Markdown.render("summary.jte", Page.ofVerdicts(Variation.of(run))));
     }
 
     /** Writes the files of these pictures, and deletes those of an earlier report that are no longer needed. */
