@@ -63,7 +63,7 @@ final class ArchitectureIT {
             "session.offline",
             "check.{MemoryErrors,StoredHistory,StoredSpacetime}",
             "check.evidence.{BasisText,TestChecks,VerdictBasis}",
-            "explain.{ActiveFaults,Explanation,FailedOps,Signature}",
+            "explain.{ActiveFaults,Explanation,FailedOps,ProvingOps,ShownText,Signature}",
             "nemesis.FaultEffects",
             "picture.Spacetime",
             // Finding, keeping and examining a failure.

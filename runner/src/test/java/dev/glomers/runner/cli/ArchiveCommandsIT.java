@@ -399,6 +399,6 @@ final class ArchiveCommandsIT {
                 "--output",
                 folder.resolve("no/such/file").toString());
         assertEquals(ExitCode.BAD_INPUT.code(), said.exitCode());
-        assertTrue(said.err().startsWith("--output: found "), said.err());
+        assertTrue(said.err().startsWith("--output " + folder.resolve("no/such/file") + ": found "), said.err());
     }
 }

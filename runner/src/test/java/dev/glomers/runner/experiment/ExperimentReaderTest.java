@@ -108,7 +108,8 @@ final class ExperimentReaderTest {
                 : !option.isList() && option.expected().startsWith("one of ")
                         ? option.expected().substring(7)
                         : option.defaultValue();
-        for (String value : (names.isEmpty() ? "1" : names).split(", ", -1)) {
+        String example = option == TestOption.NEMESIS_SCRIPT ? "2500 kill n0" : "1";
+        for (String value : (names.isEmpty() ? example : names).split(", ", -1)) {
             Cell cell = cells("""
                 question: q
                 workload: broadcast
