@@ -109,6 +109,11 @@ final class ExperimentReaderTest {
                         ? option.expected().substring(7)
                         : option.defaultValue();
         String example = option == TestOption.NEMESIS_SCRIPT ? "2500 kill n0" : "1";
+        String needed = switch (option) {
+            case LATENCY -> "";
+            case NEMESIS_SCRIPT -> "nemesis: kill";
+            default -> "latency: 10";
+        };
         for (String value : (names.isEmpty() ? example : names).split(", ", -1)) {
             Cell cell = cells("""
                 question: q
@@ -116,8 +121,7 @@ final class ExperimentReaderTest {
                 node: broadcast
                 matrix: {%s: ["%s"]}
                 options: {%s}
-                """.formatted(option.label(), value, option == TestOption.LATENCY ? "" : "latency: 10"))
-                    .get(0);
+                """.formatted(option.label(), value, needed)).get(0);
             assertEquals(value, cell.option(option));
         }
     }
