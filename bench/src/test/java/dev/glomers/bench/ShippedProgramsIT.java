@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.glomers.bench.hunt.Hunt;
 import dev.glomers.bench.nodes.ShippedNodes;
-import dev.glomers.bench.session.FailureKind;
+import dev.glomers.bench.result.FailureKind;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.checkers.Validity;

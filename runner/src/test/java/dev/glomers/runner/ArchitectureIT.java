@@ -1,6 +1,9 @@
 package dev.glomers.runner;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -12,6 +15,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.glomers.bench.session.Status;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SortedSet;
@@ -22,9 +26,10 @@ import org.junit.jupiter.api.Test;
 final class ArchitectureIT {
     private static final String RUNNER = "dev.glomers.runner.";
     private static final String BENCH = "dev.glomers.bench.";
-    private static final JavaClasses CLASSES = new ClassFileImporter()
+    private static final JavaClasses WITH_BENCH = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("dev.glomers.runner");
+            .importPackages("dev.glomers.runner", "dev.glomers.bench");
+    private static final JavaClasses CLASSES = WITH_BENCH.that(resideInAPackage(RUNNER + "."));
 
     /**
      * The surface of the bench: the runner uses nothing else of it. A name is a type or a package, and includes the
@@ -58,9 +63,10 @@ final class ArchitectureIT {
             "cli.common",
             "cli.screen",
             // Its result, which may come from a store.
-            "session.{AssertionCoverage,FailureKind,Status,TestEvidence,TestMetrics,TestResult}",
-            "session.stored",
-            "session.offline",
+            "result",
+            "session.Status",
+            "jepsen",
+            "offline",
             "check.{MemoryErrors,StoredHistory,StoredSpacetime}",
             "check.evidence.{BasisText,TestChecks,VerdictBasis}",
             "explain.{ActiveFaults,Explanation,FailedOps,ProvingOps,ShownText,Signature}",
@@ -70,9 +76,9 @@ final class ArchitectureIT {
             "hunt..",
             "process.SearchBudget",
             "process.os.ProcessCpu",
-            "session.regression",
+            "regression",
             "session.divergence",
-            "session.debug..");
+            "debug..");
 
     /** Asserts that a package, with its subpackages, uses no packages of the runner except these. */
     private static void assertUsesOnly(String name, String... allowed) {
@@ -116,6 +122,23 @@ final class ArchitectureIT {
     @Test
     void reportsAndComparisonsNeedOnlyTheArchive() {
         assertUsesOnly("report", "support", "archive");
+    }
+
+    @Test
+    void reportsReachNothingThatRunsOrInspectsATest() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(RUNNER + "report..", RUNNER + "archive..")
+                .should()
+                .transitivelyDependOnClassesThat(resideInAnyPackage(
+                                BENCH + "session..",
+                                BENCH + "client.database",
+                                BENCH + "client.redis",
+                                BENCH + "client.sql",
+                                BENCH + "explain.stacks",
+                                BENCH + "input.compose")
+                        .and(not(equivalentTo(Status.class))))
+                .check(WITH_BENCH);
     }
 
     @Test

@@ -2,16 +2,16 @@ package dev.glomers.bench.cli;
 
 import dev.glomers.bench.cli.common.HelpText;
 import dev.glomers.bench.cli.common.UsageErrors;
-import dev.glomers.bench.cli.common.Version;
 import dev.glomers.bench.cli.screen.Abort;
 import dev.glomers.bench.cli.screen.ConsoleOutput;
 import dev.glomers.bench.cli.screen.ExitCodes;
 import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.input.OptionFlags;
-import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.process.tracer.Handover;
 import dev.glomers.bench.support.ShellWords;
+import dev.glomers.bench.support.Version;
+import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.Validity;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -101,7 +101,7 @@ public final class Bench {
         try {
             if (!argv.isEmpty() && argv.get(0).equals("test")) {
                 CommandLine test = Objects.requireNonNull(bench.getSubcommands().get("test"));
-                words = ArgumentWarnings.in(argv, test.getCommandSpec(), WorkloadLoader.names());
+                words = ArgumentWarnings.in(argv, test.getCommandSpec(), Workloads.builtInNames());
                 ((TestCommand) test.getCommand()).warn(words);
             }
             ParseResult parsed = bench.parseArgs(words.line().toArray(String[]::new));

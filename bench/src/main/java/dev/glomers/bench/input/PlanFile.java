@@ -6,13 +6,8 @@ import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.support.json.JsonMistake;
 import dev.glomers.bench.support.json.RecordReader;
 import dev.glomers.bench.workload.Servers;
-import dev.glomers.checkers.history.StoreFile;
-import dev.glomers.checkers.history.TextFile;
 import dev.glomers.checkers.text.Secrets;
 import dev.glomers.wire.Json;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +26,7 @@ final class PlanFile {
      * @param name the file's name in messages
      */
     static PreparedTest read(String name, Path file, Path workingDirectory) {
-        ObjectNode json = parse(name, text(name, file));
+        ObjectNode json = parse(name, SavedStores.text(name, file));
         PreparedTest test = read(name, json, file, workingDirectory);
         if (!json.has("scenario")) {
             return test;
@@ -39,7 +34,7 @@ final class PlanFile {
         String scenario = json.path("scenario").stringValue();
         Path named = file.resolveSibling(scenario);
         String shown = Path.of(name).resolveSibling(scenario).toString();
-        return test.withScenario(Scenario.read(shown, text(shown, named)));
+        return test.withScenario(Scenario.read(shown, SavedStores.text(shown, named)));
     }
 
     /** Reads a plan whose paths are relative to this file. */
@@ -105,20 +100,5 @@ final class PlanFile {
     private static InvalidTestException error(String name, JsonMistake mistake) {
         return new InvalidTestException(name + ": " + mistake.getMessage()
                 + " See docs/reference/results.md#plan-file for the format of a plan.");
-    }
-
-    /** Reads a file, or its packed form in an archive. */
-    static String text(String name, Path file) {
-        try {
-            Path found = StoreFile.find(file).orElse(file);
-            if (!found.toString().endsWith(StoreFile.PACKED)) {
-                return TextFile.read(found, Scenario.MAX_BYTES);
-            }
-            try (InputStream in = StoreFile.open(found)) {
-                return new String(in.readNBytes(Scenario.MAX_BYTES), StandardCharsets.UTF_8);
-            }
-        } catch (IOException e) {
-            throw new InvalidTestException("Failed to read " + name + ": " + FileErrors.reason(e));
-        }
     }
 }

@@ -4,12 +4,10 @@ import dev.glomers.bench.input.compat.LegacyStore;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.checkers.history.StoreFile;
-import dev.glomers.wire.Json;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Loads a test so that it can run again. All methods throw {@link InvalidTestException} or {@link ScenarioException}
@@ -32,7 +30,7 @@ public final class SavedTests {
     public static PreparedTest read(Path path, Path workingDirectory, TestDraft overrides) {
         Path whole = workingDirectory.resolve(path);
         if (Files.isDirectory(whole)) {
-            Optional<Path> plan = findPlan(whole);
+            Optional<Path> plan = SavedStores.findPlan(whole);
             return plan.isPresent()
                     ? ofPlan(path.resolve(whole.relativize(plan.get())), workingDirectory, overrides)
                     : ofLegacyStore(path, workingDirectory, overrides);
@@ -51,34 +49,6 @@ public final class SavedTests {
         return TestFlags.parse(argv.subList(1, argv.size()))
                 .read(workingDirectory, overrides)
                 .onThisMachine();
-    }
-
-    /** Finds the store in a directory: the directory itself, or {@code store/} in that of a cell or a failure. */
-    public static Optional<Path> findStore(Path directory) {
-        return Stream.of(directory, directory.resolve("store"))
-                .filter(store -> Stream.of(StoredPlan.FILE, "jepsen.log", "test.jepsen")
-                        .anyMatch(name -> StoreFile.find(store.resolve(name)).isPresent()))
-                .findFirst();
-    }
-
-    /** Finds the plan file of the store in a directory. Stores of Maelstrom and of earlier releases have none. */
-    public static Optional<Path> findPlan(Path directory) {
-        return findStore(directory).flatMap(store -> StoreFile.find(store.resolve(StoredPlan.FILE)));
-    }
-
-    /** Whether the store in a directory has the plan of a test in virtual time. This loads none of the test's files. */
-    public static boolean isInVirtualTime(Path directory) {
-        Optional<Path> plan = findPlan(directory);
-        try {
-            return plan.isPresent()
-                    && Json.parse(PlanFile.text(StoredPlan.FILE, plan.get()))
-                            .path("clock")
-                            .asString("")
-                            .equals("virtual");
-        } catch (IllegalArgumentException e) {
-            // A damaged plan cannot be replayed.
-            return false;
-        }
     }
 
     private static PreparedTest ofPlan(Path file, Path workingDirectory, TestDraft overrides) {

@@ -1,9 +1,9 @@
 package dev.glomers.bench.input;
 
-import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.input.workload.WorkloadLoader.UnusableWorkloadException;
 import dev.glomers.bench.support.json.JsonMistake;
 import dev.glomers.bench.workload.NamedWorkload;
+import dev.glomers.bench.workload.Workloads;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  */
 record SavedWorkload(String name, Optional<String> source, Optional<String> definition, Optional<Path> directory) {
     static SavedWorkload of(NamedWorkload workload, boolean includesDefinition) {
-        boolean isBuiltIn = WorkloadLoader.names().contains(workload.flag());
+        boolean isBuiltIn = Workloads.builtInNames().contains(workload.flag());
         return new SavedWorkload(
                 workload.name(),
                 WorkloadFiles.file(workload.flag()).map(file -> workload.flag()),

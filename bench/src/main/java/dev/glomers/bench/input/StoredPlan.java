@@ -13,8 +13,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Writes {@code plan.json} into a store: everything that is needed to run its test again. */
 public final class StoredPlan {
-    public static final String FILE = "plan.json";
-
     /** A copy of the scenario that the test replayed, since the original may change or disappear. */
     private static final String SCENARIO = "scenario.txt";
 
@@ -36,7 +34,7 @@ public final class StoredPlan {
         SavedPlan saved = SavedPlan.forStore(test.plan(), test.scenario().map(copied -> SCENARIO));
         ObjectNode json = RecordWriter.write(saved);
         StoredSecrets.hide(json);
-        write(json, store.resolve(FILE));
+        write(json, store.resolve(SavedStores.PLAN));
     }
 
     /**
@@ -44,12 +42,12 @@ public final class StoredPlan {
      * from its place in the project. Does nothing if the store has no plan, like those of Maelstrom.
      */
     public static void moved(Path store) throws IOException {
-        Path file = store.resolve(FILE);
+        Path file = store.resolve(SavedStores.PLAN);
         if (!Files.isRegularFile(file)) {
             return;
         }
         try {
-            ObjectNode json = PlanFile.parse(FILE, Files.readString(file));
+            ObjectNode json = PlanFile.parse(SavedStores.PLAN, Files.readString(file));
             Optional<Path> origin = PlanFile.writtenIn(json);
             if (origin.isPresent()) {
                 PlanPaths.makeAbsolute(json, PathReader.exactly(origin.get()));
@@ -63,7 +61,7 @@ public final class StoredPlan {
     /** Copies a store's plan and its scenario into a directory, for a test whose other files are not kept. */
     public static void copy(Path store, Path directory) throws IOException {
         Files.createDirectories(directory);
-        for (String name : List.of(FILE, SCENARIO)) {
+        for (String name : List.of(SavedStores.PLAN, SCENARIO)) {
             if (Files.exists(store.resolve(name))) {
                 Files.copy(store.resolve(name), directory.resolve(name), StandardCopyOption.REPLACE_EXISTING);
             }

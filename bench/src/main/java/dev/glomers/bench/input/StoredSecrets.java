@@ -184,8 +184,8 @@ public final class StoredSecrets {
     /** From now on, masks the secrets of the test in this directory, if it has one. Its history may contain them. */
     public static void readFor(Path directory) {
         try {
-            for (Path file : SavedTests.findPlan(directory).stream().toList()) {
-                ObjectNode plan = PlanFile.parse(StoredPlan.FILE, PlanFile.text(StoredPlan.FILE, file));
+            for (Path file : SavedStores.findPlan(directory).stream().toList()) {
+                ObjectNode plan = PlanFile.parse(SavedStores.PLAN, SavedStores.text(SavedStores.PLAN, file));
                 PlanPaths.makeAbsolute(plan, new PathReader("", file, Path.of(""), PlanFile.writtenIn(plan)));
                 listedIn(plan).forEach(saved -> saved.source().ifPresent(StoredSecrets::read));
             }

@@ -3,6 +3,7 @@ package dev.glomers.bench.input;
 import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.workload.NamedWorkload;
+import dev.glomers.bench.workload.Workloads;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -40,7 +41,7 @@ final class WorkloadFiles {
     static boolean isOnlyText(NamedWorkload workload) {
         return workload.definition().isPresent()
                 && file(workload.flag()).isEmpty()
-                && !WorkloadLoader.names().contains(workload.flag());
+                && !Workloads.builtInNames().contains(workload.flag());
     }
 
     /** The file in a flag. Empty if the flag is the name of a built-in workload. */

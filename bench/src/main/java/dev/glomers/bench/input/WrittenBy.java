@@ -35,8 +35,8 @@ public enum WrittenBy {
 
     /** Empty if the directory has no store with a plan. */
     public static Optional<WrittenBy> ofStore(Path directory) {
-        return SavedTests.findPlan(directory)
-                .map(file -> PlanFile.parse(file.toString(), PlanFile.text(file.toString(), file)))
+        return SavedStores.findPlan(directory)
+                .map(file -> PlanFile.parse(file.toString(), SavedStores.text(file.toString(), file)))
                 .map(plan ->
                         plan.path("writtenBy").stringValue("").equals(BuildId.CURRENT) ? THIS_BUILD : ANOTHER_BUILD);
     }

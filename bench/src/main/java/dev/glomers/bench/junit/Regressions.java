@@ -1,8 +1,8 @@
 package dev.glomers.bench.junit;
 
 import dev.glomers.bench.input.SavedTests;
-import dev.glomers.bench.session.regression.Regression;
-import dev.glomers.bench.session.regression.RegressionFile;
+import dev.glomers.bench.regression.Regression;
+import dev.glomers.bench.regression.RegressionFile;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.checkers.picture.Finding;
 import dev.glomers.checkers.text.ControlCharacters;

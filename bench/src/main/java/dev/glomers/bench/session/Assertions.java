@@ -1,13 +1,15 @@
 package dev.glomers.bench.session;
 
 import dev.glomers.bench.explain.Signature;
+import dev.glomers.bench.result.AssertionCoverage;
+import dev.glomers.bench.result.FailureKind;
+import dev.glomers.bench.result.ObservedKinds;
 import dev.glomers.bench.sim.NodeDisk;
 import dev.glomers.bench.sim.NodeLife;
 import dev.glomers.bench.sim.QuotedOutput;
 import dev.glomers.bench.sim.RunningNode;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.checkers.Anomaly;
-import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.Edn;
@@ -39,16 +41,6 @@ import tools.jackson.databind.JsonNode;
  * line. A node's file is read after each message that the node has handled, so a failed assertion has its time.
  */
 public final class Assertions {
-    /** How a line begins that says whether something happened, for hunts. */
-    public static final String REACHED = "Reached: ";
-
-    public static final String NEVER_REACHED = "Never reached: ";
-
-    public static final AnomalyKind FAILED_ASSERTION =
-            new AnomalyKind("failed-assertion", "A node reported that one of its own assertions did not hold.");
-
-    /** The part of the results that lists the assertions. */
-    static final String PART = "assertions";
 
     /** A node can write without end. */
     private static final int MAX_BYTES = 16 << 20;
@@ -107,7 +99,7 @@ public final class Assertions {
                 .filter(each -> !Boolean.TRUE.equals(wanted.get(each)))
                 .toList();
         results.put(
-                Keyword.of(PART),
+                Keyword.of(ObservedKinds.ASSERTIONS),
                 Edn.map(
                         "valid?",
                         hold(),
@@ -155,9 +147,10 @@ public final class Assertions {
             failed.put(message, Edn.map("node", source.id, "assertion", name, "details", Json.text(details)));
             String evidence = details.isEmpty() ? "" : "Details: " + QuotedOutput.of(Json.text(details));
             Sentences broken = new Sentences("Node " + source.id + " broke its assertion " + name, "", evidence);
-            anomalies.add(Anomaly.of(FAILED_ASSERTION, broken.text(), List.of())
-                    .inPart(PART)
-                    .withSubject(new FailureKind.Signed(List.of(new Signature(FAILED_ASSERTION.name(), "", message)))));
+            anomalies.add(Anomaly.of(ObservedKinds.FAILED_ASSERTION, broken.text(), List.of())
+                    .inPart(ObservedKinds.ASSERTIONS)
+                    .withSubject(new FailureKind.Signed(
+                            List.of(new Signature(ObservedKinds.FAILED_ASSERTION.name(), "", message)))));
             source.warnings.accept(new Warning(Warning.Kind.MISTAKE, source.id, broken));
         }
     }

@@ -7,6 +7,8 @@ import dev.glomers.bench.nemesis.NodeControl;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.RealTimeEventLoop;
+import dev.glomers.bench.result.NodeActivity;
+import dev.glomers.bench.result.TestEvidence;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.NodeProblem;
 import dev.glomers.bench.sim.PeerTraffic;

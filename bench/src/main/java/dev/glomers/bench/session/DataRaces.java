@@ -2,10 +2,11 @@ package dev.glomers.bench.session;
 
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.process.nodelog.RaceReport;
+import dev.glomers.bench.result.FailureKind;
+import dev.glomers.bench.result.ObservedKinds;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.TestNode.NodeLog;
 import dev.glomers.checkers.Anomaly;
-import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.Edn;
@@ -23,11 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The data races that the race detectors of nodes report in their logs. Each makes the test invalid. Thread-safe. */
 public final class DataRaces {
-    public static final AnomalyKind DATA_RACE = new AnomalyKind(
-            "data-race", "The race detector of a node reported two accesses to memory without synchronization.");
-
-    /** The part of the results that lists the races. */
-    static final String PART = "data-races";
 
     private static final int MAX_RACES = 20;
 
@@ -68,9 +64,10 @@ public final class DataRaces {
         races.put(places, advice);
         // Either access can be the earlier one.
         String place = String.join(" and ", new TreeSet<>(List.of(later.where(), earlier.where())));
-        anomalies.add(Anomaly.of(DATA_RACE, advice.text(), List.of())
-                .inPart(PART)
-                .withSubject(new FailureKind.Signed(List.of(new Signature(DATA_RACE.name(), "", place)))));
+        anomalies.add(Anomaly.of(ObservedKinds.DATA_RACE, advice.text(), List.of())
+                .inPart(ObservedKinds.DATA_RACES)
+                .withSubject(
+                        new FailureKind.Signed(List.of(new Signature(ObservedKinds.DATA_RACE.name(), "", place)))));
         return advice;
     }
 
@@ -80,7 +77,7 @@ public final class DataRaces {
         }
         List<String> texts = races.values().stream().map(Sentences::text).toList();
         Map<Keyword, @Nullable Object> results = new LinkedHashMap<>(verdict.results());
-        results.put(Keyword.of(PART), Edn.map("valid?", false, "reports", EdnList.copyOf(texts)));
+        results.put(Keyword.of(ObservedKinds.DATA_RACES), Edn.map("valid?", false, "reports", EdnList.copyOf(texts)));
         List<Anomaly> all = new ArrayList<>(verdict.anomalies());
         all.addAll(anomalies);
         return verdict.with(Validity.INVALID, results).withAnomalies(all);

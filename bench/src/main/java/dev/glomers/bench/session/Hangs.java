@@ -12,6 +12,7 @@ import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.NodeNames;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
+import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.picture.FaultInterval;
 import dev.glomers.checkers.picture.Scene;
 import dev.glomers.checkers.text.Sentences;
@@ -130,7 +131,7 @@ final class Hangs {
     private void watch(List<Hang> stuck) throws InterruptedException {
         Map<String, Long> before = new TreeMap<>();
         stuck.forEach(hang -> before.put(hang.silence.node(), cluster.warnings().lateReplies(hang.silence.node())));
-        int seconds = faults.isEmpty() ? Session.RECOVERY_SECONDS : WAIT_AFTER_FAULTS_SECONDS;
+        int seconds = faults.isEmpty() ? Workloads.RECOVERY_SECONDS : WAIT_AFTER_FAULTS_SECONDS;
         recorder.info("Waiting up to " + seconds + " s to see whether " + String.join(", ", before.keySet())
                 + " will answer");
         EventLoop loop = cluster.loop();

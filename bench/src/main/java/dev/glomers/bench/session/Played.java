@@ -1,5 +1,6 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.sim.NetworkStats;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.text.Warning;

@@ -9,6 +9,7 @@ import dev.glomers.bench.sim.TestNode.NodeFailure;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.ClientProgram;
 import dev.glomers.bench.workload.Workload;
+import dev.glomers.bench.workload.Workloads;
 import dev.glomers.bench.workload.generator.Context;
 import dev.glomers.bench.workload.generator.Generator;
 import dev.glomers.bench.workload.generator.Generators;
@@ -50,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 final class ProgramRun {
     private static final String END_OF_WORK = "end-of-work";
     private static final long RECOVERY_NANOS =
-            Duration.ofSeconds(Session.RECOVERY_SECONDS).toNanos();
+            Duration.ofSeconds(Workloads.RECOVERY_SECONDS).toNanos();
 
     private final WorkloadRun run;
     private final Faults faults;

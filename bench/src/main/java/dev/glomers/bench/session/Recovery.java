@@ -4,6 +4,7 @@ import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.Timeouts;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.result.FailureKind;
 import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.sim.Seconds;
@@ -12,6 +13,7 @@ import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.Tolerance;
 import dev.glomers.bench.workload.Workload;
 import dev.glomers.bench.workload.WorkloadOptions;
+import dev.glomers.bench.workload.Workloads;
 import dev.glomers.bench.workload.generator.Generator;
 import dev.glomers.bench.workload.generator.Generators;
 import dev.glomers.bench.workload.generator.Plan;
@@ -111,7 +113,7 @@ public final class Recovery {
         this.limitNanos = isHasty
                 ? Math.min(
                         wantedNanos,
-                        Duration.ofSeconds(Session.RECOVERY_SECONDS).toNanos())
+                        Duration.ofSeconds(Workloads.RECOVERY_SECONDS).toNanos())
                 : wantedNanos;
     }
 

@@ -1,7 +1,9 @@
 package dev.glomers.bench.session;
 
 import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.result.TestMetrics;
 import dev.glomers.bench.sim.NetworkStats;
+import dev.glomers.bench.support.Version;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnList;
@@ -62,7 +64,7 @@ record ResultsMap(TestPlan plan, History history, TestMetrics metrics, List<Warn
                 plan.faults().labels().stream().distinct().map(Keyword::of).toList();
         Map<Keyword, @Nullable Object> bench = Edn.map(
                 "valid?", true,
-                "version", Session.version(),
+                "version", Version.number(),
                 "clock", Keyword.of(plan.clock().name().toLowerCase(Locale.ROOT)),
                 "seed", plan.seed(),
                 "nemesis", EdnList.copyOf(faults));

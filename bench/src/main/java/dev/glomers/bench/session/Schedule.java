@@ -29,6 +29,7 @@ import dev.glomers.bench.sim.TestNode.NodeLog;
 import dev.glomers.bench.sim.service.Services;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.Workload;
+import dev.glomers.bench.workload.Workloads;
 import dev.glomers.bench.workload.generator.Generator;
 import dev.glomers.bench.workload.generator.Generators;
 import dev.glomers.bench.workload.generator.Interpreter.Worker;
@@ -349,7 +350,7 @@ final class Schedule {
      */
     Generator generator(Workload workload, Faults created) {
         if (script != null) {
-            return script.generator(workload.rule(), created.finalGenerator(), Session.RECOVERY_SECONDS);
+            return script.generator(workload.rule(), created.finalGenerator(), Workloads.RECOVERY_SECONDS);
         }
         Faults triggered = triggers == null ? created : triggers.of(created);
         Faults timed = episodes == null ? triggered : episodes.of(created);
@@ -368,7 +369,7 @@ final class Schedule {
                 main,
                 Generators.nemesis(timed.finalGenerator()),
                 Generators.log("Waiting for recovery..."),
-                Generators.sleep(Session.RECOVERY_SECONDS)));
+                Generators.sleep(Workloads.RECOVERY_SECONDS)));
         Generator last = Generators.clients(workload.finalGenerator().get());
         return Generators.followedBy(untilRecovered, Generators.phases(List.of(last)));
     }

@@ -4,6 +4,8 @@ import dev.glomers.bench.client.Cause;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.process.nodelog.ConstantText;
 import dev.glomers.bench.process.nodelog.Panic;
+import dev.glomers.bench.result.FailureKind;
+import dev.glomers.bench.result.ObservedKinds;
 import dev.glomers.bench.sim.QuotedOutput;
 import dev.glomers.bench.sim.Seconds;
 import dev.glomers.bench.workload.Tolerance.OnServerError;
@@ -38,10 +40,6 @@ import org.jspecify.annotations.Nullable;
  * the end of the {@link Recovery}. Any other may come from a connection that a fault broke long before.
  */
 public final class ServerErrors {
-    public static final AnomalyKind SERVER_ERROR =
-            new AnomalyKind("server-error", "A server responded with a 5xx status, although there had been no fault.");
-    public static final AnomalyKind NO_RECOVERY = new AnomalyKind(
-            "no-recovery", "A server kept responding with a 5xx status long after all faults had ended.");
 
     private static final int MAX_CAUSES = 5;
     /** How many responses that look alike are searched for different causes. */
@@ -135,10 +133,11 @@ public final class ServerErrors {
                     + (others == 0 ? "" : "\nThe history has " + Plural.of(others, "more kind") + " of server errors.");
             List<Signature> signatures = causes.subList(i, i + 1 + others).stream()
                     .flatMap(ops -> ops.stream().limit(MAX_EXAMINED))
-                    .map(op -> signature(SERVER_ERROR, history.invocation(op).orElse(op), op))
+                    .map(op -> signature(
+                            ObservedKinds.SERVER_ERROR, history.invocation(op).orElse(op), op))
                     .distinct()
                     .toList();
-            add(SERVER_ERROR, text, first, signatures);
+            add(ObservedKinds.SERVER_ERROR, text, first, signatures);
         }
     }
 
@@ -154,7 +153,11 @@ public final class ServerErrors {
                                 OpText.time(last),
                                 response(last))
                 + logged(errors.invocation, last);
-        add(NO_RECOVERY, text, errors.symptom, List.of(signature(NO_RECOVERY, errors.invocation, last)));
+        add(
+                ObservedKinds.NO_RECOVERY,
+                text,
+                errors.symptom,
+                List.of(signature(ObservedKinds.NO_RECOVERY, errors.invocation, last)));
     }
 
     /** The cause is the exception that a node logged, since many servers send the same page for every error. */

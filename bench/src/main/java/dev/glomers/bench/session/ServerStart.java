@@ -3,6 +3,7 @@ package dev.glomers.bench.session;
 import dev.glomers.bench.client.Client;
 import dev.glomers.bench.client.http.HttpClient;
 import dev.glomers.bench.client.http.ReadinessProbe;
+import dev.glomers.bench.explain.SetupFailure;
 import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.sim.EventLoop;

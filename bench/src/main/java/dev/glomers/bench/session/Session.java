@@ -10,9 +10,11 @@ import dev.glomers.bench.process.races.Preemptions;
 import dev.glomers.bench.process.tracer.JvmStarts.ArchiveWanted;
 import dev.glomers.bench.process.tracer.NetworkNeeded;
 import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.result.AssertionCoverage;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.scenario.ScenarioException;
-import dev.glomers.bench.session.Restart.Conditions;
+import dev.glomers.bench.session.Next.Attempt;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.TestNode;
@@ -32,7 +34,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -40,22 +41,19 @@ import java.util.TreeSet;
 /**
  * Runs a {@link TestPlan} to its {@link TestResult}. An instance is one attempt, in which the nodes, the network and
  * the clients share one event loop. If the attempt shows that the test needs another {@link Isolation} or the wall
- * clock, it ends with a {@link Restart}.
+ * clock, it returns the {@link Next} one.
  *
  * <p>The {@link Schedule} decides the operations and faults, the {@link NodeFactory} creates the nodes of each role,
  * the {@link Cluster} starts and stops them, and a {@link WorkloadRun} runs the clients and the nemesis. The {@link
  * Findings} turn what has happened into the result.
  */
 public final class Session {
-    /** How long the nodes have to recover from all faults before the final ops. */
-    public static final int RECOVERY_SECONDS = 10;
-
     /** The warnings about isolation that this JVM has printed. */
     private static final Set<String> PRINTED = Collections.synchronizedSet(new TreeSet<>());
 
     private final TestPlan givenPlan;
     private final TestPlan plan;
-    private final Conditions conditions;
+    private final Attempt attempt;
     private final SessionSetup setup;
     private final SessionRecorder recorder;
     private final NodeWarnings warnings;
@@ -77,31 +75,30 @@ public final class Session {
      * @throws UncheckedIOException if a file cannot be written, or if the thread is interrupted. It then stays interrupted
      */
     public static TestResult run(TestPlan plan, Optional<Scenario> scenario, SessionObserver... observers) {
-        Conditions conditions = new Conditions(false, Isolation.of(plan), Optional.empty());
-        while (true) {
-            try {
-                Session session = new Session(plan, scenario, conditions, List.of(observers));
+        Next next = new Attempt(false, Isolation.of(plan), Optional.empty());
+        try {
+            while (next instanceof Attempt attempt) {
+                Session session = new Session(plan, scenario, attempt, List.of(observers));
                 for (SessionObserver observer : observers) {
                     observer.begins(session);
                 }
-                return session.runToResult();
-            } catch (Restart restart) {
-                conditions = restart.next();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new UncheckedIOException(new InterruptedIOException("interrupted during a simulation"));
+                next = session.runAttempt();
             }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new UncheckedIOException(new InterruptedIOException("interrupted during a simulation"));
         }
+        return ((Next.Result) next).result();
     }
 
-    private Session(TestPlan given, Optional<Scenario> scenario, Conditions conditions, List<SessionObserver> observers)
+    private Session(TestPlan given, Optional<Scenario> scenario, Attempt attempt, List<SessionObserver> observers)
             throws IOException {
         this.givenPlan = given;
-        this.plan = conditions.hasLeftVirtualTime() ? given.onRealClock() : given;
-        this.conditions = conditions;
-        this.setup = new SessionSetup(plan, conditions.isolation());
+        this.plan = attempt.hasLeftVirtualTime() ? given.onRealClock() : given;
+        this.attempt = attempt;
+        this.setup = new SessionSetup(plan, attempt.isolation());
         for (SessionObserver observer : observers) {
             observer.prepare(setup);
         }
@@ -122,11 +119,6 @@ public final class Session {
         this.findings = new Findings(setup, schedule, workload, isolation, nodes, recorder, warnings, recentLogs);
     }
 
-    /** The version of the bench, or {@code development} where the classes are not in a jar. */
-    public static String version() {
-        return Objects.requireNonNullElse(Session.class.getPackage().getImplementationVersion(), "development");
-    }
-
     /** The time since the session was created, on its clock. */
     public long elapsedNanos() {
         return loop.nowNanos() - startNanos;
@@ -136,16 +128,16 @@ public final class Session {
         return loop.nowNanos() - schedule.originNanos();
     }
 
-    private TestResult runToResult() throws IOException, InterruptedException {
+    private Next runAttempt() throws IOException, InterruptedException {
         if (plan.clock() == Clock.REAL && TracerProgram.ourProblem().isPresent()) {
             printOnce("Virtual time is not possible here. " + IsolationWarnings.REAL_CLOCK);
         }
         isolation.departure().map(Sentences::text).ifPresent(this::printOnce);
         try (recorder) {
-            play();
-            return findings.judge();
+            Optional<Attempt> again = playOrRetry();
+            return again.isPresent() ? again.get() : new Next.Result(findings.judge());
         } catch (NodeFailure failure) {
-            return findings.endedEarly(failure);
+            return new Next.Result(findings.endedEarly(failure));
         } finally {
             isolation.exposure(nodes.sockets()).map(Sentences::text).ifPresent(this::printOnce);
         }
@@ -196,57 +188,62 @@ public final class Session {
         return recorder.nodeStorage(node);
     }
 
-    /** Starts the nodes, runs the workload against them, and stops them. */
-    private void play() throws NodeFailure, IOException, InterruptedException {
+    /**
+     * Plays the test, and returns the attempt that has to replace this one, if any. A node that cannot go on ends the
+     * event loop with an exception. Only this method decides what follows from that.
+     */
+    private Optional<Attempt> playOrRetry() throws NodeFailure, IOException, InterruptedException {
         try {
-            attempt();
+            play();
+            return withOtherIsolation().or(this::backInVirtualTime);
         } catch (NetworkNeeded e) {
-            throw new Restart(conditions.with(isolation.afterRequest(nodes.sockets())));
+            return Optional.of(attempt.with(isolation.afterRequest(nodes.sockets())));
         } catch (ArchiveWanted e) {
             new JvmArchives(plan, isolation.access()).noteWanted();
-            throw new Restart(conditions);
+            return Optional.of(attempt);
         } catch (EndlessNodes endless) {
-            restartIfNeeded();
-            throw new Restart(new Conditions(true, Isolation.of(plan.onRealClock()), Optional.of(endless)));
-        } catch (NodeFailure e) {
-            restartIfNeeded();
-            throw e;
+            return Optional.of(withOtherIsolation().orElseGet(() -> onRealClock(endless)));
+        } catch (NodeFailure failure) {
+            // The failure only counts if the isolation cannot have caused it.
+            return Optional.of(withOtherIsolation().orElseThrow(() -> failure));
         }
-        restartIfNeeded();
-        returnIfStillEndless();
+    }
+
+    private Attempt onRealClock(EndlessNodes reason) {
+        return new Attempt(true, Isolation.of(plan.onRealClock()), Optional.of(reason));
     }
 
     /**
      * A node that computed without end in virtual time, and does not answer on the wall clock either, hangs. The test
      * then returns to virtual time, where the hang can be debugged and shrunk.
      */
-    private void returnIfStillEndless() {
-        String node = conditions.endless().map(EndlessNodes::node).orElse("");
-        if (conditions.hasLeftVirtualTime()
+    private Optional<Attempt> backInVirtualTime() {
+        String node = attempt.endless().map(EndlessNodes::node).orElse("");
+        boolean isStillEndless = attempt.hasLeftVirtualTime()
                 && UnansweredRequests.in(findings.scene()).stream()
-                        .anyMatch(silence -> silence.node().equals(node))) {
-            throw new Restart(new Conditions(false, Isolation.of(givenPlan), conditions.endless()));
-        }
+                        .anyMatch(silence -> silence.node().equals(node));
+        return isStillEndless
+                ? Optional.of(new Attempt(false, Isolation.of(givenPlan), attempt.endless()))
+                : Optional.empty();
     }
 
-    private void restartIfNeeded() throws InterruptedException {
-        Optional<Isolation> next = isolation.afterEnd(nodes.sockets());
-        if (next.isEmpty()) {
-            return;
-        }
-        if (Thread.interrupted()) {
+    /** Empty if the nodes' use of sockets fits the isolation of this attempt. */
+    private Optional<Attempt> withOtherIsolation() throws InterruptedException {
+        Optional<Isolation> other = isolation.afterEnd(nodes.sockets());
+        if (other.isPresent() && Thread.interrupted()) {
             // The nodes may have been ended before they could listen.
             throw new InterruptedException();
         }
-        throw new Restart(conditions.with(next.get()));
+        return other.map(attempt::with);
     }
 
-    private void attempt() throws NodeFailure, IOException, InterruptedException {
+    /** Starts the nodes, runs the workload against them, and stops them. */
+    private void play() throws NodeFailure, IOException, InterruptedException {
         nodes.checkPlan();
-        if (conditions.hasLeftVirtualTime()) {
-            warnings.accept(conditions.endless().orElseThrow().whyReal(recorder));
-        } else if (conditions.endless().isPresent()) {
-            String node = conditions.endless().get().node();
+        if (attempt.hasLeftVirtualTime()) {
+            warnings.accept(attempt.endless().orElseThrow().whyReal(recorder));
+        } else if (attempt.endless().isPresent()) {
+            String node = attempt.endless().get().node();
             warnings.accept(
                     node,
                     "Node " + node
@@ -290,25 +287,40 @@ public final class Session {
     }
 
     private void runAndStop(WorkloadRun run) throws NodeFailure, IOException, InterruptedException {
-        boolean isLastAttempt = true;
         Hangs hangs = new Hangs(run.cluster(), run.recorder());
-        History history;
-        boolean isMeasured = false;
+        boolean isMeasured;
         try {
-            history = run.execute();
+            isMeasured = runWorkload(run, hangs);
+        } catch (NetworkNeeded | ArchiveWanted e) {
+            // Another attempt follows, so it does not matter how the nodes end.
+            run.cluster().stop();
+            throw e;
+        } catch (Throwable e) {
+            // A crash explains more than an exception about a missing response.
+            stopNodes(run);
+            throw e;
+        }
+        stopNodes(run);
+        if (!isMeasured) {
+            measure(run);
+        }
+    }
+
+    /** Returns whether the test has been measured, which otherwise happens after its nodes have stopped. */
+    private boolean runWorkload(WorkloadRun run, Hangs hangs) throws NodeFailure, IOException, InterruptedException {
+        try {
+            History history = run.execute();
             findings.setHistory(history);
             recorder.history(history);
-            if (hangs.findSuspects(findings.scene())) {
-                // What the nodes do while they are watched for longer is not part of the test.
-                measure(run, history);
-                isMeasured = true;
-                findings.addHangs(hangs.confirm());
+            if (!hangs.findSuspects(findings.scene())) {
+                return false;
             }
+            // What the nodes do while they are watched for longer is not part of the test.
+            measure(run);
+            findings.addHangs(hangs.confirm());
+            return true;
         } catch (NodeFailure e) {
             throw hangs.explain(e);
-        } catch (NetworkNeeded | ArchiveWanted e) {
-            isLastAttempt = false;
-            throw e;
         } catch (EndlessNodes endless) {
             EndlessNodes e = hangs.explain(endless);
             if (mayUseRealClock()) {
@@ -316,32 +328,31 @@ public final class Session {
             }
             throw e.failure(
                     recorder,
-                    conditions.endless().isEmpty()
+                    attempt.endless().isEmpty()
                             && nodes.areTraced()
                             && !plan.hasServers()
                             && plan.network() != NetworkMode.ISOLATED);
-        } finally {
-            List<NodeFailure> found = run.cluster().stop();
-            if (!found.isEmpty() && isLastAttempt) {
-                findings.addCrashes(found);
-                // The crash explains more than an exception about a missing response.
-                throw found.get(0);
-            }
-        }
-        if (!isMeasured) {
-            measure(run, history);
         }
     }
 
-    private void measure(WorkloadRun run, History history) {
+    /** @throws NodeFailure if a node has crashed */
+    private void stopNodes(WorkloadRun run) throws NodeFailure, IOException, InterruptedException {
+        List<NodeFailure> crashes = run.cluster().stop();
+        if (!crashes.isEmpty()) {
+            findings.addCrashes(crashes);
+            throw crashes.get(0);
+        }
+    }
+
+    private void measure(WorkloadRun run) {
         findings.setMeasurements(
-                run.cluster().evidence(history, schedule.originNanos() - startNanos),
+                run.cluster().evidence(findings.scene().history(), schedule.originNanos() - startNanos),
                 run.network().stats().copy());
     }
 
     private boolean mayUseRealClock() {
         return setup.mayLeaveVirtualTime
-                && conditions.endless().isEmpty()
+                && attempt.endless().isEmpty()
                 && nodes.areTraced()
                 && !plan.hasServers()
                 && isolation.allowsRealClock(nodes.sockets());

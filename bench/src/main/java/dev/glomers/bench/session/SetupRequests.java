@@ -4,6 +4,7 @@ import dev.glomers.bench.client.Client;
 import dev.glomers.bench.client.Exchange;
 import dev.glomers.bench.client.OnError;
 import dev.glomers.bench.client.RpcClient;
+import dev.glomers.bench.explain.SetupFailure;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.sim.NodeProblem;
 import dev.glomers.bench.sim.Seconds;

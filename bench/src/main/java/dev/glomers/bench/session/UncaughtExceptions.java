@@ -2,9 +2,10 @@ package dev.glomers.bench.session;
 
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.Signature;
+import dev.glomers.bench.result.FailureKind;
+import dev.glomers.bench.result.ObservedKinds;
 import dev.glomers.bench.sim.QuotedOutput;
 import dev.glomers.checkers.Anomaly;
-import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.Errors;
 import dev.glomers.checkers.Explained;
 import dev.glomers.checkers.Validity;
@@ -29,10 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UncaughtExceptions {
     /** The part of the results that lists the exceptions. */
-    static final String PART = "uncaught-exception";
-
-    public static final AnomalyKind UNCAUGHT_EXCEPTION =
-            new AnomalyKind(PART, "A handler, a timer task or a callback of a Java protocol threw an exception.");
+    private static final String PART = ObservedKinds.UNCAUGHT_EXCEPTION.name();
 
     private static final int MAX_EXCEPTIONS = 8;
     private static final int MAX_FRAMES = 8;
@@ -106,9 +104,10 @@ public final class UncaughtExceptions {
         Map<Keyword, @Nullable Object> results = new LinkedHashMap<>(verdict.results());
         results.put(Keyword.of(PART), part);
         List<Anomaly> all = new ArrayList<>(verdict.anomalies());
-        thrown.forEach((signature, first) -> all.add(Anomaly.of(UNCAUGHT_EXCEPTION, first.text(), List.of())
-                .inPart(PART)
-                .withSubject(new FailureKind.Signed(List.of(signature)))));
+        thrown.forEach(
+                (signature, first) -> all.add(Anomaly.of(ObservedKinds.UNCAUGHT_EXCEPTION, first.text(), List.of())
+                        .inPart(PART)
+                        .withSubject(new FailureKind.Signed(List.of(signature)))));
         return verdict.with(Validity.INVALID, results).withAnomalies(all);
     }
 }

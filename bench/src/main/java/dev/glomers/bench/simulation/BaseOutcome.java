@@ -1,9 +1,9 @@
 package dev.glomers.bench.simulation;
 
 import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.Session;
-import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.session.divergence.ReplayComparison;
 import dev.glomers.bench.session.recording.RaceExplanation;
 import dev.glomers.checkers.Validity;

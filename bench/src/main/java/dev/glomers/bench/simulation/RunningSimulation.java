@@ -9,9 +9,9 @@ import dev.glomers.bench.nemesis.PowerFailure;
 import dev.glomers.bench.nemesis.SlowDisk;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.session.Session;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.Workload;
+import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.history.History;
 import dev.glomers.node.Protocol;
 import dev.glomers.wire.Message;
@@ -173,7 +173,7 @@ public final class RunningSimulation {
     public void recoverAndFinish() {
         injector.awaitAllOperations();
         faults.endAll();
-        runFor(Duration.ofSeconds(Session.RECOVERY_SECONDS));
+        runFor(Duration.ofSeconds(Workloads.RECOVERY_SECONDS));
         generated.runFinal();
     }
 

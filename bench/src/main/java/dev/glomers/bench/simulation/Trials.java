@@ -1,6 +1,6 @@
 package dev.glomers.bench.simulation;
 
-import dev.glomers.bench.session.FailureKind;
+import dev.glomers.bench.result.FailureKind;
 import java.util.function.Function;
 
 /**

@@ -6,9 +6,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** Maelstrom's workloads, by name. */
+/** Maelstrom's workloads by name, and the names of our own. */
 public final class Workloads {
+    /** How long the nodes have to recover from all faults before the final ops. */
+    public static final int RECOVERY_SECONDS = 10;
+
+    /** The workloads that Maelstrom does not have. They are YAML files, which are read like those of users. */
+    public static final List<String> OURS =
+            List.of("bank", "fifo-queue", "leader", "lock", "log", "lww-map", "names", "or-set", "queue");
+
     private static final Map<String, Function<WorkloadOptions, Workload>> BUILDERS = new TreeMap<>();
 
     static {
@@ -28,6 +36,16 @@ public final class Workloads {
 
     public static List<String> names() {
         return List.copyOf(BUILDERS.keySet());
+    }
+
+    /** The names of Maelstrom's workloads and of ours. */
+    public static List<String> builtInNames() {
+        return Stream.concat(names().stream(), OURS.stream()).sorted().toList();
+    }
+
+    /** Whether Maelstrom does not have this workload. */
+    public static boolean isOnlyOurs(String flag) {
+        return !names().contains(flag);
     }
 
     public static Optional<NamedWorkload> find(String name) {

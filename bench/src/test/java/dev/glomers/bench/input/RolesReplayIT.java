@@ -17,7 +17,7 @@ import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.SearchBudget;
-import dev.glomers.bench.session.FailureKind;
+import dev.glomers.bench.result.FailureKind;
 import dev.glomers.bench.session.Session;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.history.History;

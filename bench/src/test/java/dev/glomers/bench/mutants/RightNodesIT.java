@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.check.CheckOptions;
 import dev.glomers.bench.check.Checkers;
-import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.junit.Seeds;
 import dev.glomers.bench.nodes.GossipCounter;
 import dev.glomers.bench.nodes.GossipSet;
@@ -20,6 +19,7 @@ import dev.glomers.bench.nodes.TxnExecutions;
 import dev.glomers.bench.nodes.TxnNode;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
+import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.CrashSafeChecker;
 import dev.glomers.checkers.Validity;
@@ -85,7 +85,7 @@ class RightNodesIT {
         } else {
             assertNothingIsWrong(outcome);
         }
-        if (!WorkloadLoader.isOnlyOurs(workload)) {
+        if (!Workloads.isOnlyOurs(workload)) {
             assertSameStrictly(workload, outcome);
         }
     }

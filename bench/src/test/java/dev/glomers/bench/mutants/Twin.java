@@ -3,7 +3,7 @@ package dev.glomers.bench.mutants;
 import dev.glomers.bench.hunt.Hunt;
 import dev.glomers.bench.hunt.shrink.ScenarioRun;
 import dev.glomers.bench.picture.Spacetime;
-import dev.glomers.bench.session.FailureKind;
+import dev.glomers.bench.result.FailureKind;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.node.Protocol;

@@ -1,5 +1,7 @@
 package dev.glomers.bench.quality;
 
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -9,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import dev.glomers.bench.session.Status;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -33,7 +36,12 @@ class ArchitectureIT {
             "explain",
             "check",
             "input",
+            "result",
+            "jepsen",
+            "offline",
             "session",
+            "regression",
+            "debug",
             "hunt",
             "simulation",
             "junit",
@@ -42,8 +50,13 @@ class ArchitectureIT {
     /** These hold only the former names of public types. */
     private static final List<String> DEPRECATED = List.of("checker", "history");
 
+    /** The Java API keeps Status in the package session, although it is a part of the result. */
+    private static String packageOf(JavaClass type) {
+        return type.isEquivalentTo(Status.class) ? BENCH + "result" : type.getPackageName();
+    }
+
     private static int rank(JavaClass type) {
-        String name = type.getPackageName().substring(BENCH.length()).split("\\.", -1)[0];
+        String name = packageOf(type).substring(BENCH.length()).split("\\.", -1)[0];
         assertTrue(ORDER.contains(name) || DEPRECATED.contains(name), "The package " + name + " is not in ORDER.");
         return ORDER.indexOf(name);
     }
@@ -64,7 +77,11 @@ class ArchitectureIT {
 
     @Test
     void thereAreNoCyclesBetweenPackages() {
-        slices().matching(BENCH + "(**)").should().beFreeOfCycles().check(CLASSES);
+        slices().matching(BENCH + "(**)")
+                .should()
+                .beFreeOfCycles()
+                .ignoreDependency(alwaysTrue(), equivalentTo(Status.class))
+                .check(CLASSES);
     }
 
     @Test

@@ -26,7 +26,7 @@ class DeterminismRulesIT {
             new Exemption("dev.glomers.bench.process", WALL_CLOCK, THREADS, UNSEEDED_RANDOMNESS),
             new Exemption("dev.glomers.bench.cli", THREADS),
             // A replay takes turns with its caller, and a thread listens for the interrupts of a debugger.
-            new Exemption("dev.glomers.bench.session.debug", THREADS),
+            new Exemption("dev.glomers.bench.debug", THREADS),
             // It chooses the seed of a test for which the user gave none.
             new Exemption("dev.glomers.bench.input.TestDraft", UNSEEDED_RANDOMNESS),
             new Exemption("dev.glomers.bench.cli.BenchCommand", UNSEEDED_RANDOMNESS),

@@ -2,6 +2,7 @@ package dev.glomers.bench.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.glomers.bench.result.EvidenceGap;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.checkers.Validity;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.result.ObservedKinds;
 import dev.glomers.bench.session.Status;
-import dev.glomers.bench.session.UncaughtExceptions;
 import dev.glomers.node.Node;
 import dev.glomers.node.Protocol;
 import dev.glomers.wire.ErrorCode;
@@ -73,8 +73,7 @@ final class SabotagedProtocolsIT {
 
         assertEquals(Status.INVALID, outcome.status());
         assertEquals(
-                UncaughtExceptions.UNCAUGHT_EXCEPTION,
-                outcome.anomalies().get(0).kind());
+                ObservedKinds.UNCAUGHT_EXCEPTION, outcome.anomalies().get(0).kind());
         List<String> lines = failure(outcome);
         assertTrue(lines.get(0).contains("no ticket") && lines.get(1).contains("breakInvariant"), outcome::toString);
         assertEquals(

@@ -1,6 +1,6 @@
 package dev.glomers.runner.cli;
 
-import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.workload.Workloads;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.cli.common.Home;
@@ -73,7 +73,7 @@ final class CompletionCommand extends GlomersCommand {
         Set<String> names = new LinkedHashSet<>(Home.find().experiments().names());
         if (command != null
                 && (command.getCommand() instanceof TestCommand || command.getCommand() instanceof ShrinkCommand)) {
-            names.addAll(WorkloadLoader.names());
+            names.addAll(Workloads.builtInNames());
         }
         return names;
     }

@@ -1,6 +1,6 @@
 package dev.glomers.runner.engine;
 
-import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.output.TestStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -8,8 +8,8 @@ import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.os.OrphanedProcesses;
 import dev.glomers.bench.process.tracer.TracerProgram;
-import dev.glomers.bench.session.Session;
 import dev.glomers.bench.session.output.StoreDetail;
+import dev.glomers.bench.support.Version;
 import dev.glomers.runner.archive.EngineNames;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ public final class EmbeddedEngine implements Engine {
 
     @Override
     public String harness() {
-        return "bench " + Session.version();
+        return "bench " + Version.number();
     }
 
     @Override

@@ -1,10 +1,10 @@
 package dev.glomers.runner.engine;
 
 import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.jepsen.TracerReport;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.load.LoadMonitor;
-import dev.glomers.bench.session.stored.TracerReport;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.glomers.runner.engine;
 
 import dev.glomers.bench.cli.screen.Abort;
 import dev.glomers.bench.cli.screen.ExitCodes;
-import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.output.FinishedTest;
 import dev.glomers.bench.session.output.UnfinishedTest;
 import dev.glomers.bench.support.store.Store;

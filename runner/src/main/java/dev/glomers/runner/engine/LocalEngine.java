@@ -1,11 +1,11 @@
 package dev.glomers.runner.engine;
 
 import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.jepsen.TracerReport;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.os.OrphanedProcesses;
 import dev.glomers.bench.process.os.ProcessFamily;
 import dev.glomers.bench.process.program.TerminalVariables;
-import dev.glomers.bench.session.stored.TracerReport;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.glomers.runner.engine;
 
-import dev.glomers.bench.session.stored.TracerReport;
+import dev.glomers.bench.jepsen.TracerReport;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;

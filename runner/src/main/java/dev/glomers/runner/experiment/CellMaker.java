@@ -40,7 +40,7 @@ final class CellMaker {
 
     private static final String NO_FAULTS = "none";
     private static final String WORKLOADS =
-            "one of " + String.join(", ", WorkloadLoader.names()) + "; or a YAML file with one of your own";
+            "one of " + String.join(", ", Workloads.builtInNames()) + "; or a YAML file with one of your own";
 
     private final Path file;
     private final Path directory;
@@ -417,13 +417,13 @@ final class CellMaker {
         }
         Path file = CommandReader.path(directory, name.text()).orElse(directory);
         try {
-            boolean isName = WorkloadLoader.names().contains(name.text());
+            boolean isName = Workloads.builtInNames().contains(name.text());
             return Optional.of(WorkloadLoader.find(isName ? name.text() : file.toString(), directory));
         } catch (WorkloadLoader.UnusableWorkloadException e) {
             boolean isFile = Files.isRegularFile(file);
             return name.refuse(
                     isFile ? "a workload without mistakes:\n" + e.getMessage() : WORKLOADS,
-                    isFile ? "" : Nearest.hint(name.text(), WorkloadLoader.names()));
+                    isFile ? "" : Nearest.hint(name.text(), Workloads.builtInNames()));
         }
     }
 

@@ -1,9 +1,9 @@
 package dev.glomers.runner.experiment;
 
+import dev.glomers.bench.jepsen.StoredRun;
+import dev.glomers.bench.jepsen.TestContext;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.scenario.FaultScript;
-import dev.glomers.bench.session.stored.StoredRun;
-import dev.glomers.bench.session.stored.TestContext;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.PlayedFaults;

@@ -3,6 +3,7 @@ package dev.glomers.runner.experiment;
 import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.workload.WorkloadOptions;
+import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.text.Sentences;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +28,7 @@ public final class WeakWorkloads {
     /** The warnings about workloads that cannot detect lost or stale data. */
     public static List<String> warnings(Experiment experiment) {
         return experiment.cells().stream()
-                .filter(cell -> !WorkloadLoader.names().contains(cell.workload()))
+                .filter(cell -> !Workloads.builtInNames().contains(cell.workload()))
                 .filter(cell -> !cell.options().containsKey(CaseScenario.KEY))
                 .map(SelfTest::of)
                 .distinct()

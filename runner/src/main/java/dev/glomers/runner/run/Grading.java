@@ -2,7 +2,7 @@ package dev.glomers.runner.run;
 
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.process.load.MachineLoad;
-import dev.glomers.bench.session.FailureKind;
+import dev.glomers.bench.result.FailureKind;
 import dev.glomers.bench.support.Enumeration;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;

@@ -44,8 +44,8 @@ public final class Preflight {
                         "remove it, or choose --engine simulator, which runs scenarios");
             }
             boolean isFound = harness.playsScenarios
-                    || harness.isBench && WorkloadLoader.names().contains(cell.workload());
-            if (WorkloadLoader.isOnlyOurs(cell.workload()) && !isFound) {
+                    || harness.isBench && Workloads.builtInNames().contains(cell.workload());
+            if (Workloads.isOnlyOurs(cell.workload()) && !isFound) {
                 unsupported.report(
                         WorkloadLoader.WORKLOAD,
                         "a workload that " + harness.name + " has: " + String.join(", ", Workloads.names()),

@@ -3,6 +3,7 @@ package dev.glomers.runner.run;
 import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.SearchBudget;
+import dev.glomers.bench.workload.Workloads;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.NodeSpec;
@@ -20,9 +21,6 @@ import java.util.stream.IntStream;
 public final class Timing {
     /** Beyond the time limit, for Maelstrom's start and analysis, measured on 0.2.4. */
     private static final double HARNESS_SECONDS = 8;
-
-    /** How long workloads with final reads wait for the nodes to recover. */
-    private static final double RECOVERY_SECONDS = 10;
 
     /** How many deliveries the bench simulates in a second of wall time; a low guess. */
     private static final double VIRTUAL_DELIVERIES_PER_SECOND = 100_000;
@@ -54,8 +52,8 @@ public final class Timing {
                     cell.node().hasProcesses() ? DELIVERIES_TO_PROCESSES_PER_SECOND : VIRTUAL_DELIVERIES_PER_SECOND;
             return seconds(VIRTUAL_START_SECONDS + ops * nodes / perSecond);
         }
-        double recovery = WorkloadLoader.hasFinalOps(cell.workload()) ? RECOVERY_SECONDS : 0;
-        double polling = cell.workload().equals("kafka") ? RECOVERY_SECONDS : 0;
+        double recovery = WorkloadLoader.hasFinalOps(cell.workload()) ? Workloads.RECOVERY_SECONDS : 0;
+        double polling = cell.workload().equals("kafka") ? Workloads.RECOVERY_SECONDS : 0;
         return seconds(HARNESS_SECONDS + timeLimit + recovery + polling);
     }
 

@@ -2,14 +2,14 @@ package dev.glomers.runner.run;
 
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.StoredPlan;
+import dev.glomers.bench.jepsen.NodeLogs;
+import dev.glomers.bench.jepsen.StorePictures;
+import dev.glomers.bench.jepsen.TestContext;
+import dev.glomers.bench.jepsen.TracerReport;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.load.LoadMonitor;
 import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.bench.session.output.UnfinishedTest;
-import dev.glomers.bench.session.stored.NodeLogs;
-import dev.glomers.bench.session.stored.StorePictures;
-import dev.glomers.bench.session.stored.TestContext;
-import dev.glomers.bench.session.stored.TracerReport;
 import dev.glomers.runner.archive.CellDirectory;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;

@@ -9,6 +9,7 @@ import com.networknt.schema.SpecificationVersion;
 import dev.glomers.bench.input.NodeChoice;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.SavedPlan;
+import dev.glomers.bench.input.SavedStores;
 import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.input.StoredPlan;
 import dev.glomers.bench.input.SystemFile;
@@ -100,7 +101,7 @@ final class PlanSchemaTest {
 
         StoredPlan.write(PreparedTest.of(plan), directory);
 
-        assertEquals(List.of(), errors(Files.readString(directory.resolve(StoredPlan.FILE))));
+        assertEquals(List.of(), errors(Files.readString(directory.resolve(SavedStores.PLAN))));
         TestPlan read = SavedTests.read(directory, directory, new TestDraft()).plan();
         assertEquals(plan.roles(), read.roles());
         assertEquals(plan.origin(), read.origin());
@@ -124,7 +125,7 @@ final class PlanSchemaTest {
                 """);
         PreparedTest test = SavedTests.load(Path.of("example.json"), directory);
         StoredPlan.write(test.withScenario(Scenario.read("buy.txt", "1 client 0 buy 1")), directory);
-        String stored = Files.readString(directory.resolve(StoredPlan.FILE));
+        String stored = Files.readString(directory.resolve(SavedStores.PLAN));
         assertEquals(List.of(), errors(stored));
         assertFalse(errors(stored.replace("\"executable\"", "\"bin\"")).isEmpty());
     }
@@ -137,6 +138,6 @@ final class PlanSchemaTest {
                         .node(new NodeChoice.Program("echo"))
                         .toTest(directory),
                 directory);
-        assertEquals(List.of(), errors(Files.readString(directory.resolve(StoredPlan.FILE))));
+        assertEquals(List.of(), errors(Files.readString(directory.resolve(SavedStores.PLAN))));
     }
 }

@@ -3,7 +3,7 @@ package dev.glomers.runner.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-import dev.glomers.bench.session.stored.TracerReport;
+import dev.glomers.bench.jepsen.TracerReport;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

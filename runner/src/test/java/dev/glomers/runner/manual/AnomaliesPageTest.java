@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import dev.glomers.bench.session.EvidenceGap;
-import dev.glomers.bench.session.FailureKind;
+import dev.glomers.bench.result.EvidenceGap;
+import dev.glomers.bench.result.FailureKind;
 import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.AvailabilityChecker;
 import dev.glomers.checkers.Checks;

@@ -51,14 +51,14 @@ final class BuiltInWorkloadsPageIT {
 
     @Test
     void theOverviewHasARowForEachWorkload() throws IOException {
-        WORKLOADS.ofExactly(WorkloadLoader.names());
+        WORKLOADS.ofExactly(Workloads.builtInNames());
         List<List<String>> rows = new ArrayList<>();
-        for (String name : WorkloadLoader.names()) {
+        for (String name : Workloads.builtInNames()) {
             Descriptions described = WORKLOADS.get(name);
             rows.add(List.of(
                     Prose.link("", name),
                     described.sentences("summary"),
-                    WorkloadLoader.isOnlyOurs(name) ? "no" : "yes",
+                    Workloads.isOnlyOurs(name) ? "no" : "yes",
                     code(described.text("node"))));
         }
         List<String> header = List.of("workload", "what must hold", "on Maelstrom", "example node");
@@ -69,8 +69,8 @@ final class BuiltInWorkloadsPageIT {
     void eachWorkloadHasASectionAndPassesWithItsExampleNode() throws IOException {
         StringBuilder ofMaelstrom = new StringBuilder();
         StringBuilder ofGlomers = new StringBuilder();
-        for (String name : WorkloadLoader.names()) {
-            (WorkloadLoader.isOnlyOurs(name) ? ofGlomers : ofMaelstrom).append(section(name));
+        for (String name : Workloads.builtInNames()) {
+            (Workloads.isOnlyOurs(name) ? ofGlomers : ofMaelstrom).append(section(name));
         }
         GeneratedSection.check(PAGE, "workloads of Maelstrom", ofMaelstrom.toString());
         GeneratedSection.check(PAGE, "workloads of Glomers", ofGlomers.toString());
@@ -108,7 +108,7 @@ final class BuiltInWorkloadsPageIT {
             facts += "The workload depends on the " + (options.size() == 1 ? "option " : "options ")
                     + Prose.series(Prose.codeSpans(options), "and") + ". ";
         }
-        if (WorkloadLoader.isOnlyOurs(name)) {
+        if (Workloads.isOnlyOurs(name)) {
             facts += "[" + name + ".yaml](../../bench/src/main/resources/dev/glomers/bench/input/workload/" + name
                     + ".yaml) defines the workload. ";
         }

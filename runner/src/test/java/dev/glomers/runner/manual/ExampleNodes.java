@@ -7,7 +7,7 @@ import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;

@@ -15,10 +15,10 @@ import dev.glomers.bench.input.compose.ComposeSystem;
 import dev.glomers.bench.input.system.ReadyMade;
 import dev.glomers.bench.input.system.ServiceKeys;
 import dev.glomers.bench.input.workload.ClientProtocols;
-import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.support.yaml.Key;
 import dev.glomers.bench.support.yaml.KeyTable;
+import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.text.WordTable;
 import dev.glomers.protocol.Programs;
 import dev.glomers.runner.archive.Metric;
@@ -75,7 +75,7 @@ final class YamlSchemas {
     }
 
     private void defineNames() {
-        definitions.put("workload-name", enumOf(WorkloadLoader.names()));
+        definitions.put("workload-name", enumOf(Workloads.builtInNames()));
         definitions.put("program-name", enumOf(Programs.names()));
         definitions.put("ready-made-service", enumOf(ReadyMade.names()));
         definitions.put(

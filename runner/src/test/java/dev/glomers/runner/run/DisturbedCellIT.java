@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.process.load.MachineLoad;
-import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;

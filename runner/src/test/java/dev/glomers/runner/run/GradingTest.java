@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.explain.Explanation;
+import dev.glomers.bench.jepsen.NodeLogs;
 import dev.glomers.bench.process.load.MachineLoad;
-import dev.glomers.bench.session.TestResult;
-import dev.glomers.bench.session.stored.NodeLogs;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.checkers.MissingEvidence;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;

@@ -2,8 +2,8 @@ package dev.glomers.bench.cli.common;
 
 import dev.glomers.bench.check.CheckerOption;
 import dev.glomers.bench.check.LibraryChecker;
+import dev.glomers.bench.offline.CheckRequest;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.session.offline.CheckRequest;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -6,7 +6,7 @@ import dev.glomers.bench.hunt.shrink.ShrinkResult;
 import dev.glomers.bench.hunt.shrink.Shrinker;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.program.Launchers;
-import dev.glomers.bench.session.FailureKind;
+import dev.glomers.bench.result.FailureKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.glomers.bench.cli.screen;
 
-import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.result.TestResult;
 
 /** The exit codes of {@code maelstrom test}, which the bench uses too. */
 public final class ExitCodes {

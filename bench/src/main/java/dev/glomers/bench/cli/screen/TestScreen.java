@@ -7,11 +7,11 @@ import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.plan.NetworkMode;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
-import dev.glomers.bench.session.AssertionCoverage;
+import dev.glomers.bench.regression.Regression;
+import dev.glomers.bench.result.AssertionCoverage;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.IsolationWarnings;
-import dev.glomers.bench.session.Session;
 import dev.glomers.bench.session.Status;
-import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.session.output.CrashReport;
 import dev.glomers.bench.session.output.FinishedTest;
 import dev.glomers.bench.session.output.StoreDetail;
@@ -19,7 +19,7 @@ import dev.glomers.bench.session.output.TestProgress;
 import dev.glomers.bench.session.output.TestRunner;
 import dev.glomers.bench.session.output.TestStatus;
 import dev.glomers.bench.session.output.UnfinishedTest;
-import dev.glomers.bench.session.regression.Regression;
+import dev.glomers.bench.support.Version;
 import dev.glomers.bench.support.store.Store;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.text.Plural;
@@ -94,7 +94,7 @@ public final class TestScreen implements TestProgress {
         printed.clear();
         warned.clear();
         request.notes().forEach(note -> out.println("Warning: " + note));
-        out.println("bench " + Session.version() + ": " + plan.workload().name() + ", "
+        out.println("bench " + Version.number() + ": " + plan.workload().name() + ", "
                 + Plural.of(plan.nodes().size(), "node") + ", "
                 + plan.clock().name().toLowerCase(Locale.ROOT) + " clock, seed " + plan.seed());
         if (request.isClockAutomatic() && plan.clock() == Clock.REAL && plan.network() == NetworkMode.AUTO) {

@@ -3,8 +3,8 @@ package dev.glomers.bench.hunt.shrink;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.tracer.TracerFailure;
-import dev.glomers.bench.session.FailureKind;
-import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.result.FailureKind;
+import dev.glomers.bench.result.TestResult;
 import java.util.function.Function;
 import java.util.function.Supplier;
 

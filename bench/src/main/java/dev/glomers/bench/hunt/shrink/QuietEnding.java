@@ -1,9 +1,9 @@
 package dev.glomers.bench.hunt.shrink;
 
 import dev.glomers.bench.plan.TestPlan.Clock;
+import dev.glomers.bench.result.FailureKind;
 import dev.glomers.bench.scenario.Event;
-import dev.glomers.bench.session.FailureKind;
-import dev.glomers.bench.session.Session;
+import dev.glomers.bench.workload.Workloads;
 import java.time.Duration;
 import java.util.List;
 
@@ -19,7 +19,7 @@ record QuietEnding(long restNanos) {
     /** The ending that a run with this failure needs. {@link #ANY} if the run does not have such an ending now. */
     static QuietEnding of(FailureKind kind, List<Event> events, Clock clock) {
         // With the usual ten seconds in real time, there would only be time for a few trials.
-        long seconds = clock == Clock.REAL ? 3 : Session.RECOVERY_SECONDS;
+        long seconds = clock == Clock.REAL ? 3 : Workloads.RECOVERY_SECONDS;
         QuietEnding quietEnding = new QuietEnding(Duration.ofSeconds(seconds).toNanos());
         return (kind.isDisagreement() || kind.isUnanswered()) && quietEnding.begin(events) < events.size()
                 ? quietEnding

@@ -1,6 +1,6 @@
 package dev.glomers.bench.hunt.shrink;
 
-import dev.glomers.bench.session.FailureKind;
+import dev.glomers.bench.result.FailureKind;
 import java.nio.file.Path;
 import java.time.Duration;
 

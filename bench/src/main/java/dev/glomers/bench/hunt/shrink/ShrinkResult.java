@@ -2,7 +2,7 @@ package dev.glomers.bench.hunt.shrink;
 
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.picture.Spacetime;
-import dev.glomers.bench.session.FailureKind;
+import dev.glomers.bench.result.FailureKind;
 import dev.glomers.checkers.text.Plural;
 import java.io.IOException;
 import java.nio.file.Path;

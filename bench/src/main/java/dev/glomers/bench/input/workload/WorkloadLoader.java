@@ -22,22 +22,16 @@ import dev.glomers.checkers.text.WordTable;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Finds workloads: those of Maelstrom, our own ones, and those of users. */
 public final class WorkloadLoader {
     /** The key of a YAML file whose value is a workload. An experiment can have it, too. */
     public static final String WORKLOAD = "workload";
-
-    /** Workloads in this package that Maelstrom does not have. */
-    private static final List<String> OURS =
-            List.of("bank", "fifo-queue", "leader", "lock", "log", "lww-map", "names", "or-set", "queue");
 
     private static final Pattern YAML_FILE = Pattern.compile(".*[.]ya?ml");
 
@@ -52,21 +46,12 @@ public final class WorkloadLoader {
         }
     }
 
-    public static List<String> names() {
-        return Stream.concat(Workloads.names().stream(), OURS.stream()).sorted().toList();
-    }
-
-    /** Whether Maelstrom does not have this workload. */
-    public static boolean isOnlyOurs(String flag) {
-        return !Workloads.names().contains(flag);
-    }
-
     /**
      * Finds a name, a YAML file, a {@link CaseWorkload}, or a class in a jar: {@code lock.jar:com.example.Lock}. The
      * directory is for relative paths.
      */
     public static NamedWorkload find(String flag, Path directory) {
-        if (OURS.contains(flag)) {
+        if (Workloads.OURS.contains(flag)) {
             String text = WordTable.text(WorkloadLoader.class, flag + ".yaml");
             return new NamedWorkload(
                     flag,
@@ -93,9 +78,9 @@ public final class WorkloadLoader {
             return named(read(flag, text, base, Optional.of(file)), name, flag, text, base);
         }
         return Workloads.find(flag).orElseThrow(() -> {
-            String hint = Nearest.hint(flag, names());
+            String hint = Nearest.hint(flag, Workloads.builtInNames());
             return new UnusableWorkloadException((hint.isEmpty() ? "" : hint + " ") + "Must be one of "
-                    + String.join(", ", names()) + "; or a YAML file with a workload of your own");
+                    + String.join(", ", Workloads.builtInNames()) + "; or a YAML file with a workload of your own");
         });
     }
 
@@ -149,7 +134,7 @@ public final class WorkloadLoader {
 
     /** As {@link Checkers#of}, for any workload. */
     public static Checker checker(String flag, CheckOptions options) {
-        if (!isOnlyOurs(flag)) {
+        if (!Workloads.isOnlyOurs(flag)) {
             return Checkers.of(flag, options);
         }
         WorkloadOptions common = WorkloadOptions.forChecker(options.consistencyModels(), options.strict());

@@ -1,9 +1,9 @@
 package dev.glomers.bench.session.divergence;
 
-import dev.glomers.bench.input.StoredPlan;
+import dev.glomers.bench.input.SavedStores;
 import dev.glomers.bench.process.os.TemporaryDirectory;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.Status;
-import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.support.store.SyscallRecords;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnException;
@@ -79,7 +79,7 @@ public record ReplayComparison(
         } else {
             // The nodes' files can be large, and the plan is that of the first run.
             TemporaryDirectory.delete(second.resolve("node-storage"));
-            Files.deleteIfExists(second.resolve(StoredPlan.FILE));
+            Files.deleteIfExists(second.resolve(SavedStores.PLAN));
             Files.move(second, first.resolve(SECOND_RUN));
         }
         return comparison;

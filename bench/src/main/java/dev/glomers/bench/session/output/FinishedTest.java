@@ -2,7 +2,7 @@ package dev.glomers.bench.session.output;
 
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.divergence.ReplayComparison;
 import dev.glomers.bench.support.store.Store;
 import dev.glomers.checkers.text.Warning;

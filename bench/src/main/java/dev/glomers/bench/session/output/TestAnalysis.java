@@ -11,11 +11,9 @@ import dev.glomers.bench.picture.Costs;
 import dev.glomers.bench.picture.MessageCauses;
 import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.bench.process.races.PreemptionText;
-import dev.glomers.bench.session.Assertions;
-import dev.glomers.bench.session.DataRaces;
+import dev.glomers.bench.result.ObservedKinds;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.Session;
-import dev.glomers.bench.session.TestResult;
-import dev.glomers.bench.session.UncaughtExceptions;
 import dev.glomers.bench.session.recording.LogLines;
 import dev.glomers.bench.session.recording.RaceExplanation;
 import dev.glomers.bench.support.store.Store;
@@ -171,7 +169,9 @@ final class TestAnalysis {
     private static Verdict withoutReportsOfNodes(Verdict verdict) {
         List<Anomaly> others = verdict.anomalies().stream()
                 .filter(anomaly -> !List.of(
-                                Assertions.FAILED_ASSERTION, DataRaces.DATA_RACE, UncaughtExceptions.UNCAUGHT_EXCEPTION)
+                                ObservedKinds.FAILED_ASSERTION,
+                                ObservedKinds.DATA_RACE,
+                                ObservedKinds.UNCAUGHT_EXCEPTION)
                         .contains(anomaly.kind()))
                 .toList();
         if (others.size() == verdict.anomalies().size()) {

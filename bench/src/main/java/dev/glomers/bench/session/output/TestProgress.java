@@ -1,7 +1,7 @@
 package dev.glomers.bench.session.output;
 
 import dev.glomers.bench.input.PreparedTest;
-import dev.glomers.bench.session.AssertionCoverage;
+import dev.glomers.bench.result.AssertionCoverage;
 import dev.glomers.bench.support.store.Store;
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.text.Warning;

@@ -1,7 +1,7 @@
 package dev.glomers.bench.session.output;
 
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.TestScene;
 import dev.glomers.bench.support.store.Store;
 import dev.glomers.checkers.history.History;

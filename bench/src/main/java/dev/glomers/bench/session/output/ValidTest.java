@@ -6,7 +6,7 @@ import dev.glomers.bench.check.evidence.VerdictBasis;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.races.Preemptions;
-import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.CheckScope;
 import dev.glomers.bench.workload.NamedWorkload;

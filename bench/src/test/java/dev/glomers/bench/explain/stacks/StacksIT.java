@@ -3,11 +3,11 @@ package dev.glomers.bench.explain.stacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.debug.Breakpoint;
+import dev.glomers.bench.debug.StoppableRun;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.process.binary.Addr2Line;
 import dev.glomers.bench.session.Session;
-import dev.glomers.bench.session.debug.Breakpoint;
-import dev.glomers.bench.session.debug.StoppableRun;
 import dev.glomers.bench.session.divergence.HistoryDifference;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.glomers.bench.process.tracer.TracerFailure;
-import dev.glomers.bench.session.FailureKind;
-import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.result.FailureKind;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.protocol.Echo;
 import java.time.Duration;

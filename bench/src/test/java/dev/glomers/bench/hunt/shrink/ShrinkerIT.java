@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.SearchBudget;
+import dev.glomers.bench.result.FailureKind;
 import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.Scenario;
-import dev.glomers.bench.session.FailureKind;
 import dev.glomers.bench.sim.Latency;
 import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.node.Fields;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.BenchRun;
 import dev.glomers.bench.process.tracer.TracerProgram;
-import dev.glomers.bench.session.FailureKind;
+import dev.glomers.bench.result.FailureKind;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.stored.StoredResults;
 import java.nio.file.Path;

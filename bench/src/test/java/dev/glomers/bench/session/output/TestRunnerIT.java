@@ -12,9 +12,9 @@ import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.process.tracer.TracerProgram;
-import dev.glomers.bench.session.Assertions;
+import dev.glomers.bench.result.ObservedKinds;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.Status;
-import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.text.Warning;
@@ -110,7 +110,7 @@ final class TestRunnerIT {
 
         assertEquals(Status.INVALID, result.status());
         assertEquals(
-                List.of(Assertions.FAILED_ASSERTION),
+                List.of(ObservedKinds.FAILED_ASSERTION),
                 result.verdict().orElseThrow().anomalies().stream()
                         .map(Anomaly::kind)
                         .toList());

@@ -1,9 +1,9 @@
 package dev.glomers.runner.archive.results;
 
 import dev.glomers.bench.explain.Explanation;
+import dev.glomers.bench.jepsen.NodeLogs;
 import dev.glomers.bench.nemesis.FaultEffects;
-import dev.glomers.bench.session.TestResult;
-import dev.glomers.bench.session.stored.NodeLogs;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.checkers.Lazy;
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.text.Warning;

@@ -1,7 +1,7 @@
 package dev.glomers.runner.archive.results;
 
-import dev.glomers.bench.session.TestResult;
-import dev.glomers.bench.session.stored.NodeLogs;
+import dev.glomers.bench.jepsen.NodeLogs;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.text.Cut;

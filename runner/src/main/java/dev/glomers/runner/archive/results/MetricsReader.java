@@ -1,6 +1,6 @@
 package dev.glomers.runner.archive.results;
 
-import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Ratio;

@@ -2,7 +2,7 @@ package dev.glomers.runner.archive.results;
 
 import static java.util.Comparator.comparingLong;
 
-import dev.glomers.bench.session.Session;
+import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.text.UnitFormat;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ record ServiceLevel(double throughput, List<Period> outages, Period measured) {
     private static final int MIN_STALL_IN_LATENCIES = 5;
 
     private static final long REST_NANOS =
-            Duration.ofSeconds(Session.RECOVERY_SECONDS).toNanos();
+            Duration.ofSeconds(Workloads.RECOVERY_SECONDS).toNanos();
 
     /** Empty if the clients sent requests for no time at all. */
     static Optional<ServiceLevel> of(List<Request> all, int clients) {

@@ -1,8 +1,8 @@
 package dev.glomers.runner.cli.common;
 
-import dev.glomers.bench.cli.common.Version;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.process.program.SearchPath;
+import dev.glomers.bench.support.Version;
 import dev.glomers.runner.engine.image.Checkout;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.ExperimentFiles;

@@ -1,9 +1,9 @@
 package dev.glomers.runner.cli.debug;
 
-import dev.glomers.bench.session.debug.DebugException;
-import dev.glomers.bench.session.debug.Guest;
-import dev.glomers.bench.session.debug.Investigation;
-import dev.glomers.bench.session.debug.gdb.Debuggers;
+import dev.glomers.bench.debug.DebugException;
+import dev.glomers.bench.debug.Guest;
+import dev.glomers.bench.debug.Investigation;
+import dev.glomers.bench.debug.gdb.Debuggers;
 import dev.glomers.runner.cli.common.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,8 +1,8 @@
 package dev.glomers.runner.cli.debug;
 
-import dev.glomers.bench.session.debug.DebugException;
-import dev.glomers.bench.session.debug.Investigation;
-import dev.glomers.bench.session.debug.Moments;
+import dev.glomers.bench.debug.DebugException;
+import dev.glomers.bench.debug.Investigation;
+import dev.glomers.bench.debug.Moments;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.cli.common.Terminal;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.glomers.runner.cli.debug;
 
-import dev.glomers.bench.session.debug.DebugException;
+import dev.glomers.bench.debug.DebugException;
 import dev.glomers.bench.support.ShellWords;
 import java.util.List;
 import java.util.Locale;

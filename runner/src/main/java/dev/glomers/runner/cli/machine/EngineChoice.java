@@ -1,14 +1,14 @@
 package dev.glomers.runner.cli.machine;
 
 import dev.glomers.bench.cli.common.HelpHeading;
-import dev.glomers.bench.cli.common.Version;
-import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.process.program.ProgramFile;
 import dev.glomers.bench.process.tracer.Handover;
 import dev.glomers.bench.process.tracer.LinuxContainer;
 import dev.glomers.bench.process.tracer.NodeInputs;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.session.output.StoreDetail;
+import dev.glomers.bench.support.Version;
+import dev.glomers.bench.workload.Workloads;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.archive.HarnessKind;
@@ -366,7 +366,7 @@ public final class EngineChoice {
     }
 
     Status simulator() {
-        String summary = "bench " + Version.number() + ", workloads: " + String.join(", ", WorkloadLoader.names());
+        String summary = "bench " + Version.number() + ", workloads: " + String.join(", ", Workloads.builtInNames());
         return new Status(Name.simulator, summary, List.of());
     }
 

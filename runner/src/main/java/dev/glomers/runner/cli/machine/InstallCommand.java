@@ -1,7 +1,7 @@
 package dev.glomers.runner.cli.machine;
 
-import dev.glomers.bench.cli.common.Version;
 import dev.glomers.bench.support.ShellWords;
+import dev.glomers.bench.support.Version;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.cli.common.Home;

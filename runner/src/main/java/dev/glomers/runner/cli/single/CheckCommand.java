@@ -3,13 +3,13 @@ package dev.glomers.runner.cli.single;
 import dev.glomers.bench.cli.common.CheckFlags;
 import dev.glomers.bench.explain.ShownText;
 import dev.glomers.bench.input.OptionFlags;
-import dev.glomers.bench.input.SavedTests;
+import dev.glomers.bench.input.SavedStores;
+import dev.glomers.bench.offline.CheckReport;
+import dev.glomers.bench.offline.CheckRequest;
+import dev.glomers.bench.offline.HistoryCheck;
+import dev.glomers.bench.offline.InvalidCheckException;
 import dev.glomers.bench.process.program.Launchers;
-import dev.glomers.bench.session.FailureKind;
-import dev.glomers.bench.session.offline.CheckReport;
-import dev.glomers.bench.session.offline.CheckRequest;
-import dev.glomers.bench.session.offline.HistoryCheck;
-import dev.glomers.bench.session.offline.InvalidCheckException;
+import dev.glomers.bench.result.FailureKind;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.history.StoreFile;
@@ -130,7 +130,7 @@ public final class CheckCommand extends ArchiveCommand {
             Path store = directory.resolve("store");
             // The directory store of Jepsen and Maelstrom has many tests, and a link to the last one.
             for (Path candidate : List.of(store, directory.resolve("latest"))) {
-                if (SavedTests.findStore(candidate).filter(candidate::equals).isPresent()
+                if (SavedStores.findStore(candidate).filter(candidate::equals).isPresent()
                         || StoreFile.history(candidate).isPresent()) {
                     return candidate;
                 }

@@ -1,10 +1,10 @@
 package dev.glomers.runner.cli.single;
 
+import dev.glomers.bench.debug.DebugException;
+import dev.glomers.bench.debug.Investigation;
+import dev.glomers.bench.debug.Moments;
+import dev.glomers.bench.debug.Reference;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.session.debug.DebugException;
-import dev.glomers.bench.session.debug.Investigation;
-import dev.glomers.bench.session.debug.Moments;
-import dev.glomers.bench.session.debug.Reference;
 import dev.glomers.bench.session.divergence.HistoryDifference;
 import dev.glomers.checkers.picture.Finding;
 import dev.glomers.runner.cli.common.ExitCode;

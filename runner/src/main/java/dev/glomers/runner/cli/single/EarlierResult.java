@@ -1,6 +1,6 @@
 package dev.glomers.runner.cli.single;
 
-import dev.glomers.bench.session.stored.StoredRun;
+import dev.glomers.bench.jepsen.StoredRun;
 import dev.glomers.checkers.Lazy;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.StoreFile;

@@ -2,21 +2,21 @@ package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.input.PreparedTest;
-import dev.glomers.bench.input.SavedTests;
+import dev.glomers.bench.input.SavedStores;
+import dev.glomers.bench.jepsen.StoredTimeline;
+import dev.glomers.bench.jepsen.TimelineEntry;
+import dev.glomers.bench.jepsen.TimelineEntry.Kind;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.TestThreads;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.process.tracer.TracerFailure;
+import dev.glomers.bench.regression.Regression;
 import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.bench.session.output.FinishedTest;
 import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.bench.session.output.TestProgress;
 import dev.glomers.bench.session.output.TestRunner;
-import dev.glomers.bench.session.regression.Regression;
-import dev.glomers.bench.session.stored.StoredTimeline;
-import dev.glomers.bench.session.stored.TimelineEntry;
-import dev.glomers.bench.session.stored.TimelineEntry.Kind;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.runner.cli.common.ArchiveCommand;
 import dev.glomers.runner.cli.common.ExitCode;
@@ -128,12 +128,12 @@ public final class LogsCommand extends ArchiveCommand {
     /** The store of a cell or of a hunt's failure, or the one that contains a file. Empty for a scenario. */
     private static Optional<Path> storeOf(Path path) {
         if (ArchivedTests.isFailureFile(path)) {
-            return SavedTests.findStore(ArchivedTests.directoryOfFailure(path)).filter(LogsCommand::hasRun);
+            return SavedStores.findStore(ArchivedTests.directoryOfFailure(path)).filter(LogsCommand::hasRun);
         }
         boolean isScenario = String.valueOf(path.getFileName()).matches("(?!history\\.).*\\.txt");
         return isScenario
                 ? Optional.empty()
-                : SavedTests.findStore(Files.isDirectory(path) ? path : path.resolveSibling(""))
+                : SavedStores.findStore(Files.isDirectory(path) ? path : path.resolveSibling(""))
                         .filter(store -> Files.isDirectory(path) || isOfStore(path))
                         .filter(LogsCommand::hasRun);
     }

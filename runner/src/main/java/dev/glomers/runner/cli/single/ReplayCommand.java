@@ -4,7 +4,7 @@ import dev.glomers.bench.cli.common.OrdersSummary;
 import dev.glomers.bench.cli.common.SearchFlags;
 import dev.glomers.bench.hunt.orders.Orders;
 import dev.glomers.bench.process.SearchBudget;
-import dev.glomers.bench.session.regression.OldFailure;
+import dev.glomers.bench.regression.OldFailure;
 import dev.glomers.bench.support.TimeWithUnit;
 import dev.glomers.checkers.Validity;
 import dev.glomers.runner.cli.common.ExitCode;

@@ -3,7 +3,7 @@ package dev.glomers.runner.cli.single;
 import dev.glomers.bench.cli.common.ShrinkSummary;
 import dev.glomers.bench.hunt.shrink.ScenarioRun;
 import dev.glomers.bench.hunt.shrink.ShrinkListener;
-import dev.glomers.bench.session.FailureKind;
+import dev.glomers.bench.result.FailureKind;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.cli.common.BarLine;
 import dev.glomers.runner.cli.common.Terminal;

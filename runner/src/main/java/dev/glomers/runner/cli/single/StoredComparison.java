@@ -1,8 +1,8 @@
 package dev.glomers.runner.cli.single;
 
+import dev.glomers.bench.debug.Reference;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Role;
-import dev.glomers.bench.session.debug.Reference;
 import dev.glomers.bench.session.divergence.HistoryDifference;
 import dev.glomers.checkers.history.History;
 import dev.glomers.runner.archive.CellStatus;

@@ -1,12 +1,13 @@
 package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.input.SavedStores;
 import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.input.TestDraft;
 import dev.glomers.bench.input.UnshrunkTest;
 import dev.glomers.bench.input.WrittenBy;
+import dev.glomers.bench.regression.OldFailure;
 import dev.glomers.bench.scenario.Scenario;
-import dev.glomers.bench.session.regression.OldFailure;
 import dev.glomers.runner.archive.CellStatus;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ record StoredFailure(Path path, LoadedTest loaded) {
         }
         return UnshrunkTest.of(test.plan(), test.scenario())
                 .or(() -> directoryInHunt()
-                        .filter(directory -> SavedTests.findPlan(directory).isPresent())
+                        .filter(directory -> SavedStores.findPlan(directory).isPresent())
                         .map(directory -> SavedTests.read(directory, Path.of("").toAbsolutePath(), new TestDraft()))
                         .flatMap(whole -> UnshrunkTest.of(whole.plan(), whole.scenario())));
     }

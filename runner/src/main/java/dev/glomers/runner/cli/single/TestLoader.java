@@ -2,6 +2,7 @@ package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.hunt.FaultSeeds;
 import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.input.SavedStores;
 import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.input.TestDraft;
 import dev.glomers.bench.input.workload.CaseWorkload;
@@ -118,7 +119,7 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
 
     /** Some of our experiments have the name of their workload. With a node and without a cell, it is the workload. */
     private boolean isWorkload(String target) {
-        if (WorkloadLoader.names().contains(target)) {
+        if (Workloads.builtInNames().contains(target)) {
             return !arguments.selection.isGiven() && (arguments.namesNode() || !isUsersExperiment(target));
         }
         return CaseWorkload.of(target).isPresent() || target.contains(".jar:") || isWorkloadFile(target);
@@ -203,7 +204,7 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
         Path saved = isHistory ? path.resolveSibling("") : path;
         boolean isInStore = isHistory || Files.isDirectory(path) || path.endsWith("plan.json");
         Optional<Path> store = isInStore
-                ? SavedTests.findStore(Files.isDirectory(saved) ? saved : path.resolveSibling(""))
+                ? SavedStores.findStore(Files.isDirectory(saved) ? saved : path.resolveSibling(""))
                 : Optional.empty();
         if (isHistory && store.isEmpty()) {
             throw new UserError(path + ": found a history without its test, so nothing can run again\n    to check it: "
@@ -220,7 +221,7 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
         if (ArchivedTests.isFailureFile(path)) {
             Path directory = ArchivedTests.directoryOfFailure(path);
             // Hunts of earlier releases recorded only the arguments, whose paths are absolute.
-            test = SavedTests.findPlan(directory).isPresent()
+            test = SavedStores.findPlan(directory).isPresent()
                     ? SavedTests.load(directory, HERE, overrides)
                     : SavedTests.fromCommandLine(ofBench(failure.argv(), path), HERE, overrides.forSavedTest());
             history = EarlierResult.historyIn(directory.resolve("store"));
@@ -242,7 +243,7 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
     }
 
     private LoadedTest ofCell(CellRecord cell, Path directory, TestDraft overrides) {
-        Optional<Path> store = SavedTests.findStore(directory);
+        Optional<Path> store = SavedStores.findStore(directory);
         // glomers clean --stores removes the store, but the cell's record still describes the test.
         PreparedTest test = store.isPresent()
                 ? SavedTests.load(directory, HERE, overrides)
@@ -266,11 +267,12 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
             return new UserError(target + ": found no such file or directory");
         }
         List<String> experiments = Home.find().experiments().names();
-        List<String> known = new ArrayList<>(WorkloadLoader.names());
+        List<String> known = new ArrayList<>(Workloads.builtInNames());
         known.addAll(experiments);
         String hint = Nearest.hint(target, known);
         return new UserError(target + ": found no workload, experiment or file of this name"
-                + (hint.isEmpty() ? "" : "; " + hint) + "\n    workloads: " + String.join(", ", WorkloadLoader.names())
+                + (hint.isEmpty() ? "" : "; " + hint) + "\n    workloads: "
+                + String.join(", ", Workloads.builtInNames())
                 + (experiments.isEmpty() ? "" : "\n    experiments: " + String.join(", ", experiments)));
     }
 }

@@ -1,7 +1,7 @@
 package dev.glomers.runner.cli.single;
 
-import dev.glomers.bench.session.stored.TimelineEntry;
-import dev.glomers.bench.session.stored.TimelineEntry.Kind;
+import dev.glomers.bench.jepsen.TimelineEntry;
+import dev.glomers.bench.jepsen.TimelineEntry.Kind;
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.runner.support.UserError;
 import java.math.BigDecimal;

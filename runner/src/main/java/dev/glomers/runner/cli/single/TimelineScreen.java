@@ -1,6 +1,6 @@
 package dev.glomers.runner.cli.single;
 
-import dev.glomers.bench.session.stored.TimelineEntry;
+import dev.glomers.bench.jepsen.TimelineEntry;
 import dev.glomers.checkers.text.ControlCharacters;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;

@@ -1,8 +1,8 @@
 package dev.glomers.runner.cli.single;
 
+import dev.glomers.bench.offline.CheckReport;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.session.TestResult;
-import dev.glomers.bench.session.offline.CheckReport;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.support.EdnJson;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.text.ControlCharacters;

@@ -1,8 +1,8 @@
 package dev.glomers.runner.engine.store;
 
 import dev.glomers.bench.check.MemoryErrors;
-import dev.glomers.bench.session.Session;
-import dev.glomers.bench.session.stored.Recheck;
+import dev.glomers.bench.jepsen.Recheck;
+import dev.glomers.bench.support.Version;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.edn.EdnException;
 import dev.glomers.checkers.history.History;
@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /** Judges a test of Maelstrom with our checkers, too. The harness's status and metrics stay. */
 public final class SecondOpinion {
-    private static final String JUDGE = "bench " + Session.version();
+    private static final String JUDGE = "bench " + Version.number();
 
     private SecondOpinion() {}
 

@@ -1,8 +1,8 @@
 package dev.glomers.runner.engine.store;
 
 import dev.glomers.bench.cli.screen.ExitCodes;
-import dev.glomers.bench.session.stored.StoredRun;
-import dev.glomers.bench.session.stored.TestContext;
+import dev.glomers.bench.jepsen.StoredRun;
+import dev.glomers.bench.jepsen.TestContext;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.text.Cut;

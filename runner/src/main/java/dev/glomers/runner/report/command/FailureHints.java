@@ -1,6 +1,6 @@
 package dev.glomers.runner.report.command;
 
-import dev.glomers.bench.input.SavedTests;
+import dev.glomers.bench.input.SavedStores;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -34,7 +34,7 @@ public final class FailureHints {
                         && recorded.isOfProcesses()
                         && !recorded.isNodeGone()
                         && !ReplayRecord.hasDiffered(cell.replay())
-                        && SavedTests.isInVirtualTime(directory));
+                        && SavedStores.isInVirtualTime(directory));
     }
 
     /**

@@ -1,8 +1,8 @@
 package dev.glomers.runner.report.command;
 
-import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.program.Launchers;
+import dev.glomers.bench.workload.Workloads;
 import dev.glomers.runner.archive.CellRecord;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ record HarnessCommand(
     }
 
     boolean isForMaelstrom(Supplier<List<String>> faults) {
-        if (isSystem || WorkloadLoader.isOnlyOurs(test.get(2)) || flags.contains("--scenario")) {
+        if (isSystem || Workloads.isOnlyOurs(test.get(2)) || flags.contains("--scenario")) {
             return false;
         }
         return IntStream.range(0, flags.size())

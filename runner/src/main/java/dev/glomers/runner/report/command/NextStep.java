@@ -1,8 +1,8 @@
 package dev.glomers.runner.report.command;
 
 import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.Status;
-import dev.glomers.bench.session.TestResult;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;

@@ -1,9 +1,9 @@
 package dev.glomers.runner.report.command;
 
 import dev.glomers.bench.input.compat.DisguisedNodes;
-import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.process.program.DirectoryShell;
+import dev.glomers.bench.workload.Workloads;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -85,7 +85,7 @@ record RecordedArguments(List<String> flags, List<String> ofNode) {
         Collections.replaceAll(words, "--bin", "--node");
         if (has("--scenario")) {
             words.add(1, value("--scenario").orElseThrow());
-        } else if (words.size() > 2 && WorkloadLoader.names().contains(words.get(2))) {
+        } else if (words.size() > 2 && Workloads.builtInNames().contains(words.get(2))) {
             // A file keeps its -w, since it may be an experiment in which the workload is written out.
             words.remove("-w");
         }

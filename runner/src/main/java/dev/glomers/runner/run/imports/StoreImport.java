@@ -3,13 +3,13 @@ package dev.glomers.runner.run.imports;
 import static dev.glomers.runner.experiment.Cell.idOf;
 
 import dev.glomers.bench.check.StoredHistory;
-import dev.glomers.bench.session.Session;
-import dev.glomers.bench.session.offline.CheckReport;
-import dev.glomers.bench.session.offline.CheckRequest;
-import dev.glomers.bench.session.offline.HistoryCheck;
-import dev.glomers.bench.session.offline.InvalidCheckException;
-import dev.glomers.bench.session.stored.StorePictures;
-import dev.glomers.bench.session.stored.TestFacts;
+import dev.glomers.bench.jepsen.StorePictures;
+import dev.glomers.bench.jepsen.TestFacts;
+import dev.glomers.bench.offline.CheckReport;
+import dev.glomers.bench.offline.CheckRequest;
+import dev.glomers.bench.offline.HistoryCheck;
+import dev.glomers.bench.offline.InvalidCheckException;
+import dev.glomers.bench.support.Version;
 import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.text.Plural;
@@ -281,7 +281,7 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
         } catch (RuntimeException e) {
             // Import the other stores.
             return result.with(CellWarning.other(
-                    "Glomers' checkers (bench " + Session.version() + ") failed on this history: " + e));
+                    "Glomers' checkers (bench " + Version.number() + ") failed on this history: " + e));
         }
     }
 

@@ -4,7 +4,7 @@ import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.session.FailureKind;
+import dev.glomers.bench.result.FailureKind;
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.FailureName;

@@ -8,12 +8,13 @@ import dev.glomers.bench.hunt.shrink.ShrinkOptions;
 import dev.glomers.bench.hunt.shrink.ShrinkResult;
 import dev.glomers.bench.hunt.shrink.Shrinker;
 import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.input.SavedStores;
 import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.bench.process.tracer.TracerFailure;
-import dev.glomers.bench.session.FailureKind;
+import dev.glomers.bench.result.FailureKind;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.Status;
-import dev.glomers.bench.session.TestResult;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.HuntFailure;
@@ -169,7 +170,7 @@ public final class FailureShrinker {
     /** Loads the plan in the failure's store. Hunts of earlier releases recorded only a command line. */
     private PreparedTest test(HuntFailure find) {
         Path directory = folder.resolve(find.name()).toAbsolutePath();
-        if (SavedTests.findPlan(directory).isPresent()) {
+        if (SavedStores.findPlan(directory).isPresent()) {
             return SavedTests.load(directory, folder.toAbsolutePath());
         }
         return SavedTests.fromCommandLine(find.argv(), folder.toAbsolutePath());

@@ -1,9 +1,10 @@
 package dev.glomers.runner.search.hunt;
 
 import dev.glomers.bench.explain.Signature;
+import dev.glomers.bench.input.SavedStores;
 import dev.glomers.bench.input.StoredPlan;
-import dev.glomers.bench.session.AssertionCoverage;
-import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.result.AssertionCoverage;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.runner.archive.HuntEvidence;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.NodeStorage;
@@ -94,7 +95,7 @@ public record HuntTestResult(
             if (Files.exists(directory)) {
                 PathUtils.delete(directory);
             }
-            if (isReproducible && Files.exists(store.get().resolve(StoredPlan.FILE))) {
+            if (isReproducible && Files.exists(store.get().resolve(SavedStores.PLAN))) {
                 StoredPlan.copy(store.get(), directory);
                 return;
             }

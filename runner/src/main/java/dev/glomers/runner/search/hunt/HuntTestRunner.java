@@ -3,7 +3,7 @@ package dev.glomers.runner.search.hunt;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.process.os.ProcessCpu;
-import dev.glomers.bench.session.FailureKind;
+import dev.glomers.bench.result.FailureKind;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.runner.archive.CellStatus;

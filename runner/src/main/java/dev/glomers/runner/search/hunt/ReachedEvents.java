@@ -1,6 +1,6 @@
 package dev.glomers.runner.search.hunt;
 
-import dev.glomers.bench.session.AssertionCoverage;
+import dev.glomers.bench.result.AssertionCoverage;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

@@ -7,7 +7,7 @@ import static dev.glomers.runner.archive.Metric.THROUGHPUT;
 import static dev.glomers.runner.archive.Metric.TIME_TO_RECOVER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.picture.Scene;

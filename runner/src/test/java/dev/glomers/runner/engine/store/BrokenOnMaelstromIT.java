@@ -1,6 +1,6 @@
 package dev.glomers.runner.engine.store;
 
-import dev.glomers.bench.cli.common.Version;
+import dev.glomers.bench.support.Version;
 import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Golden;
 import dev.glomers.runner.archive.results.CellResult;

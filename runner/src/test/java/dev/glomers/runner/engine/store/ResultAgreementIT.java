@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.screen.Abort;
 import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.jepsen.NodeLogs;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.process.tracer.TracerProgram;
-import dev.glomers.bench.session.FailureKind;
-import dev.glomers.bench.session.TestResult;
+import dev.glomers.bench.result.FailureKind;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.output.StoreDetail;
-import dev.glomers.bench.session.stored.NodeLogs;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.engine.Attempt;

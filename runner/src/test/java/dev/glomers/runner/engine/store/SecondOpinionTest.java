@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.cli.common.Version;
+import dev.glomers.bench.support.Version;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.archive.results.HarnessFailure;

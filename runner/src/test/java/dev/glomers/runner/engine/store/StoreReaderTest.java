@@ -3,7 +3,7 @@ package dev.glomers.runner.engine.store;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.session.stored.TestContext;
+import dev.glomers.bench.jepsen.TestContext;
 import dev.glomers.bench.support.store.WarningsFile;
 import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.CrashSafeChecker;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.input.TestDraft;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.Session;
-import dev.glomers.bench.session.TestResult;
 import dev.glomers.bench.support.store.TemporaryLocation;
 import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.runner.archive.CellStatus;

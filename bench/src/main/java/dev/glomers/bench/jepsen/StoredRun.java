@@ -1,0 +1,309 @@
+package dev.glomers.bench.jepsen;
+
+import dev.glomers.bench.check.MemoryErrors;
+import dev.glomers.bench.check.StoredSpacetime;
+import dev.glomers.bench.check.evidence.StoredBasis;
+import dev.glomers.bench.explain.Explanation;
+import dev.glomers.bench.nemesis.FaultEffects;
+import dev.glomers.bench.process.load.MachineLoad;
+import dev.glomers.bench.result.AssertionCoverage;
+import dev.glomers.bench.result.TestEvidence;
+import dev.glomers.bench.result.TestMetrics;
+import dev.glomers.bench.result.TestResult;
+import dev.glomers.checkers.Validity;
+import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.edn.EdnException;
+import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.HistoryFile;
+import dev.glomers.checkers.history.StoreFile;
+import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.stored.StoredResults;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
+import dev.glomers.checkers.warning.ErrorReplies;
+import dev.glomers.checkers.warning.HistoryWarnings;
+import dev.glomers.checkers.warning.UnsentValues;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What a test has left in its store and on its console. Files may be missing or damaged. */
+public final class StoredRun {
+    private final Optional<Path> store;
+    private final Path console;
+    private final TestContext context;
+    private final HarnessLog log;
+    private final Optional<History> history;
+    private final Optional<Scene> scene;
+    private final NodeLogs nodeLogs;
+    private final LogAnalysis analysis;
+    private String historyProblem = "";
+
+    /** @param stated the validity in results.edn, with which the harness's exit code has to agree */
+    public record Checked(Validity stated, TestResult result) {}
+
+    public StoredRun(Optional<Path> store, Path console, TestContext context) {
+        this.store = store;
+        this.console = console;
+        this.log = new HarnessLog(store.map(directory -> List.of(directory.resolve("jepsen.log"), console))
+                .orElse(List.of(console)));
+        this.history = store.flatMap(StoreFile::history).flatMap(this::readHistory);
+        this.context = context;
+        this.nodeLogs = new NodeLogs(store);
+        this.scene = history.map(ops -> TestLogs.scene(ops, store));
+        this.analysis = new LogAnalysis(new TestLogs(log, nodeLogs, store, scene, context));
+    }
+
+    /** Empty if it can't be read. */
+    public Optional<History> history() {
+        return history;
+    }
+
+    public NodeLogs nodeLogs() {
+        return nodeLogs;
+    }
+
+    public boolean hasResults() {
+        return resultsFile().isPresent();
+    }
+
+    /** Whether the heap of the harness was full. */
+    public boolean isOutOfMemory() {
+        return analysis.isOutOfMemory();
+    }
+
+    /** Why the harness itself crashed, in the words of its log. */
+    public Optional<String> loggedCrash() {
+        return log.reason();
+    }
+
+    /** The line of the console that most likely says why the harness ended: its last, or its first without a test. */
+    public Optional<String> lastWords() {
+        return store.isPresent() ? LogEntry.lastLine(console) : firstWords();
+    }
+
+    /** The first line of the console. */
+    public Optional<String> firstWords() {
+        return LogEntry.firstLine(console);
+    }
+
+    /**
+     * Explains why Maelstrom did not end: it reads a node's stdout until all processes that have it open have ended.
+     * Empty if the log does not show that.
+     */
+    public String waitingForNodes() {
+        return log.has(HarnessLog.Fact.WAITING_FOR_NODES)
+                ? (log.has(HarnessLog.Fact.BEGUN) ? "The test was over" : "A node did not answer init as it must")
+                        + ", and Maelstrom ended the nodes, but a process that one of them had started kept running and"
+                        + " held its stdout open: if the node is a shell script, write exec before the program that it"
+                        + " starts. "
+                : "";
+    }
+
+    /** The result of a test whose harness was stopped, or whose results are unusable. */
+    public TestResult unchecked() {
+        return TestResult.unchecked(scene, warnings(EdnMap.of(null), TestEvidence.NONE));
+    }
+
+    /** The result of a test that ended without a verdict. It has an {@link TestResult#earlyEnd} if a node is the cause. */
+    public TestResult endedEarly() {
+        // What a test did not get to is no news if it ended early, so there are no warnings about its history.
+        TestResult test = TestResult.unchecked(scene, analysis.warnings(TestEvidence.NONE));
+        Optional<Warning> cause = test.warnings().stream()
+                .filter(warning -> warning.kind() != Warning.Kind.REAL_CLOCK)
+                .filter(warning -> warning.kind().compareTo(Warning.Kind.OTHER) < 0)
+                .findFirst();
+        if (cause.isEmpty()) {
+            return test;
+        }
+        Explanation.Kind kind = switch (cause.get().kind()) {
+            case LATE_START -> Explanation.Kind.LATE_START;
+            case HANG -> Explanation.Kind.HANG;
+            default -> Explanation.Kind.CRASH;
+        };
+        return test.with(List.of(explanation(kind, cause.get())), List.of());
+    }
+
+    /**
+     * The result of a test that {@link #hasResults}.
+     *
+     * @throws IOException with a sentence for the user, if results.edn is unusable
+     */
+    public Checked checked() throws IOException {
+        Path file = resultsFile().orElseThrow();
+        EdnMap results;
+        try {
+            results = EdnMap.of(Edn.read(file));
+        } catch (EdnException | IOException e) {
+            throw new IOException("results.edn can't be read: " + e.getMessage(), e);
+        }
+        if (!results.has("valid?")) {
+            throw new IOException("results.edn holds no results: it has no :valid?");
+        }
+        Validity stated = results.valid()
+                .map(valid -> valid ? Validity.VALID : Validity.INVALID)
+                .orElse(Validity.UNKNOWN);
+        return new Checked(stated, result(results, file.resolveSibling("")));
+    }
+
+    private static Explanation explanation(Explanation.Kind kind, Warning warning) {
+        return new Explanation(kind, warning.node(), warning.text(), "", List.of());
+    }
+
+    private TestResult result(EdnMap results, Path directory) {
+        History ops = history.orElse(new History(List.of()));
+        TestEvidence evidence = StoredEvidence.of(
+                results,
+                scene.orElseGet(() -> TestLogs.scene(ops, store)),
+                analysis.mutedNodes(),
+                analysis.nodesWithBadLines());
+        List<Warning> warnings = warnings(results, evidence);
+        List<Explanation> observed = new ArrayList<>();
+        warnings.stream()
+                .filter(warning -> warning.kind() == Warning.Kind.HANG)
+                .forEach(hang -> observed.add(explanation(Explanation.Kind.HANG, hang)));
+
+        Map<?, ?> checked = results.entries();
+        if (StoredEvidence.haveCheckersPassed(results)) {
+            evidence.explanation().ifPresent(observed::add);
+            observed.addAll(missedFaults(results, directory));
+        } else if (!results.valid().orElse(false)) {
+            Optional<String> missingTool = MissingTools.describe(results);
+            if (missingTool.isPresent()) {
+                observed.add(new Explanation(
+                        Explanation.Kind.CAUSE, missingTool.get() + MissingTools.written(results, store)));
+                checked = MissingTools.withoutErrors(results);
+            }
+            if (history.isPresent()) {
+                checked = isOfBench(results)
+                        ? checked
+                        : Recheck.inOurWords(EdnMap.of(checked), directory, ops).entries();
+                observed.addAll(causeAndStory(directory, checked, evidence));
+            }
+        }
+        boolean isValid = results.valid().orElse(false) && observed.isEmpty();
+        return new TestResult(
+                scene,
+                Optional.of(StoredResults.verdict(checked, ops)),
+                observed,
+                warnings,
+                evidence,
+                TestMetrics.NONE.withCosts(
+                        isValid && context.hasLimits() ? StoredSpacetime.costsOfStore(directory) : List.of()),
+                AssertionCoverage.NONE,
+                isValid ? StoredBasis.read(directory, history) : Optional.empty(),
+                false);
+    }
+
+    private List<Explanation> missedFaults(EdnMap results, Path directory) {
+        if (scene.isEmpty()) {
+            return List.of();
+        }
+        FaultEffects effects = new FaultEffects(scene.get().history());
+        List<FaultEffects.Missed> missed = context.missedFaults().apply(effects);
+        // The bench names its faults in its results. A scenario replaces them by its own.
+        if (isOfBench(results) && Files.notExists(directory.resolve("scenario.txt"))) {
+            List<String> faults = results.map("bench").items("nemesis").stream()
+                    .map(EdnMap::name)
+                    .toList();
+            missed = effects.missed(faults, scene.get().nodes().size());
+        }
+        return missed.stream().map(Explanation::of).toList();
+    }
+
+    /** What the messages show about the first anomaly, and what happened to its value. */
+    private List<Explanation> causeAndStory(Path directory, Map<?, ?> results, TestEvidence evidence) {
+        // Nodes may have changed a value into another one, which then has no story.
+        if (UnsentValues.remark(history.orElseThrow()).isPresent()) {
+            return List.of();
+        }
+        List<String> told = StoredSpacetime.stories(directory, results, history.orElseThrow());
+        // The messages of a muted node are missing for that reason alone, so they show no other cause.
+        String cause = evidence.muted().isEmpty() ? told.get(0) : "";
+        return Stream.of(
+                        new Explanation(Explanation.Kind.CAUSE, cause),
+                        new Explanation(Explanation.Kind.STORY, told.get(1)))
+                .filter(each -> !each.text().isEmpty())
+                .toList();
+    }
+
+    private Optional<Path> resultsFile() {
+        return store.map(directory -> directory.resolve("results.edn")).filter(Files::isRegularFile);
+    }
+
+    private static boolean isOfBench(EdnMap results) {
+        return !results.map("bench").entries().isEmpty();
+    }
+
+    private List<Warning> warnings(EdnMap results, TestEvidence evidence) {
+        List<Warning> warnings = new ArrayList<>(analysis.warnings(evidence));
+        List<String> texts = new ArrayList<>(List.of(historyProblem));
+        // Our bench has its warnings about the history in the results.
+        if (!isOfBench(results) && history.isPresent()) {
+            texts.addAll(HistoryWarnings.of(history.get()));
+            if (results.valid().orElse(true)) {
+                texts.addAll(ErrorReplies.of(history.get(), false));
+            }
+            store.flatMap(directory -> Recheck.history(directory, history))
+                    .ifPresent(stored -> texts.addAll(stored.uncheckedAnomalies()));
+        }
+        results.map("bench").items("warnings").forEach(warning -> texts.add(String.valueOf(warning)));
+        String busyMachine = busyMachine(results.map("bench").map("machine"));
+        for (String text : texts) {
+            if (!text.isEmpty()
+                    && warnings.stream()
+                            .noneMatch(known -> Sentences.sentence(known.text()).equals(Sentences.sentence(text)))) {
+                warnings.add(new Warning(
+                        text.equals(busyMachine) ? Warning.Kind.BUSY_MACHINE : Warning.Kind.REMARK, "", text));
+            }
+        }
+        return warnings;
+    }
+
+    /** The warning with which our bench describes the load that it measured. Its results.edn has no kinds of warnings. */
+    private static String busyMachine(EdnMap load) {
+        return new MachineLoad(
+                        (int) load.number("seconds").orElse(0),
+                        (int) load.number("disturbed-seconds").orElse(0),
+                        load.number("busy-elsewhere").orElse(0),
+                        (int) load.number("cores").orElse(0),
+                        Collections.emptySortedMap(),
+                        new MachineLoad.Starvation(0, 0))
+                .describe();
+    }
+
+    /** The content of a history.edn, if it can be read. */
+    public static Optional<History> historyIn(Path file) {
+        try {
+            return Optional.of(HistoryFile.read(file));
+        } catch (IOException | EdnException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The content of a results.edn, if it can be read. */
+    static Optional<EdnMap> parsed(Path file) {
+        try {
+            return Files.isRegularFile(file) ? Optional.of(EdnMap.of(Edn.read(file))) : Optional.empty();
+        } catch (EdnException | IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<History> readHistory(Path file) {
+        try {
+            return MemoryErrors.orElse(
+                    () -> Optional.of(HistoryFile.read(file, String.valueOf(file.getFileName()))), Optional.empty());
+        } catch (EdnException | IOException e) {
+            // Only the metrics from the history are missing in this case.
+            historyProblem = "history.edn can't be read, so some metrics are missing: " + e.getMessage();
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package dev.glomers.bench.offline;
+
+import dev.glomers.bench.support.EdnJson;
+import dev.glomers.checkers.Verdict;
+import dev.glomers.checkers.edn.EdnLimits;
+import dev.glomers.wire.Json;
+import java.util.List;
+import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The result of a {@link HistoryCheck}.
+ *
+ * @param kind {@code workload} or {@code checker}: which flag names the checker that judged the history
+ * @param name the name of that workload or checker
+ * @param operations how many operations the clients of the history completed or left open
+ * @param notes what was assumed about the history and the options, a sentence each
+ * @param warnings why the verdict may prove little
+ * @param explanations why the history is not valid, and which files were written
+ */
+public record CheckReport(
+        String kind,
+        String name,
+        long operations,
+        Verdict verdict,
+        List<String> notes,
+        List<String> warnings,
+        List<String> explanations) {
+    /** The results as EDN, with the sentences as comments around them. */
+    public String toEdn() {
+        StringBuilder text = new StringBuilder();
+        notes.forEach(note -> text.append(comment(note)));
+        text.append(verdict.explain()).append('\n');
+        warnings.forEach(warning -> text.append(comment("Warning: " + warning)));
+        explanations.forEach(sentence -> text.append(comment(sentence)));
+        return text.toString();
+    }
+
+    private static String comment(String text) {
+        return "; " + text.replace("\n", "\n;   ") + "\n";
+    }
+
+    public ObjectNode toJson() {
+        ObjectNode json = Json.object();
+        json.set("valid", EdnJson.of(verdict.validity().toEdn()));
+        json.put(kind, name);
+        json.set("notes", EdnJson.of(notes));
+        json.set("warnings", EdnJson.of(warnings));
+        json.set("findings", EdnJson.of(explanations));
+        json.set("results", EdnJson.of(verdict.toEdn()));
+        return json;
+    }
+
+    /** Formats JSON with results, which nest the values of a history more deeply than Jackson allows by default. */
+    public static String pretty(JsonNode json) {
+        StreamWriteConstraints deeper = StreamWriteConstraints.builder()
+                .maxNestingDepth(2 * EdnLimits.DEFAULT.maxDepth())
+                .build();
+        return new JsonMapper(
+                        JsonFactory.builder().streamWriteConstraints(deeper).build())
+                .writerWithDefaultPrettyPrinter()
+                .writeValueAsString(json);
+    }
+}

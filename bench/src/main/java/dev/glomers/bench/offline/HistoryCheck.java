@@ -1,0 +1,135 @@
+package dev.glomers.bench.offline;
+
+import dev.glomers.bench.check.EvidenceFiles;
+import dev.glomers.bench.check.StoredHistory;
+import dev.glomers.bench.check.StoredSpacetime;
+import dev.glomers.bench.explain.UnknownVerdict;
+import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.checkers.BackgroundPart;
+import dev.glomers.checkers.Verdict;
+import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.edn.EdnException;
+import dev.glomers.checkers.edn.Keyword;
+import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.picture.Scene;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.zip.ZipException;
+
+/** Reads a history from a file or a store, checks it, and explains the verdict. */
+public final class HistoryCheck {
+    private HistoryCheck() {}
+
+    /**
+     * @param file the history or its store, as the user wrote it
+     * @param out a new or empty directory for results.edn and pictures, if the user wants them
+     * @param workingDirectory where relative paths start
+     * @throws InvalidCheckException if the file is not a history, or if nothing says which checker to use
+     * @throws IOException if the results cannot be written
+     */
+    public static CheckReport run(Path file, CheckRequest request, Optional<Path> out, Path workingDirectory)
+            throws IOException {
+        Optional<ResultsDirectory> results = out.map(name -> ResultsDirectory.create(workingDirectory, name));
+        StoredHistory found = read(file, workingDirectory);
+        CheckBasis first = basis(request, found);
+        Supplier<List<String>> warnings = BackgroundPart.begin(first.history().history(), first::warnings);
+        Judgement judgement = Judgement.of(first, request, found);
+        Path whole = workingDirectory.resolve(file).toAbsolutePath();
+        Path store = Files.isDirectory(whole) ? whole : Objects.requireNonNull(whole.getParent());
+        List<String> explanations = new ArrayList<>(explain(judgement, store, out.isPresent()));
+        if (results.isPresent()) {
+            explanations.addAll(results.get().write(judgement, store));
+        }
+        CheckBasis basis = judgement.basis();
+        return new CheckReport(
+                basis.kind(),
+                basis.name(),
+                countOperations(found.history()),
+                judgement.verdict(),
+                basis.notes(),
+                warnings.get(),
+                explanations);
+    }
+
+    private static long countOperations(History history) {
+        return history.hasOnlyCompletions()
+                ? history.clientOps().count()
+                : history.clientOps().filter(op -> op.type() == OpType.INVOKE).count();
+    }
+
+    private static CheckBasis basis(CheckRequest request, StoredHistory found) {
+        try {
+            return CheckBasis.of(request, found);
+        } catch (WorkloadLoader.UnusableWorkloadException e) {
+            throw new InvalidCheckException(found.name() + ": the workload that its store names can't be used: "
+                    + e.getMessage() + "; name a checker with --checker");
+        }
+    }
+
+    private static StoredHistory read(Path file, Path workingDirectory) {
+        try {
+            return StoredHistory.read(workingDirectory.resolve(file), file);
+        } catch (EdnException e) {
+            throw new InvalidCheckException(String.valueOf(e.getMessage()));
+        } catch (NoSuchFileException e) {
+            // The missing file's path, as the user would write it.
+            Path missing = workingDirectory.resolve(file).relativize(Path.of(e.getFile()));
+            throw new InvalidCheckException(
+                    file.resolve(missing).normalize() + ": expected a history, found no such file");
+        } catch (EOFException | ZipException e) {
+            throw new InvalidCheckException(file + ": expected a history packed with gzip, found a damaged one ("
+                    + e.getMessage() + "); compress it again");
+        } catch (IOException e) {
+            throw new InvalidCheckException(file + ": expected a history, but it can't be read: " + e.getMessage());
+        }
+    }
+
+    /**
+     * The sentences that explain a verdict that is not valid.
+     *
+     * @param store the directory of the history, which may also have the messages of its test
+     * @param hasPictures whether the sentences refer to the files of {@code --out}
+     */
+    private static List<String> explain(Judgement judgement, Path store, boolean hasPictures) {
+        Verdict verdict = judgement.verdict();
+        return switch (verdict.validity()) {
+            case VALID -> List.of();
+            case UNKNOWN -> List.of("Unknown: " + UnknownVerdict.explain(verdict));
+            case INVALID -> errors(judgement.basis(), verdict, store, hasPictures);
+        };
+    }
+
+    private static List<String> errors(CheckBasis basis, Verdict verdict, Path store, boolean hasPictures) {
+        History history = basis.history().history();
+        List<String> sentences = new ArrayList<>(StoredSpacetime.stories(store, verdict.toEdn(), history));
+        sentences.removeIf(String::isEmpty);
+        // The pictures of a history without times have made-up times, which a sentence must not quote.
+        Scene scene = new Scene(basis.name(), "", List.of(), 1, List.of(), history);
+        List<String> errors = EvidenceFiles.describe(scene, verdict, hasPictures);
+        sentences.addAll(errors);
+        if (errors.isEmpty()) {
+            String claim = basis.library()
+                    .map(checker ->
+                            ", which checks that " + checker.definition().claim())
+                    .orElse("");
+            sentences.add("Wrong: The history fails " + basis.flag() + claim + ". The results have the details.");
+        }
+        if (Edn.at(verdict.results(), "workload", "not") instanceof Collection<?> models && !models.isEmpty()) {
+            List<String> names = models.stream()
+                    .map(model -> model instanceof Keyword name ? name.name() : String.valueOf(model))
+                    .toList();
+            sentences.add("The anomalies rule out " + String.join(", ", names) + ", and all stronger models.");
+        }
+        return sentences;
+    }
+}

@@ -1,0 +1,150 @@
+package dev.glomers.bench.regression;
+
+import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.process.os.TemporaryDirectory;
+import dev.glomers.bench.result.TestResult;
+import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.session.output.FinishedTest;
+import dev.glomers.bench.session.output.TestRunner;
+import dev.glomers.bench.session.recording.Recording;
+import dev.glomers.checkers.text.Plural;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+
+/**
+ * Decides whether the bug of a regression test is gone. That its scenario passes is not enough, since any change of the
+ * program can move the bug out of the scenario's way. So variations and the unshrunk test follow, and the result says
+ * if the scenario no longer does what it did.
+ */
+public final class Regression {
+    private static final int MAX_DEPARTURES = 3;
+
+    private final PreparedTest test;
+    private final Scenario scenario;
+    private final RegressionFile file;
+    private final List<String> warnings = new ArrayList<>();
+
+    /**
+     * The run that decides a regression test.
+     *
+     * @param test repeats that run. Its notes say why it is not the scenario itself, or how the scenario has changed
+     */
+    public record Decision(PreparedTest test, TestResult outcome) {}
+
+    private Regression(PreparedTest test, RegressionFile file) {
+        this.test = test;
+        this.scenario = test.scenario().orElseThrow();
+        this.file = file;
+    }
+
+    /** Runs a regression test. Empty, without running anything, for any other test. */
+    public static Optional<Decision> decide(PreparedTest test) {
+        return test.scenario()
+                .flatMap(RegressionFile::of)
+                .map(file -> new Regression(test, file)
+                        .decide(Trial.of(
+                                Variation.none(test.plan(), test.scenario().get()))));
+    }
+
+    /** Runs any test with a store. For a regression test, the store is that of the run that decides it. */
+    public static FinishedTest run(PreparedTest test, TestRunner runner) throws IOException, InterruptedException {
+        Optional<RegressionFile> file = test.scenario().flatMap(RegressionFile::of);
+        if (file.isEmpty()) {
+            return runner.run(test);
+        }
+        Recording recording = new Recording();
+        FinishedTest exact = runner.run(test, recording, Trial.OWN_WARNINGS);
+        Regression regression = new Regression(test, file.get());
+        Decision decision = regression.decide(
+                Trial.of(Variation.none(test.plan(), regression.scenario), exact.result(), recording));
+        if (decision.outcome().equals(exact.result())) {
+            return exact.withNotes(regression.warnings);
+        }
+        TemporaryDirectory.delete(exact.store().orElseThrow().directory());
+        return runner.run(decision.test(), Trial.OWN_WARNINGS);
+    }
+
+    private Decision decide(Trial exact) {
+        if (exact.shows(file.bug()) || exact.hasFailed()) {
+            return decision(exact);
+        }
+        Optional<Trial> standIn = Optional.empty();
+        Optional<Trial> withOtherFailure = Optional.empty();
+        for (int number = 1; number <= file.variations(); number++) {
+            Trial trial = Trial.of(Variation.of(test.plan(), scenario, number, exact.idleRules()));
+            if (trial.shows(file.bug())) {
+                warnings.add("The scenario itself no longer shows " + file.bug() + ", but its variation " + number
+                        + " does: " + trial.test().describe() + ".");
+                return decision(trial);
+            }
+            if (trial.hasFailed()) {
+                withOtherFailure = withOtherFailure.or(() -> Optional.of(trial));
+            } else if (plays(trial)) {
+                standIn = standIn.or(() -> Optional.of(trial));
+            }
+        }
+        if (file.unshrunk().isPresent()) {
+            Trial whole =
+                    Trial.of(Variation.unshrunk(test.plan(), file.unshrunk().get()));
+            if (whole.shows(file.bug())) {
+                warnings.add("The scenario itself no longer shows " + file.bug() + ", but the unshrunk test does: "
+                        + whole.test().describe() + ".");
+                return decision(whole);
+            }
+            if (whole.failure().isFailure()) {
+                warnings.add("The unshrunk test has another failure, " + whole.failure()
+                        + ", which may hide the bug. Search for it with a hunt.");
+            } else if (!whole.outcome().isValid()) {
+                warnings.add("The unshrunk test has no verdict, so it does not show that the bug is gone.");
+            }
+        }
+        withOtherFailure.ifPresent(trial -> warnings.add("A variation of the scenario has another failure, "
+                + trial.failure() + ": " + trial.test().describe() + ". Search for it with a hunt."));
+        return plays(exact) ? decision(exact) : withoutScenario(exact, standIn);
+    }
+
+    private boolean plays(Trial trial) {
+        return trial.outcome().isValid() && trial.departures(file.succeeded()).isEmpty();
+    }
+
+    /** Decides a test whose scenario passes, but no longer does what it did. */
+    private Decision withoutScenario(Trial exact, Optional<Trial> standIn) {
+        String changed = "The scenario no longer plays as it did with the bug: " + departures(exact) + ". ";
+        if (standIn.isPresent()) {
+            warnings.add(changed + "This verdict is that of a variation that plays: "
+                    + standIn.get().test().describe() + ".");
+            return decision(standIn.get());
+        }
+        Trial control = Trial.of(Variation.control(test.plan()));
+        String others = file.variations() == 0
+                ? ""
+                : "None of its " + Plural.of(file.variations(), "variation") + " plays either. ";
+        if (!control.outcome().isValid() || !exact.outcome().isValid()) {
+            warnings.add(changed + others + "This verdict is that of a test with random ops and no faults.");
+            return decision(control);
+        }
+        warnings.add(
+                changed + others + "The program passes a test with random ops and no faults. If the fix intends"
+                        + " this change, delete the line's \"# succeeded\", or the rule. Otherwise, this test may miss the bug.");
+        return decision(exact);
+    }
+
+    private String departures(Trial trial) {
+        SortedMap<Integer, String> all = trial.departures(file.succeeded());
+        if (all.isEmpty()) {
+            return "the checkers reach no verdict";
+        }
+        String more = all.size() > MAX_DEPARTURES
+                ? ", and " + Plural.of(all.size() - MAX_DEPARTURES, "more line") + " changed"
+                : "";
+        return all.values().stream().limit(MAX_DEPARTURES).collect(Collectors.joining(", ")) + more;
+    }
+
+    private Decision decision(Trial trial) {
+        return new Decision(trial.test().inPlaceOf(test).withNotes(warnings), trial.outcome());
+    }
+}

@@ -1,0 +1,33 @@
+package dev.glomers.bench.result;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Which of the events that the nodes declare as "must happen sometimes" did happen in a test.
+ *
+ * @param events whether each event was reached, by its message and its place in the source
+ * @param behaviours the hashes of all that the nodes have shown, the reached events included
+ */
+public record AssertionCoverage(SortedMap<String, Boolean> events, Set<Long> behaviours) {
+    public static final AssertionCoverage NONE = new AssertionCoverage(new TreeMap<>());
+
+    public AssertionCoverage {
+        events = Collections.unmodifiableSortedMap(new TreeMap<>(events));
+    }
+
+    /** The coverage of a test whose behaviours are unknown. */
+    public AssertionCoverage(SortedMap<String, Boolean> events) {
+        this(events, Collections.emptySet());
+    }
+
+    /** One line for each event, for the console. */
+    public List<String> lines() {
+        return events.entrySet().stream()
+                .map(event -> (event.getValue() ? "Reached: " : "Never reached: ") + event.getKey())
+                .toList();
+    }
+}

@@ -1,0 +1,256 @@
+package dev.glomers.bench.result;
+
+import dev.glomers.bench.check.evidence.VerdictBasis;
+import dev.glomers.bench.explain.Explanation;
+import dev.glomers.bench.explain.Explanation.Kind;
+import dev.glomers.bench.explain.Signature;
+import dev.glomers.bench.explain.VerdictText;
+import dev.glomers.bench.session.Status;
+import dev.glomers.checkers.Anomaly;
+import dev.glomers.checkers.AnomalyKind;
+import dev.glomers.checkers.Checks;
+import dev.glomers.checkers.MissingEvidence;
+import dev.glomers.checkers.Validity;
+import dev.glomers.checkers.Verdict;
+import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.evidence.BlamedOps;
+import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.picture.Finding;
+import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.Warning;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Everything that is known about a test after it has ended, whichever harness ran it. The components are facts. The
+ * {@link #status} and the {@link #explanations} follow from them here, and nowhere else.
+ *
+ * @param scene the history with its nodes and clients; empty if the test ended before its last operation
+ * @param verdict as in results.edn; empty if nothing was checked. A test with a valid verdict can still fail
+ * @param observed what the harness saw beside the verdict, such as a crash, a hang or missing evidence
+ * @param warnings what deserves attention, but decides nothing
+ * @param basis what a valid verdict rests on; empty for a test without a store
+ * @param isReplayable whether the seed should reproduce the test, and a second run cannot repeat an effect on a
+ *     program outside the test
+ */
+public record TestResult(
+        Optional<Scene> scene,
+        Optional<Verdict> verdict,
+        List<Explanation> observed,
+        List<Warning> warnings,
+        TestEvidence evidence,
+        TestMetrics metrics,
+        AssertionCoverage coverage,
+        Optional<VerdictBasis> basis,
+        boolean isReplayable) {
+    private static final int MAX_LIKELY_CAUSES = 2;
+
+    public TestResult {
+        observed = observed.stream()
+                .sorted(Comparator.comparing(Explanation::kind))
+                .toList();
+        warnings = warnings.stream().distinct().toList();
+    }
+
+    /** What is known of a test whose history was never checked. */
+    public static TestResult unchecked(Optional<Scene> scene, List<Warning> warnings) {
+        return new TestResult(
+                scene,
+                Optional.empty(),
+                List.of(),
+                warnings,
+                TestEvidence.NONE,
+                TestMetrics.NONE,
+                AssertionCoverage.NONE,
+                Optional.empty(),
+                false);
+    }
+
+    public Status status() {
+        if (has(Kind.CRASH) || has(Kind.LATE_START)) {
+            return Status.CRASHED;
+        }
+        // A hang explains missing responses, but not wrong ones.
+        if (has(Kind.HANG) && anomalies().stream().allMatch(TestResult::isMissingResponse)) {
+            return Status.HUNG;
+        }
+        return switch (validity()) {
+            case INVALID -> Status.INVALID;
+            case UNKNOWN -> Status.UNKNOWN;
+            case VALID -> has(Kind.MISSING_EVIDENCE) || has(Kind.MISSED_FAULT) ? Status.UNKNOWN : Status.VALID;
+        };
+    }
+
+    private static boolean isMissingResponse(Anomaly anomaly) {
+        return anomaly.kind().category() == AnomalyKind.Category.PROGRESS;
+    }
+
+    public boolean isValid() {
+        return status() == Status.VALID;
+    }
+
+    /** Whether the test is valid, or would be valid if all requested faults had affected a node. */
+    public boolean hasFoundNothing() {
+        return validity() == Validity.VALID && observed.stream().allMatch(each -> each.kind() == Kind.MISSED_FAULT);
+    }
+
+    /** False if the test is unknown because faults left the clients no chance, so that it says nothing about the nodes. */
+    public boolean hasGrounds() {
+        Object ofStats = verdict.map(known -> Edn.at(known.results(), Checks.STATS, "valid?"))
+                .orElse(null);
+        return status() != Status.UNKNOWN || !Validity.UNKNOWN.toEdn().equals(ofStats);
+    }
+
+    /** Whether the test is unknown only because too little has happened in it, by chance or because of its faults. */
+    public boolean lacksEvidence() {
+        return !hasGrounds()
+                || (status() == Status.UNKNOWN
+                        && !has(Kind.MISSING_EVIDENCE)
+                        && verdict.filter(MissingEvidence::explains).isPresent());
+    }
+
+    /** Why the test is not valid, the most important reason first. Empty for a valid test. */
+    public List<Explanation> explanations() {
+        if (isValid()) {
+            return List.of();
+        }
+        List<Explanation> all = new ArrayList<>(observedIn(Kind.CRASH, Kind.VERDICT));
+        List<Explanation> causes = new ArrayList<>(observedIn(Kind.CAUSE, Kind.CAUSE));
+        if (!hasFoundNothing() && verdict.isPresent()) {
+            mainWarning()
+                    .ifPresent(warning ->
+                            causes.add(0, new Explanation(Kind.CAUSE, warning.node(), warning.text(), "", List.of())));
+        }
+        if (status() == Status.UNKNOWN
+                && has(Kind.MISSING_EVIDENCE)
+                && !evidence.muted().isEmpty()) {
+            // The missing evidence is only the effect of the mistake for which a node was muted.
+            all.addAll(0, causes.stream().limit(1).toList());
+        }
+        if (verdict.isPresent() && !has(Kind.MISSING_EVIDENCE)) {
+            // The likeliest causes stand between the checkers' summary and their details.
+            List<String> likely = causes.stream()
+                    .limit(MAX_LIKELY_CAUSES)
+                    .map(Explanation::text)
+                    .toList();
+            for (String text : VerdictText.of(verdict.get(), scene, likely, evidence.areServers())) {
+                all.add(Stream.concat(causes.stream(), observed.stream())
+                        .filter(cause -> cause.text().equals(text))
+                        .findFirst()
+                        .orElse(new Explanation(Kind.VERDICT, text)));
+            }
+        }
+        all.addAll(causes);
+        all.addAll(observedIn(Kind.PICTURE, Kind.STORY));
+        return all.stream().distinct().toList();
+    }
+
+    /** The explanation of one of the test's failures. Empty if it has none of its own, as a missed limit. */
+    public Optional<String> explain(Signature failure) {
+        return observed.stream()
+                .filter(each -> each.signature().equals(Optional.of(failure)))
+                .map(Explanation::text)
+                .findFirst()
+                .or(() -> anomalies().stream()
+                        .filter(anomaly -> FailureKind.signaturesOf(anomaly).contains(failure))
+                        .map(Anomaly::explanation)
+                        .findFirst());
+    }
+
+    /** The warning about a node that is most likely to explain a failure. */
+    private Optional<Warning> mainWarning() {
+        return warnings.stream()
+                .filter(warning -> warning.kind().compareTo(Warning.Kind.OTHER) < 0)
+                .min(Comparator.comparing(Warning::kind));
+    }
+
+    private List<Explanation> observedIn(Kind first, Kind last) {
+        return observed.stream()
+                .filter(each -> EnumSet.range(first, last).contains(each.kind()))
+                .toList();
+    }
+
+    /** The first of the {@link #observed} explanations that has this kind. */
+    public Optional<Explanation> first(Kind kind) {
+        return observed.stream().filter(each -> each.kind() == kind).findFirst();
+    }
+
+    private boolean has(Kind kind) {
+        return first(kind).isPresent();
+    }
+
+    /** Why the test ended before its history could be checked. Empty if it has a verdict. */
+    public Optional<Explanation> earlyEnd() {
+        return verdict.isPresent() ? Optional.empty() : observed.stream().findFirst();
+    }
+
+    private Validity validity() {
+        return verdict.map(Verdict::validity).orElse(Validity.UNKNOWN);
+    }
+
+    public List<Anomaly> anomalies() {
+        return verdict.map(Verdict::anomalies).orElse(List.of());
+    }
+
+    public Optional<History> history() {
+        return scene.map(Scene::history);
+    }
+
+    /** The history, which has no operations if the test ended before its last one. */
+    public History historyOrEmpty() {
+        return history().orElse(new History(List.of()));
+    }
+
+    /** The errors with the operations that show them, for pictures, the debugger and the shrinker. The clearest is first. */
+    public List<Finding> blamed() {
+        List<Finding> all = new ArrayList<>();
+        for (Explanation each : observedIn(Kind.CRASH, Kind.MISSING_EVIDENCE)) {
+            if (each.kind() == Kind.EXCEPTION && verdict.isPresent()) {
+                // The verdict has it as an anomaly.
+                continue;
+            }
+            // The heading of a node's output may follow on the first line.
+            String words = Finding.of(each.text()).words();
+            all.add(new Finding(words, words.equals(each.fullText()) ? "" : each.fullText(), each.ops()));
+        }
+        verdict.ifPresent(known -> all.addAll(BlamedOps.of(known, historyOrEmpty())));
+        return all;
+    }
+
+    /** The same result with what else was observed, and with more warnings before its own. */
+    public TestResult with(List<Explanation> moreObserved, List<Warning> moreWarnings) {
+        return new TestResult(
+                scene,
+                verdict,
+                Stream.concat(observed.stream(), moreObserved.stream()).toList(),
+                Stream.concat(moreWarnings.stream(), warnings.stream()).toList(),
+                evidence,
+                metrics,
+                coverage,
+                basis,
+                isReplayable);
+    }
+
+    /** The same result, as if the harness had observed nothing beside the verdict. */
+    public TestResult withoutObserved() {
+        return new TestResult(scene, verdict, List.of(), warnings, evidence, metrics, coverage, basis, isReplayable);
+    }
+
+    /** The same result after its pictures were drawn, which can add to the verdict. */
+    public TestResult withAnalysis(Verdict whole, List<String> costs, Optional<VerdictBasis> found) {
+        return new TestResult(
+                scene,
+                Optional.of(whole),
+                observed,
+                warnings,
+                evidence,
+                metrics.withCosts(costs),
+                coverage,
+                found,
+                isReplayable);
+    }
+}

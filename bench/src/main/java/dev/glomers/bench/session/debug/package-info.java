@@ -1,5 +1,0 @@
-/** Replays a test to a moment, and lets a user look into the stopped system. */
-@NullMarked
-package dev.glomers.bench.session.debug;
-
-import org.jspecify.annotations.NullMarked;
