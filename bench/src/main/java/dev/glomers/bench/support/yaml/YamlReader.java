@@ -360,8 +360,8 @@ public final class YamlReader {
         }
     }
 
-    /** Says why a text is not YAML, for the author of an experiment: the parser's own messages are about tokens. */
-    private <T> Optional<T> refuse(YamlEngineException error, String text) {
+    /** Reports why a text is not YAML, in words for its author: the parser's own messages are about tokens. */
+    public <T> Optional<T> refuse(YamlEngineException error, String text) {
         if (error instanceof ReaderException reader) {
             return refuse(
                     Location.of(text, Math.max(0, text.indexOf(reader.getCodePoint()))),

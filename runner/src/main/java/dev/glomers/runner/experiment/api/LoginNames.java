@@ -1,0 +1,27 @@
+package dev.glomers.runner.experiment.api;
+
+import java.util.regex.Pattern;
+
+/** The names that applications usually give to the parts of their login. */
+public final class LoginNames {
+    private static final Pattern LOGIN = Pattern.compile(
+            "(?i).*(log[_-]?[io]n(_check)?|sign[_-]?in|token|sessions?|auth|authenticat(e|ion)|with-password)(\\.\\w+)?/?");
+    private static final Pattern REGISTRATION = Pattern.compile("(?i).*(regist\\w+|sign[_-]?up|/users)(\\.\\w+)?/?");
+    private static final Pattern TOKEN =
+            Pattern.compile("(?i)((access|auth|id|jwt|api|bearer|session)[_-]?)?token|access|jwt|key");
+
+    private LoginNames() {}
+
+    public static boolean isLoginPath(String path) {
+        return LOGIN.matcher(path).matches();
+    }
+
+    public static boolean isRegistrationPath(String path) {
+        return REGISTRATION.matcher(path).matches();
+    }
+
+    /** Whether this field of a login's response has the token for later requests. */
+    public static boolean isTokenField(String name) {
+        return TOKEN.matcher(name).matches();
+    }
+}
