@@ -53,7 +53,7 @@ static const char usage[] =
     "                    [-n [-a ADDRESS [-w|-l] [-i POLICY] [-u FILE]]]\n"
     "                    [-U UID:GID] [-f HOSTS] [-c SECONDS] [-H NAME [-B N] [-m DIRECTORY] [-o DIRECTORY]... [-k PATH]...\n"
     "                    [-g DIRECTORY]... [-I ROOT [-A IDS] [-S TABLE] [-V VOLUME]...] [-j MODE] [-J OPTION]...]\n"
-    "                    [-d DIRECTORY [-D FILE] [-E MODEL] [-F FAULT]...]\n"
+    "                    [-T DIRECTORY] [-d DIRECTORY [-D FILE] [-E MODEL] [-F FAULT]...]\n"
     "                    [-R RECORD [-M TEXT]...] [-L LIST] [-N] [-v] COMMAND [ARGUMENT]...\n"
     "       virtual-time -d DIRECTORY -D FILE [-E MODEL] [-t NANOS] -F 'power-failure [SEED]'\n"
     "       virtual-time -C RECORD RECORD [RECORD RECORD]...\n"
@@ -71,6 +71,7 @@ static const char usage[] =
     "  -u  with -a: a file in which the nodes of a test register their Unix sockets\n"
     "  -U  UID:GID: runs the command as this user and group\n"
     "  -f  a file that the program finds as /etc/hosts\n"
+    "  -T  a node's directory: writes to its files take time, and so do all syncs\n"
     "  -d  a node's directory, for faults of its disk\n"
     "  -D  with -d: a file that keeps the state of the disk from one life of the node to the next\n"
     "  -E  with -d: what the disk promises: ext4 (default) or posix\n"
@@ -116,7 +117,7 @@ struct options {
     char **command;
     const char *report_path, *record_path, *used_files_path, *policy, *account;
     const char *host_name, *machine_directory, *address, *more_hosts, *registry, *image;
-    const char *disk_directory, *own_directories[MAX_OWN_DIRECTORIES];
+    const char *timed_directory, *disk_directory, *own_directories[MAX_OWN_DIRECTORIES];
     int own_directory_count;
     bool compares, cuts_power, is_node, has_address, needs_test_network, needs_loopback;
     nanos start, date;
@@ -127,7 +128,8 @@ struct options {
 static struct options parse_options(int argc, char **argv) {
     struct options options = {.policy = "refuse", .date = DEFAULT_DATE, .startup_cpu = ANY_CPU};
     for (int option;
-         (option = getopt(argc, argv, "+s:t:e:p:b:r:na:wli:u:U:f:d:D:E:F:c:H:B:m:o:k:g:I:A:S:V:j:J:R:M:L:CNv")) > 0;) {
+         (option = getopt(argc, argv, "+s:t:e:p:b:r:na:wli:u:U:f:T:d:D:E:F:c:H:B:m:o:k:g:I:A:S:V:j:J:R:M:L:CNv"))
+         > 0;) {
         switch (option) {
         case 's': seed = parse_number(optarg); break;
         case 't': options.start = parse_number(optarg); break;
@@ -152,6 +154,7 @@ static struct options parse_options(int argc, char **argv) {
             if (!hosts_path) fail(optarg);
             options.more_hosts = hosts_path;
             break;
+        case 'T': options.timed_directory = optarg; break;
         case 'd': options.disk_directory = optarg; __attribute__((fallthrough));
         case 'o':
             if (options.own_directory_count == MAX_OWN_DIRECTORIES) fail_with_usage();
@@ -232,6 +235,7 @@ int main(int argc, char **argv) {
     if (options.has_address) set_isolation_policy(options.policy);
     if (options.host_name) seal_machine(&options);
     if (options.disk_directory) simulate_disk_in(options.disk_directory);
+    if (options.timed_directory) time_disk_calls_in(options.timed_directory);
     if (options.needs_test_network || options.needs_loopback) enter_namespace(options.needs_test_network);
     if (options.image) offer_name_server(write_hosts);
     if (options.host_name || has_namespace) enter_ipc_namespace();

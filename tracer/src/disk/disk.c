@@ -27,16 +27,16 @@ bool is_posix;
 // Mapped files are searched for stores at least this often, so that a store has a time, and can be written back.
 static const nanos SCAN_INTERVAL = 5 * SECOND;
 
-static char *directory;
+static bool is_simulated;
 static int state_fd = -1;
 static struct buffer initial_faults;
 
 void simulate_disk_in(const char *path) {
-    directory = realpath(path, NULL);
-    if (!directory) fail(path);
+    open_root(path);
+    is_simulated = true;
 }
 
-bool is_disk_simulated(void) { return directory; }
+bool is_disk_simulated(void) { return is_simulated; }
 
 void keep_disk_state_in(const char *path) {
     state_fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
@@ -73,7 +73,6 @@ static void end_mappings(void) {
 
 static void load_state(void) {
     if (state_fd < 0) state_fd = memfd_create("disk", MFD_CLOEXEC);
-    open_root(directory);
     disk = open_heap(state_fd, sizeof *disk);
     mark_heap_consistent(false);
     forget_unnamed_files();
@@ -84,7 +83,7 @@ static void load_state(void) {
 }
 
 void start_disk(void) {
-    if (directory) load_state();
+    if (is_simulated) load_state();
     for (size_t at = 0; at < initial_faults.length; at += sizeof(struct disk_fault))
         apply_disk_fault((const struct disk_fault *) (initial_faults.bytes + at), shared->now);
 }

@@ -13,8 +13,15 @@
 // Simulates the disk for all files below this directory. Exits if the directory does not exist.
 void simulate_disk_in(const char *path);
 
+// Lets all syncs take time, and the writes below this directory and in shared volumes. If the disk is simulated, it
+// must have the same directory. Exits if the directory does not exist.
+void time_disk_calls_in(const char *path);
+
+// Says whether a mount shows a volume that nodes share, a tmpfs, or anything else.
+enum mount_kind { SHARED_MOUNT, MEMORY_MOUNT, OTHER_MOUNT };
+
 // Declares that the files below a mount point are those below `source`, which may lie on the disk. Keeps both pointers.
-void add_path_alias(const char *mount_point, const char *source);
+void add_path_alias(const char *mount_point, const char *source, enum mount_kind kind);
 
 // Keeps the state of the disk in this file, so that the next life of the node can continue with it. Call this before
 // the tracer enters any namespace.
@@ -30,7 +37,7 @@ bool add_initial_disk_fault(const char *text);
 // command starts.
 void start_disk(void);
 
-// Returns whether simulate_disk_in has been called. Only then do writes and syncs stop for the tracer.
+// Returns whether simulate_disk_in has been called.
 bool is_disk_simulated(void);
 
 // Call these before the node runs, and when it is idle again. Only in between may the state be inconsistent, so the
@@ -48,6 +55,16 @@ bool is_watched_call(long number);
 // Looks at any syscall before its handler does. Returns true, and has blocked the thread, if the controller wants the
 // node to wait before this change of a file. The syscall is then dispatched again later.
 bool hold_before_change(struct thread *t);
+
+// Returns whether a syscall has to stop because it may take time.
+bool is_timed_call(long number);
+
+// Writes to the standard streams take no time, so that messages and log lines need no stop.
+enum { FIRST_TIMED_FD = 3 };
+
+// Looks at any syscall before its handler does. Returns true, and has blocked the thread, if the syscall takes time. It
+// is dispatched again afterwards, so other threads find the old content of the file meanwhile.
+bool wait_before_disk_call(struct thread *t);
 
 // Returns the number of free blocks of 4096 bytes, or -1 if the disk is not full.
 off_t free_disk_blocks(void);
@@ -74,7 +91,7 @@ void on_msync(struct thread *t);
 // Handles sync_file_range.
 void on_sync_file_range(struct thread *t);
 
-// Completes the sync of a thread whose deadline has come, and makes it ready. Returns false if it waits for no sync.
+// Makes a thread ready whose deadline has come, and completes its sync. Returns false unless it waits for the disk.
 bool end_disk_wait(struct thread *t);
 
 // Handles mkdir, rmdir, unlink, rename, link, symlink and their variants.

@@ -6,6 +6,7 @@
 #include "disk/disk.h"
 #include "disk/heap.h"
 #include "disk/snapshots.h"
+#include "shared/replaced_files.h"
 
 #include <fcntl.h>
 #include <ftw.h>
@@ -22,9 +23,10 @@ static const char *root_path;
 static bool are_paths_current;
 
 void open_root(const char *path) {
-    root_path = path;
+    if (root_path) return;
+    root_path = realpath(path, NULL);
     root_fd = open(path, O_PATH | O_DIRECTORY | O_CLOEXEC);
-    if (root_fd < 0) fail(path);
+    if (!root_path || root_fd < 0) fail(path);
 }
 
 const char *path_on_disk(const char *path) {
@@ -36,25 +38,48 @@ const char *path_on_disk(const char *path) {
 // The latest mount comes first, because it hides the earlier ones.
 static const struct alias {
     const char *mount_point, *source;
+    enum mount_kind kind;
     const struct alias *earlier;
 } * aliases;
 
-void add_path_alias(const char *mount_point, const char *source) {
+void add_path_alias(const char *mount_point, const char *source, enum mount_kind kind) {
     struct alias *alias = malloc(sizeof *alias);
     if (!alias) fail("malloc");
-    *alias = (struct alias){mount_point, source, aliases};
+    *alias = (struct alias){mount_point, source, kind, aliases};
     aliases = alias;
 }
 
+static bool is_within(const char *path, const char *directory) {
+    size_t length = strlen(directory);
+    return !strncmp(path, directory, length) && (!path[length] || path[length] == '/');
+}
+
+static const struct alias *find_alias(const char *path) {
+    const struct alias *alias = aliases;
+    while (alias && !is_within(path, alias->mount_point)) alias = alias->earlier;
+    return alias;
+}
+
 void resolve_alias(char *path) {
-    for (const struct alias *alias = aliases; alias; alias = alias->earlier) {
-        const char *rest = path + strlen(alias->mount_point);
-        if (strncmp(path, alias->mount_point, (size_t) (rest - path)) || (*rest && *rest != '/')) continue;
-        char original[PATH_MAX];
-        if (snprintf(original, sizeof original, "%s%s", alias->source, rest) < PATH_MAX)
-            memcpy(path, original, strlen(original) + 1);
-        return;
-    }
+    char original[PATH_MAX];
+    const struct alias *alias = find_alias(path);
+    if (alias
+        && snprintf(original, sizeof original, "%s%s", alias->source, path + strlen(alias->mount_point)) < PATH_MAX)
+        memcpy(path, original, strlen(original) + 1);
+}
+
+bool is_in_shared_volume(const char *path) {
+    const struct alias *alias = find_alias(path);
+    return alias && alias->kind == SHARED_MOUNT;
+}
+
+bool is_in_memory(const char *path) {
+    if (*path != '/' || starts_with(path, "/memfd:")) return true;
+    // A program may sync the parents of its directory, wherever the test has put that.
+    if (path_on_disk(path) || is_within(root_path, path)) return false;
+    const struct alias *alias = find_alias(path);
+    if (alias) return alias->kind == MEMORY_MOUNT;
+    return is_within(path, "/dev") || is_within(path, "/proc") || is_within(path, "/sys");
 }
 
 bool is_stale_path(const char *path) {

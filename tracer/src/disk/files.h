@@ -9,7 +9,7 @@
 // This is the directory whose files are on the disk, opened with O_PATH. Paths in the state are relative to it.
 extern int root_fd;
 
-// Opens the root, whose path must be canonical.
+// Opens the root, unless it is open already. Exits if it does not exist.
 void open_root(const char *path);
 
 // Returns the part of a canonical path that is relative to the root, or null if the path is not on the disk.
@@ -23,6 +23,13 @@ bool is_stale_path(const char *path);
 
 // Rewrites a path below a mount point of add_path_alias, in a buffer of PATH_MAX bytes.
 void resolve_alias(char *path);
+
+// Returns whether a path from path_of_fd lies in a volume that nodes share.
+bool is_in_shared_volume(const char *path);
+
+// Returns whether such a path is certainly on no disk, like that of a pipe or of a file in /dev/shm. The answer does
+// not depend on the host's file systems.
+bool is_in_memory(const char *path);
 
 // Opens the file of one of the tracer's file descriptors anew, for reading. Returns -1 if that is forbidden.
 int reopen_for_reading(int fd);

@@ -39,7 +39,7 @@ static bool describe_sync(struct thread *t, const struct open_file *opened, int 
     // A directory outside the disk may be on the same file system, and then has the same journal.
     sync->scope = SYNC_DIRECTORY;
     sync->directory = opened->status.st_ino;
-    return S_ISDIR(opened->status.st_mode) && (path || !is_posix);
+    return S_ISDIR(opened->status.st_mode) && (path || (!is_posix && !is_in_memory(opened->path)));
 }
 
 long sync_descriptor_at_once(struct thread *t, int fd, bool is_data_only) {
@@ -57,6 +57,14 @@ static void sync_everything(struct thread *t) {
     run_sync(t, (struct sync){.scope = SYNC_EVERYTHING, .path = "."});
 }
 
+// Any other disk may be the same as the node's on a real machine.
+static void sync_file_system(struct thread *t, const struct open_file *opened) {
+    char path[PATH_MAX];
+    path_of_fd(opened->fd, path);
+    if (is_in_memory(path)) return_from_syscall(t, 0);
+    else sync_everything(t);
+}
+
 void on_sync(struct thread *t) {
     struct open_file opened;
     struct sync sync;
@@ -65,7 +73,7 @@ void on_sync(struct thread *t) {
     if (syscall_number(t) == SYS_sync) return sync_everything(t);
     examine_descriptor(t, fd, &opened);
     if (opened.fd < 0 || is_path_only(&opened)) return_from_syscall(t, -EBADF);
-    else if (syscall_number(t) == SYS_syncfs) sync_everything(t);
+    else if (syscall_number(t) == SYS_syncfs) sync_file_system(t, &opened);
     else if (describe_sync(t, &opened, fd, syscall_number(t) == SYS_fdatasync, &sync)) run_sync(t, sync);
     // Linux knows the answer for pipes, sockets, devices and its own files, and needs no disk for it.
     else if (!*opened.path || is_kernel_path(opened.path)) resume_thread(t);

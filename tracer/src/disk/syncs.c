@@ -7,15 +7,13 @@
 #include "core/threads.h"
 #include "disk/changes.h"
 #include "disk/disk.h"
+#include "disk/durations.h"
 #include "disk/files.h"
 #include "disk/journal.h"
 #include "disk/open_files.h"
 #include "shared/run_queue.h"
 
 #include <errno.h>
-
-// A sync takes longer than LOOKAHEAD, so that the node becomes idle meanwhile, and a fault can strike.
-static const nanos MIN_SYNC_TIME = LOOKAHEAD + MILLISECOND / 10, MAX_SYNC_TIME = 3 * MILLISECOND;
 
 // Linux writes a page 30 s after it became dirty, and looks for such pages every 5 s.
 static const nanos MAX_DIRTY_TIME = 35 * SECOND;
@@ -184,7 +182,8 @@ void run_sync(struct thread *t, struct sync sync) {
 
 bool end_disk_wait(struct thread *t) {
     if (t->reason != WAIT_DISK) return false;
-    make_ready(t, RESUME_RETURN, finish_sync(&running_syncs[thread_index(t)]));
+    if (waits_before_call(t)) make_ready(t, RESUME_DISPATCH, 0);
+    else make_ready(t, RESUME_RETURN, finish_sync(&running_syncs[thread_index(t)]));
     return true;
 }
 

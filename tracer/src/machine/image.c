@@ -187,7 +187,8 @@ static void mount_volume(const struct volume *volume, int given_fd) {
     if (volume->kind == OWN) add_own_directory(resolved);
     if (volume->kind == TMPFS) add_own_mount(resolved);
     if (volume->kind == SHARED) add_shared_mount(resolved);
-    add_path_alias(resolved, volume->kind == OWN ? volume->source : resolved);
+    enum mount_kind kind = volume->kind == SHARED ? SHARED_MOUNT : volume->kind == TMPFS ? MEMORY_MOUNT : OTHER_MOUNT;
+    add_path_alias(resolved, volume->kind == OWN ? volume->source : resolved, kind);
 }
 
 static void mount_devices(const int *fds) {

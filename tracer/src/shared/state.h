@@ -60,7 +60,7 @@ enum wait_reason {
     WAIT_NONE,       // The thread is not blocked.
     WAIT_FUTEX,      // It waits for FUTEX_WAKE.
     WAIT_SLEEP,      // It waits only for its deadline.
-    WAIT_DISK,       // It waits until a sync ends at its deadline. No signal interrupts that.
+    WAIT_DISK,       // It waits until its deadline for a write or a sync. No signal interrupts that.
     WAIT_YIELD,      // It lets other threads run first.
     WAIT_POLL,       // It waits in poll, select or epoll_wait.
     WAIT_READ,       // It waits for input on the file descriptor in its first argument.

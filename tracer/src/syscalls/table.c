@@ -207,7 +207,7 @@ static const struct rule rules[] = {
     {SYS_mq_unlink, on_queue_name},
 };
 
-// These syscalls stop only if the disk is simulated, or if they change files and such changes are watched.
+// These syscalls stop only if the disk is simulated, or if they are watched or take time.
 static const struct rule disk_rules[] = {
     // These write to a file.
     {SYS_write, on_write},
@@ -336,9 +336,21 @@ static const struct conditional_rule {
     {SYS_ioctl, 1, EQUALS, SIOCGSTAMPNS_NEW, on_timestamp_ioctl},
 };
 
-// For a node, these syscalls succeed at once. Its files need not survive a crash of this machine, and disks are slow.
+// For a node, these syscalls only pretend. Its files need not survive a crash of this machine, and disks are slow.
 // Locking would take memory from the user's other programs, and would succeed or fail depending on the user.
 static const int skipped[] = {SYS_fsync, SYS_fdatasync, SYS_sync, SYS_syncfs, SYS_mlock, SYS_mlock2, SYS_mlockall};
+
+static bool is_skipped(long number) {
+    for (size_t i = 0; i < COUNT(skipped) && is_controlled; i++)
+        if (skipped[i] == number) return true;
+    return false;
+}
+
+// Does what the filter would have done if the syscall had not stopped.
+static void pass_on(struct thread *t) {
+    if (is_skipped(syscall_number(t))) return_from_syscall(t, 0);
+    else resume_thread(t);
+}
 
 static void call_handler(struct thread *t) {
     long number = syscall_number(t);
@@ -349,7 +361,7 @@ static void call_handler(struct thread *t) {
     for (size_t i = 0; i < COUNT(account_rules); i++)
         if (account_rules[i].number == number) return account_rules[i].handle(t);
     for (size_t i = 0; i < COUNT(disk_rules); i++)
-        if (disk_rules[i].number == number) return is_disk_simulated() ? disk_rules[i].handle(t) : resume_thread(t);
+        if (disk_rules[i].number == number) return is_disk_simulated() ? disk_rules[i].handle(t) : pass_on(t);
     for (size_t i = 0; i < COUNT(conditional_rules); i++) {
         const struct conditional_rule *rule = &conditional_rules[i];
         unsigned arg = (unsigned) syscall_arg(t, rule->arg_index);
@@ -381,7 +393,7 @@ void dispatch_syscall(struct thread *t) {
     }
     t->resumption = RESUME_EXECUTE;
     note_used_file(t);
-    if (!hold_before_change(t) && !intercept_volume_call(t)) call_handler(t);
+    if (!wait_before_disk_call(t) && !hold_before_change(t) && !intercept_volume_call(t)) call_handler(t);
 }
 
 // Holds a BPF program while it is being built.
@@ -433,6 +445,17 @@ static void add_ioctl_rule(struct filter *f) {
     add_return(f, SECCOMP_RET_ERRNO | ENOTTY);
 }
 
+// Lets a write to a standard stream pass, if it would stop only because other writes take time.
+static void add_stream_rule(struct filter *f, int number) {
+    enum { LENGTH = 4 };
+    if (!is_timed_call(number) || is_disk_simulated() || is_watched_call(number)) return;
+    add_test(f, BPF_JEQ, number, LENGTH);
+    add_load(f, offsetof(struct seccomp_data, args[0]));
+    add_test(f, BPF_JGE, FIRST_TIMED_FD, 1);
+    add_return(f, SECCOMP_RET_TRACE);
+    add_return(f, SECCOMP_RET_ALLOW);
+}
+
 static bool has_rule(const struct rule *table, size_t count, int number) {
     for (size_t i = 0; i < count; i++)
         if (table[i].number == number) return true;
@@ -441,14 +464,13 @@ static bool has_rule(const struct rule *table, size_t count, int number) {
 
 // Returns what the filter does with a syscall that matches no conditional rule.
 static unsigned action_for(int number) {
-    if (has_rule(rules, COUNT(rules), number) || is_volume_call(number)
+    if (has_rule(rules, COUNT(rules), number) || is_volume_call(number) || is_timed_call(number)
         || ((is_disk_simulated() || is_watched_call(number)) && has_rule(disk_rules, COUNT(disk_rules), number))
         || (shared->sealed.is_enabled && has_rule(sealed_rules, COUNT(sealed_rules), number))
         || (shared->sealed.simulates_accounts && has_rule(account_rules, COUNT(account_rules), number)))
         return SECCOMP_RET_TRACE;
     // An errno of 0 makes the syscall succeed.
-    for (size_t i = 0; i < COUNT(skipped) && is_controlled; i++)
-        if (skipped[i] == number) return SECCOMP_RET_ERRNO;
+    if (is_skipped(number)) return SECCOMP_RET_ERRNO;
     int error = default_error(number);
     return error ? SECCOMP_RET_ERRNO | (unsigned) error : SECCOMP_RET_ALLOW;
 }
@@ -484,6 +506,8 @@ bool install_seccomp_filter(void) {
     add_load(&f, offsetof(struct seccomp_data, nr));
     add_conditional_rules(&f);
     add_ioctl_rule(&f);
+    add_stream_rule(&f, SYS_write);
+    add_stream_rule(&f, SYS_writev);
     add_actions(&f);
 
     struct sock_fprog program = {f.length, f.code};

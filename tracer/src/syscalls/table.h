@@ -14,5 +14,5 @@ void dispatch_syscall(struct thread *t);
 // errno set, if that fails.
 bool install_seccomp_filter(void);
 
-// Returns whether a syscall that has stopped would not have, if the changes of files were not watched.
+// Returns whether a syscall that has stopped would not have, if the changes of files were neither watched nor timed.
 bool stops_only_to_be_watched(long number);

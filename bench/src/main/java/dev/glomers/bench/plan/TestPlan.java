@@ -283,6 +283,15 @@ public record TestPlan(
         return hasProcesses() && clock == Clock.VIRTUAL;
     }
 
+    /**
+     * Whether the test runs in the model of releases up to 1.3, on which their stored failures depend. There, only the
+     * syncs of a simulated disk take time, and a power failure erases TCP segments in flight. The date identifies such
+     * a test, because it stays with the test through every replay, shrink and variation.
+     */
+    public boolean hasEarlierModel() {
+        return date().equals(StartDate.UNRECORDED);
+    }
+
     public NetworkMode network() {
         return settings.environment().network();
     }

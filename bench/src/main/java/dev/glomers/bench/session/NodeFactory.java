@@ -273,7 +273,8 @@ final class NodeFactory implements AutoCloseable {
                     schedule.mayPreempt(),
                     Optional.empty(),
                     jvms,
-                    plan.date());
+                    plan.date(),
+                    !plan.hasEarlierModel());
         }
         try {
             ContainerFiles files = new ContainerFiles(launch.container().get());
@@ -285,7 +286,8 @@ final class NodeFactory implements AutoCloseable {
                     schedule.mayPreempt(),
                     images,
                     jvms,
-                    plan.date());
+                    plan.date(),
+                    !plan.hasEarlierModel());
         } catch (ImageException e) {
             throw new TracerFailure("Cannot run the role " + role.name() + ". " + e.getMessage());
         }

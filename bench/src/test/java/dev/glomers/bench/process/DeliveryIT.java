@@ -182,7 +182,8 @@ class DeliveryIT {
                                     false,
                                     Optional.empty(),
                                     new JvmStarts(true),
-                                    StartDate.USUAL),
+                                    StartDate.USUAL,
+                                    true),
                             new Monitoring("n0", Duration.ofMinutes(1), Optional.empty()),
                             new TracedProgram.Observers(
                                     new NodeCpu(),

@@ -27,7 +27,7 @@ public final class TracedDisk implements NodeDisk {
     /**
      * Says what a test needs of the disk.
      *
-     * @param isSimulated whether the disk knows what is durable, and its syncs take time
+     * @param isSimulated whether the disk knows what is durable
      * @param canFail whether faults hit this disk, so that data outside the directory is worth a warning
      * @param watchesChanges whether a kill can be aimed between two changes of files
      */

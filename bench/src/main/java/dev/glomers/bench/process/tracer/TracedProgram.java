@@ -53,6 +53,7 @@ public record TracedProgram(
      * @param container present if the node runs in an image; it needs a user
      * @param jvms how the node's JVMs start
      * @param date what the node's wall clock shows when the test begins
+     * @param timesDiskCalls whether writes and syncs take time, even if the disk is not simulated
      */
     public record Settings(
             boolean mayRunAhead,
@@ -61,7 +62,8 @@ public record TracedProgram(
             boolean preempts,
             Optional<InImage> container,
             JvmStarts jvms,
-            Instant date) {}
+            Instant date,
+            boolean timesDiskCalls) {}
 
     /** What all nodes of a test that run in images have in common. */
     public record InImage(TestVolumes volumes, VolumePeers peers) {}
@@ -188,6 +190,9 @@ public record TracedProgram(
         Collections.addAll(command, "-b", Integer.toString(OneCore.next()));
         Collections.addAll(command, "-a", node.addresses().get(0));
         command.addAll(monitoring.tracerFlags(temporary));
+        if (settings.timesDiskCalls()) {
+            Collections.addAll(command, "-T", ownStorage.toString());
+        }
         if (disk.isPresent()) {
             command.addAll(disk.get().tracerFlags(ownStorage));
             Collections.addAll(command, "-B", Integer.toString(disk.get().powerFailures()));
