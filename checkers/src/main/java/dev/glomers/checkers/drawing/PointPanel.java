@@ -16,7 +16,6 @@ import java.util.TreeSet;
  * @param layers the layers, with the topmost one at the end
  * @param names groups of texts beside points; a page shows one group at a time, and only if there is room for all of
  *     its names
- * @param over the parameter on the horizontal axis, for which a page offers no selection; may be empty
  */
 public record PointPanel(
         String title,
@@ -25,8 +24,7 @@ public record PointPanel(
         Axis upwards,
         List<Layer> layers,
         List<Line> lines,
-        List<List<Name>> names,
-        String over)
+        List<List<Name>> names)
         implements Panel {
     private static final int TOP = 24;
     private static final int NARROWEST_LEFT = 30;
@@ -69,8 +67,7 @@ public record PointPanel(
     @Override
     public Markup attributes() {
         return Markup.of(" data-x=\"$\" data-y=\"$\"", across.ends(), upwards.ends())
-                .add(" data-top=\"$\" data-bottom=\"$\"", TOP, TOP + plotHeight)
-                .add("$", Markup.unlessEmpty(" data-over=\"$\"", over));
+                .add(" data-top=\"$\" data-bottom=\"$\"", TOP, TOP + plotHeight);
     }
 
     private double x(double value) {

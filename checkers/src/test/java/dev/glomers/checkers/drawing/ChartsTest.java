@@ -131,8 +131,7 @@ final class ChartsTest {
                 new Axis("msgs-per-op", Scale.over(points.stream().map(Point::y).toList(), false)),
                 layers,
                 lines,
-                List.of(names),
-                "");
+                List.of(names));
         return Chart.of("msgs-per-op against latency", legend, List.of(panel));
     }
 
@@ -226,8 +225,7 @@ final class ChartsTest {
                     List.of(
                             new Line(false, most, "< " + most, false, CellReference.NONE),
                             new Line(false, most * 0.99, "a record", true, CellReference.NONE)),
-                    List.of(),
-                    "node-count"));
+                    List.of()));
         }
         assertReadable(Chart.of("growth", List.of(new Chart.Entry(MarkStyle.ofSeries(0, true), "star")), panels));
     }
@@ -261,8 +259,7 @@ final class ChartsTest {
                 new Axis("y", Scale.over(List.of(4.0), false)),
                 List.of(Layer.marks(0, "", List.of(other))),
                 List.of(),
-                List.of(List.of(new PointPanel.Name("somewhere else", other))),
-                "");
+                List.of(List.of(new PointPanel.Name("somewhere else", other))));
         Chart chart = Chart.of("one", List.of(new Chart.Entry(MarkStyle.ofSeries(0, true), "all")), List.of(panel));
         assertTrue(chart.html().contains("data-c=\"7\"") && chart.html().contains("somewhere else"), chart::html);
         assertFalse(chart.file().contains("somewhere else"), chart::file);

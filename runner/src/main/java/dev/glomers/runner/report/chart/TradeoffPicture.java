@@ -152,7 +152,7 @@ public final class TradeoffPicture {
         }
         Axis across = new Axis(Numbers.nameWithUnit(x), Scale.over(measurements(true), true));
         Axis upwards = new Axis(Numbers.nameWithUnit(y), Scale.over(measurements(false), false));
-        PointPanel panel = new PointPanel("", HEIGHT, across, upwards, layers, lines, names, "");
+        PointPanel panel = new PointPanel("", HEIGHT, across, upwards, layers, lines, names);
         String words = "%s against %s of %s"
                 .formatted(
                         y.words(), x.words(), Plural.of(cells.size(), CellGroup.areRepeated(cells) ? "group" : "cell"));

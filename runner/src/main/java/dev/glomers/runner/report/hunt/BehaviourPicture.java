@@ -41,8 +41,7 @@ final class BehaviourPicture {
                 new Axis("different behaviours", Scale.over(List.of(0.0, (double) curve.behaviours()), false)),
                 List.of(Layer.curve(0, corners, CellReference.NONE)),
                 List.of(),
-                List.of(),
-                "");
+                List.of());
         String title = "Whether the hunt still finds new behaviour";
         List<Chart.Entry> legend = List.of(new Chart.Entry(MarkStyle.ofSeries(0, true), "seen so far"));
         String caption =
