@@ -5,7 +5,6 @@ import dev.glomers.bench.check.StoredSpacetime;
 import dev.glomers.bench.check.evidence.StoredBasis;
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.nemesis.FaultEffects;
-import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.bench.result.AssertionCoverage;
 import dev.glomers.bench.result.TestEvidence;
 import dev.glomers.bench.result.TestMetrics;
@@ -27,7 +26,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -253,29 +251,23 @@ public final class StoredRun {
             store.flatMap(directory -> Recheck.history(directory, history))
                     .ifPresent(stored -> texts.addAll(stored.uncheckedAnomalies()));
         }
-        results.map("bench").items("warnings").forEach(warning -> texts.add(String.valueOf(warning)));
-        String busyMachine = busyMachine(results.map("bench").map("machine"));
-        for (String text : texts) {
-            if (!text.isEmpty()
-                    && warnings.stream()
-                            .noneMatch(known -> Sentences.sentence(known.text()).equals(Sentences.sentence(text)))) {
-                warnings.add(new Warning(
-                        text.equals(busyMachine) ? Warning.Kind.BUSY_MACHINE : Warning.Kind.REMARK, "", text));
-            }
+        texts.forEach(text -> addIfNew(warnings, Warning.Kind.REMARK, text));
+        List<?> ofBench = new ArrayList<>(results.map("bench").items("warnings"));
+        int busyMachine = (int)
+                results.map("bench").map("machine").number("warning-index").orElse(-1);
+        for (int i = 0; i < ofBench.size(); i++) {
+            Warning.Kind kind = i == busyMachine ? Warning.Kind.BUSY_MACHINE : Warning.Kind.REMARK;
+            addIfNew(warnings, kind, String.valueOf(ofBench.get(i)));
         }
         return warnings;
     }
 
-    /** The warning with which our bench describes the load that it measured. Its results.edn has no kinds of warnings. */
-    private static String busyMachine(EdnMap load) {
-        return new MachineLoad(
-                        (int) load.number("seconds").orElse(0),
-                        (int) load.number("disturbed-seconds").orElse(0),
-                        load.number("busy-elsewhere").orElse(0),
-                        (int) load.number("cores").orElse(0),
-                        Collections.emptySortedMap(),
-                        new MachineLoad.Starvation(0, 0))
-                .describe();
+    private static void addIfNew(List<Warning> warnings, Warning.Kind kind, String text) {
+        if (!text.isEmpty()
+                && warnings.stream()
+                        .noneMatch(known -> Sentences.sentence(known.text()).equals(Sentences.sentence(text)))) {
+            warnings.add(new Warning(kind, "", text));
+        }
     }
 
     /** The content of a history.edn, if it can be read. */

@@ -73,11 +73,16 @@ record ResultsMap(TestPlan plan, History history, TestMetrics metrics, List<Warn
             long required = Math.round(plan.rate() * plan.timeLimitSeconds());
             bench.put(Keyword.of("ops"), Edn.map("asked", required, "made", invocations()));
             bench.put(Keyword.of("clock-lag"), new LinkedHashMap<>(load.clockLagMillis()));
-            Map<Keyword, @Nullable Object> machine = Edn.map(
+            Map<Keyword, @Nullable Object> machine = new LinkedHashMap<>(Edn.map(
                     "seconds", load.seconds(),
                     "disturbed-seconds", load.disturbedSeconds(),
                     "busy-elsewhere", load.busyElsewhere(),
-                    "cores", load.cores());
+                    "cores", load.cores()));
+            // The warnings below are only texts, and readers need to know which of them is about the load.
+            int busy = warnings.stream().map(Warning::kind).toList().indexOf(Warning.Kind.BUSY_MACHINE);
+            if (busy >= 0) {
+                machine.put(Keyword.of("warning-index"), busy);
+            }
             bench.put(Keyword.of("machine"), machine);
         });
         double cpuSeconds = metrics.nodeCpuSeconds();

@@ -4,6 +4,7 @@ import static dev.glomers.runner.archive.CellWarning.texts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.runner.archive.CellWarning;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -135,5 +136,18 @@ final class HarnessLogTest {
                 warnings(BEGIN
                         + "2026-11-30 10:00:01,000{GMT}\tINFO\t[n0 stderr] maelstrom.process: Node n9 was"
                         + " muted: no\n"));
+    }
+
+    @Test
+    void theWarningAboutABusyMachineIsKnownWhateverItsWords() throws IOException {
+        Files.writeString(
+                folder.resolve("results.edn"),
+                "{:valid? true, :bench {:machine {:warning-index 1}, :warnings [\"One.\" \"Two.\"]}}");
+
+        assertEquals(
+                List.of(CellWarning.other("One."), new CellWarning(CellWarning.Kind.BUSY_MACHINE, "Two.")),
+                new StoreReader(Optional.of(folder), folder.resolve("console.txt"))
+                        .left()
+                        .warnings());
     }
 }
