@@ -52,14 +52,23 @@ record Comparability(RunManifest base, RunManifest other) {
         if (!harnessesDiffer() && !clocksDiffer() || metric == Metric.LOST_COUNT || metric == Metric.DUPLICATED_COUNT) {
             return Obstacle.NONE;
         }
-        if (MeaningfulChange.isLatency(metric)
-                && Math.max(difference.before(), difference.after()) < shortLatencyMs()) {
+        if (MeaningfulChange.isLatency(metric) && isShort(difference)) {
             return Obstacle.SHORT_LATENCY;
         }
         if ((metric.unit() == Metric.Unit.COUNT || metric == Metric.THROUGHPUT) && !areVirtual()) {
             return Obstacle.COUNT_ON_REAL_CLOCK;
         }
         return Obstacle.NONE;
+    }
+
+    /** A short latency stands for any value up to the limit, so only one far above the limit differs from it. */
+    private boolean isShort(Difference latencies) {
+        return Math.min(latencies.before(), latencies.after()) < shortLatencyMs()
+                && Math.max(latencies.before(), latencies.after()) < clearlyLongerMs();
+    }
+
+    private int clearlyLongerMs() {
+        return 2 * shortLatencyMs();
     }
 
     private int shortLatencyMs() {
@@ -74,8 +83,8 @@ record Comparability(RunManifest base, RunManifest other) {
                     .formatted(RunClock.withHarness(base), RunClock.withHarness(other)));
         }
         if (obstacles.contains(Obstacle.SHORT_LATENCY)) {
-            notes.add("Latencies below %s ms are not comparable, because %s."
-                    .formatted(shortLatencyMs(), causeOfShortLatencies()));
+            notes.add("Latencies below %s ms are not comparable with others below %s ms, because %s."
+                    .formatted(shortLatencyMs(), clearlyLongerMs(), causeOfShortLatencies()));
         }
         if (obstacles.contains(Obstacle.COUNT_ON_REAL_CLOCK)) {
             notes.add(

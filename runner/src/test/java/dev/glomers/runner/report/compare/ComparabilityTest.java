@@ -133,4 +133,16 @@ final class ComparabilityTest {
         assertEquals(judgement, report.runs().get(0).changedFigures().get(0).judgement());
         assertFalse(report.as(Format.TEXT).contains("interval"), "an empty column is left out");
     }
+
+    @ParameterizedTest
+    @CsvSource({"0.763, 5.83, false", "5.83, 0.763, false", "0.763, 58, true", "5, 9.9, true"})
+    void aShortLatencyDiffersOnlyFromOneFarAboveTheLimit(double onMaelstrom, double onBench, boolean differs) {
+        ComparisonReport report = compare(
+                run(MAELSTROM, VIRTUAL, "none", Map.of(Metric.OP_P50, onMaelstrom, Metric.OP_P95, onMaelstrom)),
+                run(BENCH, VIRTUAL, "none", Map.of(Metric.OP_P50, onBench, Metric.OP_P95, onBench)),
+                OptionalDouble.empty());
+        assertEquals(
+                differs,
+                report.runs().get(0).overallFigures().stream().anyMatch(row -> row.judgement() == Judgement.DIFFERENT));
+    }
 }
