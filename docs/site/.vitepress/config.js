@@ -77,7 +77,7 @@ export default {
   head: [['link', { rel: 'icon', href: `data:image/svg+xml,${encodeURIComponent(icon)}` }]],
   base,
   srcDir: project,
-  // The reports of runs, in results/EXPERIMENT/RUN, are copied as they are.
+  // The reports of runs, in results/EXPERIMENT/RUN, are no pages of VitePress. See docs/site/build.
   srcExclude: ['{.*,bench,checkers,docker,runner,store,target}/**', 'node/{src,target}/**', 'results/*/*/**/*.md'],
   outDir: join(project, 'target/site'),
   cacheDir: join(here, '../node_modules/.cache'),

@@ -36,7 +36,7 @@
 <body class="cell">
 <a class="skip" href="#verdict">Skip to the verdict</a>
 <header class="bar">
-<p><b>Glomers</b> <a href="../../../../index.html">all runs</a> <span class="quiet">/</span> <a href="../../report.html">${manifest.experiment()}</a> <span class="quiet">${manifest.runId()}</span></p>
+<p><b>Glomers</b> <a href="../../../../index.html">all runs</a> <span class="quiet">/</span> <a href="${page.report()}">${manifest.experiment()}</a> <span class="quiet">${manifest.runId()}</span></p>
 <button type="button" id="theme" hidden>theme: auto</button>
 </header>
 <main>

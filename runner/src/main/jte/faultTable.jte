@@ -1,5 +1,7 @@
+@import dev.glomers.runner.report.CellAddresses
 @import dev.glomers.runner.report.FaultTable
 @param FaultTable table
+@param CellAddresses addresses
 <section id="faults">
 <h2>${FaultTable.HEADING}</h2>
 @if(!table.rows().isEmpty())
@@ -17,10 +19,10 @@
 @endif
 <tr><th scope="row">${row.kind()}</th><td>${row.majority()}</td>
 @for(FaultTable.Count count : row.counts())
-@if(count.link().isEmpty())
+@if(count.link(addresses).isEmpty())
 <td class="quiet">${count.words()}</td>
 @else
-<td class="stopped" style="--part:${count.percent()}%"><a href="${count.link()}#faults">${count.words()}</a></td>
+<td class="stopped" style="--part:${count.percent()}%"><a href="${count.link(addresses)}">${count.words()}</a></td>
 @endif
 @endfor
 </tr>

@@ -1,8 +1,10 @@
 @import dev.glomers.runner.report.format.StatusMark
 @import dev.glomers.runner.report.NodeTable
 @import dev.glomers.runner.report.ChallengeResult
+@import dev.glomers.runner.report.CellAddresses
 @import java.util.Set
 @param NodeTable nodes
+@param CellAddresses addresses
 @param Set<StatusMark> legend
 <section id="nodes">
 <h2>Nodes</h2>
@@ -20,7 +22,7 @@
 @if(slot.mark().isPresent())
 !{StatusMark mark = slot.mark().get();}
 !{String title = row.node() + ": " + slot.word();}
-<td data-sort="${slot.order()}">@if(slot.page().isEmpty())<span class="chip ${mark.label()}" title="${title}"><b>${mark.sign()}</b></span>@else<a class="chip ${mark.label()}" href="${slot.page()}" title="${title}"><b>${mark.sign()}</b>@if(!slot.text().isEmpty()) <span>${slot.text()}</span>@endif</a>@endif</td>
+<td data-sort="${slot.order()}">@if(slot.page(addresses).isEmpty())<span class="chip ${mark.label()}" title="${title}"><b>${mark.sign()}</b></span>@else<a class="chip ${mark.label()}" href="${slot.page(addresses)}" title="${title}"><b>${mark.sign()}</b>@if(!slot.text().isEmpty()) <span>${slot.text()}</span>@endif</a>@endif</td>
 @else
 <td></td>
 @endif

@@ -98,7 +98,7 @@ $unsafe{Chart.shapes()}
 @endif
 
 @if(!page.faults().notes().isEmpty())
-@template.faultTable(table = page.faults())
+@template.faultTable(table = page.faults(), addresses = page.addresses())
 @endif
 
 @if(page.tuned() != null)
@@ -126,7 +126,7 @@ $unsafe{Chart.shapes()}
 <p class="quiet">Medians of the runs with new seeds, the cheapest setting first.</p>
 </section>
 @elseif(page.nodes() != null)
-@template.nodeTable(nodes = page.nodes(), legend = page.answer().marks().keySet())
+@template.nodeTable(nodes = page.nodes(), addresses = page.addresses(), legend = page.answer().marks().keySet())
 @else
 <section id="verdicts">
 <h2>${page.grid() == null && page.variation().named() ? "Cases" : "Verdicts"}</h2>

@@ -103,7 +103,7 @@ A dot is one test, and lines mark the means of valid tests. The data are in [cel
 | system | fault | connected majority |@for(String column : page.faults().columns()) ${column} |@endfor
 | --- | --- | --- |@for(String column : page.faults().columns()) --- |@endfor
 @for(FaultTable.Row row : page.faults().rows())
-| ${row.system()} | ${row.kind()} | ${row.majority()} |@for(FaultTable.Count count : row.counts()) $unsafe{count.link().isEmpty() ? count.words() : "**" + count.words() + "**"} |@endfor
+| ${row.system()} | ${row.kind()} | ${row.majority()} |@for(FaultTable.Count count : row.counts()) $unsafe{count.link(page.addresses()).isEmpty() ? count.words() : "**" + count.words() + "**"} |@endfor
 @endfor
 
 
@@ -114,7 +114,7 @@ ${String.join(" ", page.faults().notes())}
 @if(page.nodes() != null)
 ## Nodes
 
-@template.nodes(nodes = page.nodes(), mostRows = Integer.MAX_VALUE, isLinked = true)
+@template.nodes(nodes = page.nodes(), mostRows = Integer.MAX_VALUE, isLinked = page.addresses().hasPages())
 $unsafe{page.legend()}
 
 For a spreadsheet: [grades.csv](grades.csv). All metrics: [cells.csv](cells.csv). [report.html](report.html) can sort the table, and links to a page for the author of each node.

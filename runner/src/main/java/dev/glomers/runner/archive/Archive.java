@@ -70,6 +70,10 @@ public record Archive(Path folder) {
 
     /** The number of planned cells that never ended, or that the engine failed to run. */
     public static int cellsLeft(Path runDir, RunManifest manifest) {
+        if (PackedCells.areIn(runDir)) {
+            // A packed run can't be resumed.
+            return 0;
+        }
         return (int) manifest.plan().stream()
                 .filter(cell -> isLeft(cellFolder(runDir, cell.id()).resolve(CELL)))
                 .count();
@@ -244,7 +248,7 @@ public record Archive(Path folder) {
 
     private static CellRecord readCell(Path runDir, RunManifest manifest, RunManifest.PlannedCell planned) {
         Path file = cellFolder(runDir, planned.id()).resolve(CELL);
-        if (Files.notExists(file)) {
+        if (!PackedCells.has(file) && Files.notExists(file)) {
             return CellRecord.withoutResults(planned, manifest, CellStatus.NOT_RUN, Grade.NONE, List.of(), "");
         }
         String problem;
@@ -259,6 +263,12 @@ public record Archive(Path folder) {
         }
         String explanation = "%s/%s/%s %s".formatted(CELLS, planned.id(), CELL, problem);
         return CellRecord.withoutResults(planned, manifest, CellStatus.UNREADABLE, Grade.NONE, List.of(), explanation);
+    }
+
+    /** Whether this is the directory of a cell that has ended. That of a packed cell need not exist. */
+    public static boolean isCell(Path directory) {
+        Path file = directory.resolve(CELL);
+        return Files.isRegularFile(file) || PackedCells.has(file);
     }
 
     /** Reads a cell.json. */

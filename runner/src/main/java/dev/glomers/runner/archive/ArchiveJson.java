@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
@@ -21,7 +23,6 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The archive's JSON files: objects with sorted keys and a {@code schema}. A record always gives the same bytes. */
@@ -49,12 +50,20 @@ final class ArchiveJson {
     private static final List<String> IDENTIFYING =
             List.of("id", "cell", "name", "experiment", "runId", "plan", "parameters", "provenance", "status", "grade");
 
+    /** For each type of file, what adds the fields that it may lack. */
+    private static final Map<Class<? extends Record>, Consumer<ObjectNode>> DEFAULTS = Map.of(
+            RunManifest.class, RunManifest::addDefaults,
+            CellRecord.class, CellRecord::addDefaults,
+            CellDetail.class, CellDetail::addDefaults,
+            HuntManifest.class, HuntManifest::addDefaults,
+            HuntFailure.class, HuntFailure::addDefaults);
+
     private ArchiveJson() {}
 
     /** How much of a file is read. This also works without the object mapper, which takes long to start. */
     static final class Input {
         /** The detail of a cell takes some 100 KB, the plan of 10,000 cells some 10 MB. */
-        private static final long MAX_BYTES = 128L << 20;
+        static final int MAX_BYTES = 128 << 20;
 
         static final JsonFactory FACTORY = JsonFactory.builder()
                 .streamReadConstraints(StreamReadConstraints.builder()
@@ -106,13 +115,15 @@ final class ArchiveJson {
     /** @param fix what to do if the file can't be read */
     static <T extends Record> T read(Path file, Class<T> type, String fix) {
         try {
-            JsonNode tree = MAPPER.readTree(Input.bytes(file));
+            JsonNode tree = PackedCells.has(file)
+                    ? MAPPER.readTree(PackedCells.read(file))
+                    : MAPPER.readTree(Input.bytes(file));
             if (!(tree instanceof ObjectNode content)) {
                 throw new ArchiveException(
                         file, "has no JSON object, so it is truncated or was overwritten", fix, null);
             }
             checkSchema(file, content.path("schema"), fix);
-            fillIn(content);
+            DEFAULTS.getOrDefault(type, complete -> {}).accept(content);
             return MAPPER.treeToValue(content, type);
         } catch (NoSuchFileException e) {
             throw new ArchiveException(file, "is not there", fix, e);
@@ -136,64 +147,6 @@ final class ArchiveJson {
             String problem =
                     "has schema version %s, but this Glomers only reads versions up to %s".formatted(schema, SCHEMA);
             throw new ArchiveException(file, problem, "Upgrade Glomers to read it", null);
-        }
-    }
-
-    /** Adds the fields that older versions did not write, and its kind to each warning. */
-    private static void fillIn(ObjectNode content) {
-        if (content.has("expectations")) {
-            content.putIfAbsent("tries", MAPPER.valueToTree(1));
-            content.putIfAbsent("basis", MAPPER.nullNode());
-        }
-        if (content.has("expectations") || content.has("failure")) {
-            content.putIfAbsent("replay", MAPPER.nullNode());
-        }
-        if (content.has("failure")) {
-            content.putIfAbsent("signatures", MAPPER.createArrayNode());
-            content.putIfAbsent("faults", MAPPER.createObjectNode());
-            if (content.path("small") instanceof ObjectNode small) {
-                small.putIfAbsent("others", MAPPER.createArrayNode());
-            }
-        }
-        if (content.has("course")) {
-            content.putIfAbsent("impacts", MAPPER.createArrayNode());
-        }
-        if (content.has("budgetMs")) {
-            content.putIfAbsent("isCpuBudget", MAPPER.valueToTree(false));
-            content.putIfAbsent("warnings", MAPPER.createObjectNode());
-            if (content.path("outcome") instanceof ObjectNode outcome) {
-                outcome.putIfAbsent("evidence", tree(HuntEvidence.NONE));
-                outcome.putIfAbsent("hasGaps", MAPPER.valueToTree(false));
-            }
-        }
-        for (String part : List.of("basis", "small")) {
-            if (content.path(part) instanceof ObjectNode fields) {
-                fields.putIfAbsent("preemptions", MAPPER.nullNode());
-            }
-        }
-        if (content.path("warnings") instanceof ArrayNode texts) {
-            ArrayNode warnings = content.putArray("warnings");
-            for (int i = 0; i < texts.size(); i++) {
-                String text = texts.path(i).asString();
-                String earlier = CellWarning.Kind.ofEarlier(text).label();
-                warnings.addObject()
-                        .put("text", text)
-                        .put("kind", content.path("warningKinds").path(i).stringValue(earlier));
-            }
-        }
-        if (content.path("run") instanceof ObjectNode ofHunt) {
-            fillIn(ofHunt);
-        }
-        if (content.has("plan")) {
-            content.putIfAbsent("clock", MAPPER.nullNode());
-            content.putIfAbsent("experimentWarnings", MAPPER.createArrayNode());
-            content.putIfAbsent("shard", MAPPER.nullNode());
-            content.putIfAbsent("resumptions", MAPPER.createArrayNode());
-            for (JsonNode cell : content.path("plan")) {
-                if (cell instanceof ObjectNode planned) {
-                    planned.putIfAbsent("records", MAPPER.createArrayNode());
-                }
-            }
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.glomers.runner.archive;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What a cell's page shows beyond {@link CellRecord}: {@code detail.json}, with which the page can be recreated without
@@ -80,5 +81,10 @@ public record CellDetail(
                 }
             }
         }
+    }
+
+    /** Adds the fields that are optional or that earlier versions did not write. */
+    static void addDefaults(ObjectNode json) {
+        json.putIfAbsent("impacts", json.arrayNode());
     }
 }

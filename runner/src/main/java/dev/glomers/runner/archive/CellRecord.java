@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * All results of a cell: {@code cells/<cell-id>/cell.json}, and a row of {@code cells.csv}.
@@ -238,4 +240,25 @@ public record CellRecord(
 
     /** An expectation and what was found: {@code verdict, valid, invalid}, or {@code ops-made, > 0.9, nothing}. */
     public record ExpectationResult(String metric, String expected, String found, boolean met) {}
+
+    /** Adds the fields that are optional or that earlier versions did not write, and its kind to each warning. */
+    static void addDefaults(ObjectNode json) {
+        json.putIfAbsent("tries", json.numberNode(1));
+        json.putIfAbsent("basis", json.nullNode());
+        json.putIfAbsent("replay", json.nullNode());
+        if (json.path("basis") instanceof ObjectNode basis) {
+            basis.putIfAbsent("preemptions", json.nullNode());
+        }
+        if (json.path("warnings") instanceof ArrayNode texts) {
+            ArrayNode warnings = json.putArray("warnings");
+            for (int i = 0; i < texts.size(); i++) {
+                String text = texts.path(i).asString();
+                String kind = json.path("warningKinds")
+                        .path(i)
+                        .stringValueOpt()
+                        .orElseGet(() -> CellWarning.Kind.ofEarlier(text).label());
+                warnings.addObject().put("text", text).put("kind", kind);
+            }
+        }
+    }
 }

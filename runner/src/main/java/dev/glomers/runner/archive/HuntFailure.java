@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A way in which a cell fails, with the first play that found it: {@code finds/<cell>,seed=<seed>.json}.
@@ -245,5 +246,16 @@ public record HuntFailure(
     /** Whether the seed should reproduce the failure, and no second run has shown otherwise. */
     public boolean mayReproduce() {
         return isVirtual && !ReplayRecord.hasDiffered(replay);
+    }
+
+    /** Adds the fields that are optional or that earlier versions did not write. */
+    static void addDefaults(ObjectNode json) {
+        json.putIfAbsent("replay", json.nullNode());
+        json.putIfAbsent("signatures", json.arrayNode());
+        json.putIfAbsent("faults", json.objectNode());
+        if (json.path("small") instanceof ObjectNode small) {
+            small.putIfAbsent("others", json.arrayNode());
+            small.putIfAbsent("preemptions", json.nullNode());
+        }
     }
 }

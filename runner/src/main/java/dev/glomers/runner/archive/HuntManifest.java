@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The settings and the outcome of a hunt: {@code hunt.json}.
@@ -159,6 +160,19 @@ public record HuntManifest(
             NOT_MET,
             /** The test that failed before passes now. */
             PASSES
+        }
+    }
+
+    /** Adds the fields that are optional or that earlier versions did not write. */
+    static void addDefaults(ObjectNode json) {
+        json.putIfAbsent("isCpuBudget", json.booleanNode(false));
+        json.putIfAbsent("warnings", json.objectNode());
+        if (json.path("outcome") instanceof ObjectNode outcome) {
+            outcome.putIfAbsent("evidence", ArchiveJson.tree(HuntEvidence.NONE));
+            outcome.putIfAbsent("hasGaps", json.booleanNode(false));
+        }
+        if (json.path("run") instanceof ObjectNode run) {
+            RunManifest.addDefaults(run);
         }
     }
 }

@@ -182,6 +182,7 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
                             .toList())
                     .into(archive, manifest);
         }
+        shards.forEach(shard -> PackedCells.checkUnpacked(shard.directory()));
         RunWriter writer = archive.startRun(manifest);
         Instant end = manifest.start();
         for (Divided shard : shards) {

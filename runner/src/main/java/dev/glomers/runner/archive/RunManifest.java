@@ -20,6 +20,8 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Where a run's results come from: {@code run.json}.
@@ -337,6 +339,19 @@ public record RunManifest(
         @Override
         public int compareTo(RunId other) {
             return ORDER.compare(this, other);
+        }
+    }
+
+    /** Adds the fields that are optional or that earlier versions did not write. */
+    static void addDefaults(ObjectNode json) {
+        json.putIfAbsent("clock", json.nullNode());
+        json.putIfAbsent("experimentWarnings", json.arrayNode());
+        json.putIfAbsent("shard", json.nullNode());
+        json.putIfAbsent("resumptions", json.arrayNode());
+        for (JsonNode cell : json.path("plan")) {
+            if (cell instanceof ObjectNode planned) {
+                planned.putIfAbsent("records", json.arrayNode());
+            }
         }
     }
 }

@@ -29,7 +29,7 @@ public record RunTable(RunSummary summary, List<String> columns, List<String[]> 
     public static RunTable read(Path runDir) {
         RunSummary summary = RunSummary.read(runDir);
         Path file = runDir.resolve(Archive.TABLE);
-        boolean hasCells = Files.isDirectory(runDir.resolve(Archive.CELLS));
+        boolean hasCells = Files.isDirectory(runDir.resolve(Archive.CELLS)) || PackedCells.areIn(runDir);
         if (summary.end() != null && !(hasCells && wasSavedAgain(file))) {
             // If the table is missing, or not UTF-8, the cells may still be readable.
             Optional<RunTable> table =

@@ -49,6 +49,7 @@ public final class RunWriter {
     /** Resumes a run with a plan that has further cells. */
     public static RunWriter extend(
             Path directory, List<RunManifest.PlannedCell> plan, RunManifest.Resumption resumption) {
+        PackedCells.checkUnpacked(directory);
         return WriteLock.hold(directory, resumption.argv(), lock -> {
             // The manifest has no end any more before anything is deleted, so that the run counts as unfinished.
             RunWriter writer = new RunWriter(

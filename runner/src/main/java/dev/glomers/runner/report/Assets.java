@@ -12,6 +12,7 @@ import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The style sheets and scripts of a page, by name. The page contains them, so it needs no network. */
@@ -55,12 +56,15 @@ public enum Assets {
         return WordTable.text(Assets.class, file);
     }
 
-    /** Writes the style sheet and the script that all cells' pages share. */
+    /** The style sheet and the script that all cells' pages share, by the names of their files. */
+    static Map<String, String> shared() {
+        return Map.of("cell.css", CELL.style(), "cell.js", CELL.script() + "\n");
+    }
+
     static void writeShared(Path directory) {
         CellDirectory.create(directory);
         OF_EARLIER_REPORTS.forEach(name -> Removal.remove(directory.resolve(name)));
-        AtomicFile.write(directory.resolve("cell.css"), CELL.style());
-        AtomicFile.write(directory.resolve("cell.js"), CELL.script() + "\n");
+        shared().forEach((name, text) -> AtomicFile.write(directory.resolve(name), text));
     }
 
     /** Renders a template of {@code src/main/jte}, whose only parameter is the page. */

@@ -4,6 +4,7 @@ import dev.glomers.bench.support.store.LogTimes;
 import dev.glomers.runner.archive.CellDirectory;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.NodeStorage;
+import dev.glomers.runner.archive.PackedCells;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -53,11 +54,13 @@ public final class CellFiles {
     public static List<Link> links(Path directory) {
         List<Link> links = new ArrayList<>();
         List<String> known = new ArrayList<>(List.of("store/results.edn"));
+        List<String> packed = PackedCells.names(directory);
         for (Link file : KNOWN) {
             known.add(file.path());
             Stream.of("", ".gz", ".html")
                     .map(ending -> file.path() + ending)
-                    .filter(path -> Files.exists(directory.resolve(path), LinkOption.NOFOLLOW_LINKS))
+                    .filter(path ->
+                            packed.contains(path) || Files.exists(directory.resolve(path), LinkOption.NOFOLLOW_LINKS))
                     .findFirst()
                     .ifPresent(path -> links.add(new Link(path, file.meaning())));
         }

@@ -12,6 +12,7 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.NodeStorage;
+import dev.glomers.runner.archive.PackedCells;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.format.SafeText;
@@ -36,7 +37,8 @@ public record CellPage(
         @Nullable Neighbour next,
         CellDetail detail,
         List<CellFiles.Link> files) {
-    private static final String SHARED = "report-files";
+    static final String FILE = "cell.html";
+    static final String SHARED = "report-files";
     static final int MAX_TEXT_LENGTH = 4_000;
     private static final int MAX_WARNINGS = 20;
     private static final String PICTURE = "store/spacetime.html";
@@ -47,9 +49,14 @@ public record CellPage(
         return cell.status() != CellStatus.NOT_RUN;
     }
 
+    /** The cells that have a page. */
+    static List<CellRecord> cellsOf(Run run) {
+        return run.cells().stream().filter(CellPage::has).toList();
+    }
+
     /** Relative to the run's directory. */
     static String href(CellRecord cell) {
-        return "cells/" + segment(cell) + "/cell.html";
+        return "cells/" + segment(cell) + "/" + FILE;
     }
 
     /** The percent sign is the only character in ids that has a meaning in addresses. */
@@ -64,10 +71,14 @@ public record CellPage(
         }
         Assets.writeShared(variation.run().directory().resolve(SHARED));
         // In parallel, since there may be a thousand pages, and they don't depend on each other.
-        IntStream.range(0, cells.size()).parallel().forEach(place -> write(variation, cells, place));
+        IntStream.range(0, cells.size()).parallel().forEach(place -> {
+            Path directory = Archive.cellFolder(
+                    variation.run().directory(), cells.get(place).id());
+            AtomicFile.write(directory.resolve(FILE), render(variation, cells, place));
+        });
     }
 
-    private static void write(Variation variation, List<CellRecord> cells, int place) {
+    static String render(Variation variation, List<CellRecord> cells, int place) {
         CellRecord cell = cells.get(place);
         Run run = variation.run();
         Path directory = Archive.cellFolder(run.directory(), cell.id());
@@ -79,11 +90,16 @@ public record CellPage(
                 place + 1 == cells.size() ? null : neighbour(variation, cells.get(place + 1)),
                 Archive.detail(run.directory(), cell.id()).orElse(CellDetail.NONE),
                 CellFiles.links(directory));
-        AtomicFile.write(directory.resolve("cell.html"), Assets.render("cell.jte", page));
+        return Assets.render("cell.jte", page);
     }
 
     private static Neighbour neighbour(Variation variation, CellRecord cell) {
-        return new Neighbour("../" + segment(cell) + "/cell.html", variation.label(cell));
+        return new Neighbour("../" + segment(cell) + "/" + FILE, variation.label(cell));
+    }
+
+    /** The address of the report that links to this page. */
+    public String report() {
+        return "../../" + (PackedCells.areIn(run.directory()) ? PackedRunPages.REPORT : Reports.HTML);
     }
 
     public String explanation() {

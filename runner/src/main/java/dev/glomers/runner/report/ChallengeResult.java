@@ -88,7 +88,10 @@ public record ChallengeResult(
     /** The sign and the text, in Markdown. */
     public String markdown(boolean isLinked) {
         String words = mark().map(mark -> mark.sign() + " " + text()).orElse("").strip();
-        return isLinked && !page().isEmpty() ? Markdown.linkToFile(words, page()) : words;
+        return linkedCell()
+                .filter(cell -> isLinked)
+                .map(cell -> Markdown.linkToFile(words, CellPage.href(cell)))
+                .orElse(words);
     }
 
     /** The sort key: first by result, then by measurement. Better results have lower keys. */
@@ -98,10 +101,11 @@ public record ChallengeResult(
     }
 
     /** The page of the cell with the worst result, relative to the run's directory; empty if nothing ran. */
-    public String page() {
-        return telling()
-                .filter(cell -> !StatusMark.of(cell).isAbsent())
-                .map(CellPage::href)
-                .orElse("");
+    public String page(CellAddresses addresses) {
+        return linkedCell().map(addresses::of).orElse("");
+    }
+
+    private Optional<CellRecord> linkedCell() {
+        return telling().filter(cell -> !StatusMark.of(cell).isAbsent());
     }
 }

@@ -39,9 +39,9 @@ public record ChartSection(String heading, Map<String, String> setups, List<Entr
     /** The cells that a chart has, and its sentences. */
     private record Content(Metric metric, List<CellRecord> cells, List<Finding> findings) {}
 
-    static List<ChartSection> of(Variation variation, Setup setup) {
+    static List<ChartSection> of(Variation variation, Setup setup, CellAddresses addresses) {
         Map<String, Dots.Link> links = new HashMap<>();
-        variation.cells().forEach(cell -> links.put(cell.id(), new Dots.Link(CellPage.href(cell), links.size())));
+        variation.cells().forEach(cell -> links.put(cell.id(), new Dots.Link(addresses.of(cell), links.size())));
         List<ChartSection> sections = new ArrayList<>();
         List<CaseSummary> withoutAxes = new ArrayList<>();
         List<CaseSummary> cases = CaseSummary.of(variation).stream()

@@ -15,6 +15,7 @@ import dev.glomers.runner.archive.PartitionShape;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.Numbers;
+import dev.glomers.runner.report.format.SettingWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -55,11 +56,11 @@ public record FaultTable(List<String> columns, List<Row> rows, List<String> note
         }
 
         /** The address of the test with the longest outage; empty if there was none. */
-        public String link() {
+        public String link(CellAddresses addresses) {
             List<Strike> stopping = stoppingShortestFirst();
             return stopping.isEmpty()
                     ? ""
-                    : CellPage.href(stopping.get(stopping.size() - 1).cell());
+                    : addresses.ofFaults(stopping.get(stopping.size() - 1).cell());
         }
 
         /** The share of these faults that stopped the service. */
@@ -110,7 +111,7 @@ public record FaultTable(List<String> columns, List<Row> rows, List<String> note
                 .toList();
         return new FaultTable(
                 nodeCounts.stream()
-                        .map(count -> count.isEmpty() ? "stopped it" : Axes.words(NODE_COUNT, count))
+                        .map(count -> count.isEmpty() ? "stopped it" : SettingWords.label(NODE_COUNT, count))
                         .toList(),
                 rows,
                 notes(

@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Page(
         Variation variation,
+        CellAddresses addresses,
         RunConclusion answer,
         String setup,
         List<ChartSection> sections,
@@ -49,15 +50,20 @@ public record Page(
         @Nullable NodeTable nodes,
         @Nullable VerdictGrid grid) {
     static Page of(Variation variation) {
-        return of(variation, variation.suitsCharts());
+        return of(variation, new CellAddresses(variation.run(), true), variation.suitsCharts());
+    }
+
+    /** A page that links to no file of a cell, for a published run. */
+    static Page withoutCellPages(Variation variation) {
+        return of(variation, new CellAddresses(variation.run(), false), variation.suitsCharts());
     }
 
     /** A page without measurements, for a summary. */
     static Page ofVerdicts(Variation variation) {
-        return of(variation, false);
+        return of(variation, new CellAddresses(variation.run(), true), false);
     }
 
-    private static Page of(Variation variation, boolean hasCharts) {
+    private static Page of(Variation variation, CellAddresses addresses, boolean hasCharts) {
         Run run = variation.run();
         NodeTable nodes = NodeTable.of(variation).orElse(null);
         TunedRun tuned = TunedRun.of(run).orElse(null);
@@ -65,9 +71,10 @@ public record Page(
         boolean isMatrix = hasCharts && tuned == null;
         return new Page(
                 variation,
+                addresses,
                 RunConclusion.of(variation),
                 setup.ofRun(),
-                isMatrix ? ChartSection.of(variation, setup) : List.of(),
+                isMatrix ? ChartSection.of(variation, setup, addresses) : List.of(),
                 isMatrix ? FaultTable.of(run) : new FaultTable(List.of(), List.of(), List.of()),
                 hasCharts ? figures(ChartData.of(variation)) : List.of(),
                 isMatrix ? EffectTable.csv(run.manifest(), CaseSummary.effects(variation)) : "",
@@ -111,7 +118,7 @@ public record Page(
 
     /** The address of the cell's page, or of its place on this page. */
     public String link(CellRecord cell) {
-        return CellPage.has(cell) ? CellPage.href(cell) : "#c" + run().cells().indexOf(cell);
+        return addresses.of(cell);
     }
 
     public List<PublishedComparison> comparisons() {
@@ -129,7 +136,7 @@ public record Page(
 
     /** JSON for the scripts, safe in a script element. */
     public String data() {
-        return PageData.of(variation);
+        return PageData.of(variation, addresses);
     }
 
     // For the reports in Markdown.
@@ -145,7 +152,7 @@ public record Page(
 
     public String linked(CellRecord cell) {
         String label = Markdown.escape(variation.label(cell));
-        return CellPage.has(cell) ? Markdown.linkToFile(label, CellPage.href(cell)) : label;
+        return addresses.hasPage(cell) ? Markdown.linkToFile(label, CellPage.href(cell)) : label;
     }
 
     /** The signs that are on the page. */

@@ -6,6 +6,7 @@ import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.PackedCells;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.report.analysis.Parameter;
 import dev.glomers.runner.report.analysis.Variation;
@@ -14,6 +15,7 @@ import dev.glomers.runner.report.format.CheckedExpectation;
 import dev.glomers.runner.report.format.ProvenanceLines;
 import dev.glomers.runner.report.format.SafeText;
 import dev.glomers.runner.report.format.StatusMark;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The run as JSON for the scripts, by column. Repeated words are indexes, so that 1,000 cells stay small. */
-record PageData(Variation variation, int longestText, Map<String, Integer> words) {
+record PageData(Variation variation, CellAddresses addresses, int longestText, Map<String, Integer> words) {
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
     /** The limit for all explanations and warnings together. With more cells, each text is cut shorter. */
     private static final int ROOM_FOR_TEXT = 240_000;
@@ -41,13 +43,13 @@ record PageData(Variation variation, int longestText, Map<String, Integer> words
     private record Mark(String name, String sign, String meaning) {}
 
     /** Escapes characters that would end the script element or start a comment. */
-    static String of(Variation variation) {
+    static String of(Variation variation, CellAddresses addresses) {
         long texts = variation.cells().stream()
                 .mapToLong(cell ->
                         cell.otherWarnings().size() + (cell.explanation().isEmpty() ? 0 : 1))
                 .sum();
         int longest = (int) Math.max(SHORTEST_TEXT, Math.min(MAX_TEXT_LENGTH, ROOM_FOR_TEXT / Math.max(1, texts)));
-        return MAPPER.writeValueAsString(new PageData(variation, longest, new LinkedHashMap<>()).tree())
+        return MAPPER.writeValueAsString(new PageData(variation, addresses, longest, new LinkedHashMap<>()).tree())
                 .replace("<", "\\u003c")
                 .replace(">", "\\u003e")
                 .replace("&", "\\u0026")
@@ -103,7 +105,7 @@ record PageData(Variation variation, int longestText, Map<String, Integer> words
         columns.put("id", each(CellRecord::id));
         columns.put("label", each(variation::label));
         columns.put("group", each(cell -> groups.get(cell.id())));
-        columns.put("page", each(cell -> CellPage.has(cell) ? 1 : 0));
+        columns.put("page", each(cell -> addresses.hasPage(cell) ? 1 : 0));
         columns.put("mark", each(cell -> StatusMark.of(cell).ordinal()));
         columns.put("status", each(cell -> cell.status().ordinal()));
         columns.put("grade", each(cell -> word(cell.grade().label())));
@@ -170,7 +172,12 @@ record PageData(Variation variation, int longestText, Map<String, Integer> words
     }
 
     private List<String> files(CellRecord cell) {
-        return CellFiles.in(Archive.cellFolder(variation.run().directory(), cell.id())).stream()
+        if (!addresses.hasPages()) {
+            return List.of();
+        }
+        Path directory = Archive.cellFolder(variation.run().directory(), cell.id());
+        return Stream.concat(CellFiles.in(directory).stream(), PackedCells.names(directory).stream())
+                .distinct()
                 .filter(name -> !name.startsWith("."))
                 .limit(20)
                 .toList();

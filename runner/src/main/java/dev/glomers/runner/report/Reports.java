@@ -5,11 +5,13 @@ import dev.glomers.runner.archive.CellDirectory;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.OutputFile;
+import dev.glomers.runner.archive.PackedCells;
 import dev.glomers.runner.archive.Removal;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.effects.EffectTable;
 import dev.glomers.runner.report.format.Markdown;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -24,32 +26,46 @@ public final class Reports {
     /** The directory with a page for each of these nodes. */
     public static final String NODE_PAGES = "nodes";
 
+    static final String HTML = "report.html";
+
     private Reports() {}
 
     /**
      * Writes {@code report.html}, {@code report.md} with its pictures, and a {@code cell.html} for each cell. Runs with
      * repeats also get {@code groups.csv}, and runs whose conditions vary get {@code effects.csv}. Runs with
      * nodes of several people also get {@code grades.csv} and a page for each node. The same run always gives the same
-     * bytes. Returns the HTML report.
+     * bytes. A run with packed cells keeps the reports that it was published with, and gets {@link PackedRunPages}.
+     *
+     * @return the HTML report that links to the pages of the cells
      */
     public static Path write(Run run) {
-        Path directory = run.directory();
         Variation variation = Variation.of(run);
-        Page page = Page.of(variation);
+        if (!PackedCells.areIn(run.directory())) {
+            CellPage.write(variation, CellPage.cellsOf(run));
+            return writeReports(Page.of(variation));
+        }
+        if (Files.notExists(run.directory().resolve(HTML))) {
+            writeReports(Page.withoutCellPages(variation));
+        }
+        return PackedRunPages.write(variation);
+    }
+
+    private static Path writeReports(Page page) {
+        Run run = page.run();
+        Path directory = run.directory();
         write(directory, page.pictures());
         if (!page.effects().isEmpty()) {
             AtomicFile.write(directory.resolve(EffectTable.FILE), page.effects());
         }
         AtomicFile.write(directory.resolve("report.md"), Markdown.render("report.jte", page));
-        CellPage.write(variation, run.cells().stream().filter(CellPage::has).toList());
-        if (CellGroup.areRepeated(variation.groups())) {
+        if (CellGroup.areRepeated(page.variation().groups())) {
             AtomicFile.write(directory.resolve("groups.csv"), CellGroup.table(run));
         }
         if (page.nodes() != null) {
             AtomicFile.write(directory.resolve(GRADES), page.nodes().csv());
             NodePage.write(run, page.nodes());
         }
-        Path html = directory.resolve("report.html");
+        Path html = directory.resolve(HTML);
         AtomicFile.write(html, Assets.render("report.jte", page));
         return html;
     }

@@ -12,6 +12,7 @@ import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.ProvenanceLines;
 import dev.glomers.runner.report.format.SafeText;
+import dev.glomers.runner.report.format.SettingWords;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -80,8 +81,8 @@ final class Setup {
         if (fixed(cells, "workload").equals(fixed(cells, "program"))) {
             names.remove("workload");
         }
-        names.forEach(name -> fixed(cells, name).ifPresent(value -> facts.add(Axes.words(name, value))));
-        Axes.of(cells).forEach(axis -> facts.add(Axes.words(axis, listed(Axes.values(cells, axis), " or "))));
+        names.forEach(name -> fixed(cells, name).ifPresent(value -> facts.add(SettingWords.label(name, value))));
+        Axes.of(cells).forEach(axis -> facts.add(SettingWords.label(axis, listed(Axes.values(cells, axis), " or "))));
         facts.add(repeats(CellGroup.of(cells)));
         facts.removeIf(String::isEmpty);
         return facts;

@@ -2,33 +2,30 @@ package dev.glomers.runner.archive;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.Bench;
 import dev.glomers.checkers.edn.Edn;
+import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.cli.Printed;
-import dev.glomers.runner.report.ArchiveReport;
-import dev.glomers.runner.report.Reports;
+import dev.glomers.runner.engine.store.StoreReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,13 +33,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The runs that results/README.md lists. After a change of the reports, {@code runner/bin/publish --reports} writes them again. */
+/** The runs that results/README.md lists. Their reports may come from earlier templates, but their data must agree. */
 final class PublishedResultsIT {
     private static final Path RESULTS = Path.of("../results");
     private static final String INDEX = "published.html";
     private static final Pattern LISTED = Pattern.compile("\\(([a-z0-9-]+/\\d{8}T\\d{6}Z(?:-\\d+)?)/report\\.md\\)");
-    /** An address of another file in a page, without its fragment. */
-    private static final Pattern LINK = Pattern.compile(" (?:href|src)=\"([^\"#:]+)[\"#]");
 
     @TempDir
     private Path folder = Path.of("");
@@ -63,6 +58,13 @@ final class PublishedResultsIT {
                 .toList();
     }
 
+    private static List<String> runsOnMaelstrom() throws IOException {
+        return runs().stream()
+                .filter(run -> !RunClock.isOfBench(Archive.manifest(RESULTS.resolve(run))))
+                .filter(run -> run.startsWith("matrix/"))
+                .toList();
+    }
+
     private static Run read(String name) {
         return Archive.read(RESULTS.resolve(name));
     }
@@ -73,7 +75,10 @@ final class PublishedResultsIT {
     void eachFitsItsSchemasAndMeetsItsExpectations(String name) throws IOException {
         Run run = read(name);
 
-        assertEquals(List.of(), Schemas.complaints(run.directory()));
+        Path copy = folder.resolve(name);
+        CellDirectory.copyReadable(run.directory(), copy);
+        run.cells().forEach(cell -> PackedCells.extract(Archive.cellFolder(copy, cell.id())));
+        assertEquals(List.of(), Schemas.complaints(copy));
         assertFalse(run.cells().isEmpty());
         for (CellRecord cell : run.cells()) {
             assertEquals(Grade.MET, cell.grade(), () -> name + " " + cell.id() + ": " + cell.explanation());
@@ -84,21 +89,40 @@ final class PublishedResultsIT {
 
     @ParameterizedTest
     @MethodSource("runs")
-    @Tag("long")
-    void itsReportsAreMadeAgainToTheSameBytes(String name) throws IOException {
-        Path published = RESULTS.resolve(name);
-        Path copy = folder.resolve(name);
-        CellDirectory.copyReadable(published, copy);
+    void itsTableHasTheFiguresOfItsCells(String name) throws IOException {
+        // Without the cells beside it, only the table can be the source.
+        for (String file : List.of(Archive.MANIFEST, Archive.TABLE)) {
+            Files.copy(RESULTS.resolve(name).resolve(file), folder.resolve(file));
+        }
+        RunTable table = RunTable.read(folder);
+        List<CellRecord> cells = read(name).cells();
 
-        Reports.write(Archive.read(copy));
+        assertEquals(cells.stream().map(CellRecord::id).toList(), table.column("cell"));
+        for (int i = 0; i < cells.size(); i++) {
+            String[] row = table.rows().get(i);
+            assertEquals(cells.get(i).status().label(), row[table.place("status")]);
+            cells.get(i)
+                    .metrics()
+                    .forEach((metric, value) -> assertEquals(value, RunTable.figure(row[table.place(metric)]), metric));
+        }
+    }
 
-        assertEquals(names(copy), names(published));
-        for (String file : names(copy)) {
-            assertTrue(
-                    Files.readString(copy.resolve(file))
-                            .replace("../" + ArchiveReport.FILE + '"', "../" + INDEX + '"')
-                            .equals(Files.readString(published.resolve(file))),
-                    () -> name + "/" + file + " is outdated; run runner/bin/publish --reports");
+    @ParameterizedTest
+    @MethodSource("runsOnMaelstrom")
+    void jepsensOwnResultsParseToThePublishedFigures(String name) throws IOException {
+        Run run = read(name);
+        for (CellRecord cell : run.cells()) {
+            Path packed = Archive.cellFolder(run.directory(), cell.id()).resolve("results.edn");
+            Path file = Files.writeString(folder.resolve("results.edn"), PackedCells.read(packed));
+
+            CellResult parsed = new StoreReader(Optional.of(folder), folder.resolve("console.txt")).left();
+
+            assertNull(Edn.at(Edn.read(file), "bench"), "only the simulator writes this key");
+            assertEquals(cell.status(), parsed.status(), cell::id);
+            assertTrue(parsed.metrics().keySet().containsAll(List.of("ok-count", "msgs-per-op")), cell::id);
+            parsed.metrics()
+                    .forEach((metric, value) ->
+                            assertEquals(cell.metrics().get(metric), value, cell.id() + " " + metric));
         }
     }
 
@@ -117,26 +141,23 @@ final class PublishedResultsIT {
     }
 
     @Test
-    void theirIndexLeadsToThePageOfEachCellWithoutADeadLink() throws IOException, InterruptedException {
-        Set<String> committed = committedFiles();
-        Set<String> reached = new TreeSet<>(Set.of(INDEX));
-        Deque<String> pages = new ArrayDeque<>(reached);
-        while (!pages.isEmpty()) {
-            String page = pages.remove();
-            Matcher link = LINK.matcher(Files.readString(RESULTS.resolve(page)));
-            while (link.find()) {
-                String path = URI.create(link.group(1)).getPath();
-                String target = Path.of(page).resolveSibling(path).normalize().toString();
-                assertTrue(committed.contains(target), () -> page + " links to " + target + ", which is not in git");
-                if (reached.add(target) && target.endsWith(".html")) {
-                    pages.add(target);
-                }
-            }
-        }
-
+    void theirIndexLeadsToEachReport() throws IOException {
+        Set<Path> linked = PageLinks.of(RESULTS.resolve(INDEX));
         for (String run : runs()) {
-            for (CellRecord cell : read(run).cells()) {
-                assertTrue(reached.contains(run + "/cells/" + cell.id() + "/cell.html"), cell::id);
+            assertTrue(linked.contains(RESULTS.resolve(run).resolve("report.html")), run);
+        }
+    }
+
+    @Test
+    void noPageOrPictureHasADeadLinkInAFreshClone() throws IOException, InterruptedException {
+        List<Path> committed = committedFiles().stream().map(RESULTS::resolve).toList();
+        for (Path page : committed) {
+            for (Path target : PageLinks.of(page)) {
+                // This clone may have further files in results, which a command has rendered.
+                boolean isThere = target.startsWith(RESULTS)
+                        ? committed.stream().anyMatch(file -> file.startsWith(target))
+                        : Files.exists(target);
+                assertTrue(isThere, () -> page + " links to " + target + ", which is not in git");
             }
         }
     }
@@ -168,16 +189,6 @@ final class PublishedResultsIT {
         return ((Number) Objects.requireNonNull(Edn.at(results, path))).doubleValue();
     }
 
-    /** The files of a folder, without those of folders in it. */
-    private static List<String> names(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(Files::isRegularFile)
-                    .map(file -> String.valueOf(file.getFileName()))
-                    .sorted()
-                    .toList();
-        }
-    }
-
     private static Set<String> committedFiles() throws IOException, InterruptedException {
         Process git = new ProcessBuilder("git", "-C", RESULTS.toString(), "ls-files", "-z")
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
@@ -196,5 +207,6 @@ final class PublishedResultsIT {
                 .toList();
 
         assertEquals(new TreeSet<>(runs()), new TreeSet<>(committed));
+        assertFalse(committedFiles().stream().anyMatch(name -> name.contains("/cells/")), "cells are packed");
     }
 }

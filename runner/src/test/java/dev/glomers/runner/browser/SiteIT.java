@@ -195,6 +195,8 @@ final class SiteIT {
         browser.the(".vp-doc td + td a").click();
         browser.await("the report", () -> browser.address().endsWith("/report.html"));
         browser.await("its table", () -> !browser.all("#table tbody tr").isEmpty());
+        String cell = strings("[document.querySelector('#table tbody a').href]").get(0);
+        assertTrue(cell.endsWith("/cell.html") && leadsSomewhere(cell), cell);
         assertEquals(List.of(), browser.console());
     }
 }

@@ -64,7 +64,8 @@ record ArchivedTests(ArchiveOption archive, CellSelection selection) {
         if (failure.isPresent() && !Files.isRegularFile(path)) {
             return failure;
         }
-        if (!Files.exists(path)) {
+        Path withoutRecord = path.endsWith(CELL) ? path.resolveSibling("") : path;
+        if (!Files.exists(path) && !Archive.isCell(withoutRecord)) {
             return StoreFile.find(path);
         }
         if (hasRegressions) {
@@ -73,7 +74,7 @@ record ArchivedTests(ArchiveOption archive, CellSelection selection) {
         }
         UserError.require(
                 isYaml || !selection.isGiven(), "--cell", text + ", which has no cells", "an experiment or a run");
-        return Optional.of(path.endsWith(CELL) ? path.resolveSibling("") : path);
+        return Optional.of(withoutRecord);
     }
 
     /** Whether an experiment has a run, or a hunt with a failure. */
@@ -116,8 +117,7 @@ record ArchivedTests(ArchiveOption archive, CellSelection selection) {
 
     /** The record of the cell that has this directory; empty for any other path. */
     static Optional<CellRecord> cellIn(Path directory) {
-        Path file = directory.resolve(CELL);
-        return Files.isRegularFile(file) ? Optional.of(Archive.readCell(file)) : Optional.empty();
+        return Archive.isCell(directory) ? Optional.of(Archive.readCell(directory.resolve(CELL))) : Optional.empty();
     }
 
     private Path newestCell(String text, List<Path> runsNewestFirst) {
@@ -142,7 +142,7 @@ record ArchivedTests(ArchiveOption archive, CellSelection selection) {
 
     private static List<RunManifest.PlannedCell> finishedCells(Path run) {
         return Archive.manifest(run).plan().stream()
-                .filter(cell -> Files.exists(Archive.cellFolder(run, cell.id()).resolve(CELL)))
+                .filter(cell -> Archive.isCell(Archive.cellFolder(run, cell.id())))
                 .toList();
     }
 

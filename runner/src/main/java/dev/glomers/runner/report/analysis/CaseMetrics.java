@@ -5,6 +5,7 @@ import dev.glomers.bench.workload.Workloads;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.effects.Condition;
+import dev.glomers.runner.report.format.Axes;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -56,7 +57,7 @@ public final class CaseMetrics {
         // Requests over TCP never wait for other connections, and the workloads that send them are not built in.
         boolean holdsRequests = Condition.valueOf(cell, TestOption.OVERTAKING).equals("false")
                 && Workloads.names().contains(Parameter.valueOf(cell, "workload"))
-                && Parameter.isNumber(latency);
+                && Axes.isNumber(latency);
         return Math.max(HARNESS_DELAY_MS, holdsRequests ? HELD_LATENCIES * Double.parseDouble(latency) : 0);
     }
 }

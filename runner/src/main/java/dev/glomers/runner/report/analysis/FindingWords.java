@@ -6,6 +6,7 @@ import dev.glomers.runner.report.effects.Condition;
 import dev.glomers.runner.report.effects.Setting;
 import dev.glomers.runner.report.effects.SettingChange;
 import dev.glomers.runner.report.format.Numbers;
+import dev.glomers.runner.report.format.SettingWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -3,6 +3,7 @@ package dev.glomers.runner.report.analysis;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.report.effects.Condition;
+import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.Numbers;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -10,7 +11,6 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * A parameter of a run's cells, such as the node count, with the values that it takes.
@@ -19,13 +19,13 @@ import java.util.regex.Pattern;
  *     cells without the parameter
  */
 public record Parameter(String name, List<String> values, boolean numeric) {
-    private static final Pattern NUMBER = Pattern.compile("-?\\d{1,15}(\\.\\d{1,9})?");
+
     private static final List<String> TASKS = List.of("workload", "scenario");
 
     static Parameter over(List<CellRecord> cells, String name) {
         Set<String> distinct = new LinkedHashSet<>();
         cells.forEach(cell -> distinct.add(valueOf(cell, name)));
-        boolean numeric = distinct.stream().allMatch(Parameter::isNumber);
+        boolean numeric = distinct.stream().allMatch(Axes::isNumber);
         List<String> values = new ArrayList<>(distinct);
         if (numeric) {
             values.sort(Comparator.comparing(BigDecimal::new));
@@ -54,10 +54,6 @@ public record Parameter(String name, List<String> values, boolean numeric) {
         return order;
     }
 
-    static boolean isNumber(String value) {
-        return NUMBER.matcher(value).matches();
-    }
-
     boolean varies() {
         return values.size() > 1;
     }
@@ -76,7 +72,7 @@ public record Parameter(String name, List<String> values, boolean numeric) {
 
     /** {@code node-count 25}, but only {@code star}. */
     public String describe(String value) {
-        boolean speaksForItself = value.length() > 1 && !value.equals("none") && !isNumber(value);
+        boolean speaksForItself = value.length() > 1 && !value.equals("none") && !Axes.isNumber(value);
         return speaksForItself ? value : name + " " + value;
     }
 }

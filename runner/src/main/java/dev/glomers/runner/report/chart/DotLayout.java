@@ -5,6 +5,7 @@ import static java.util.Comparator.comparingInt;
 
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.report.format.Axes;
+import dev.glomers.runner.report.format.SettingWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -100,6 +101,8 @@ public record DotLayout(List<String> axes, String colour, List<String> colourVal
     List<String> legend() {
         return strips.isEmpty()
                 ? List.of()
-                : colourValues.stream().map(value -> Axes.words(colour, value)).toList();
+                : colourValues.stream()
+                        .map(value -> SettingWords.label(colour, value))
+                        .toList();
     }
 }

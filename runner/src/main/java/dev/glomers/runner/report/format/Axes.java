@@ -13,10 +13,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the parameters that distinguish the settings of some cells. */
 public final class Axes {
+    /** The value of a parameter that a cell does not have. */
+    static final String NONE = "none";
+
+    private static final Pattern NUMBER = Pattern.compile("-?\\d{1,15}(\\.\\d{1,9})?");
+
     /** Where two parameters say the same, such as a node and its command, the one that stands here is the axis. */
     private static final List<String> PREFERRED = List.of("node", "nemesis", "node-count", "strategy", "program");
 
@@ -62,7 +68,7 @@ public final class Axes {
         String value = Optional.ofNullable(OPTIONS.get(name))
                 .map(option -> given.isEmpty() ? option.defaultValue() : option.withoutUnit(given))
                 .orElse(given);
-        return value.isEmpty() ? "none" : value;
+        return value.isEmpty() ? NONE : value;
     }
 
     /** The values in planned order, or in ascending order if they are numbers. */
@@ -75,7 +81,11 @@ public final class Axes {
     }
 
     public static boolean areNumbers(List<String> values) {
-        return values.stream().allMatch(value -> value.matches("-?\\d{1,15}(\\.\\d{1,9})?"));
+        return values.stream().allMatch(Axes::isNumber);
+    }
+
+    public static boolean isNumber(String value) {
+        return NUMBER.matcher(value).matches();
     }
 
     /** Groups the cells that agree in these axes, in planned order. */
@@ -88,7 +98,9 @@ public final class Axes {
 
     /** The cell's values of these axes: {@code star, 5 nodes, no faults}. */
     public static String label(CellRecord cell, List<String> axes) {
-        return axes.stream().map(name -> words(name, value(cell, name))).collect(joining(", "));
+        return axes.stream()
+                .map(name -> SettingWords.label(name, value(cell, name)))
+                .collect(joining(", "));
     }
 
     /** The same after the name of the case. A cell with neither gets the name of its workload. */
@@ -97,27 +109,5 @@ public final class Axes {
                 .filter(it -> !it.isEmpty())
                 .collect(joining(", "));
         return label.isEmpty() ? cell.parameters().getOrDefault("workload", cell.id()) : label;
-    }
-
-    /** One value or a list of values, with as much of the parameter's name as it needs: {@code 3 or 5 nodes}. */
-    public static String words(String name, String values) {
-        return SafeText.visible(
-                switch (name) {
-                    case "node", "program", "command", "strategy" -> values.equals("none") ? "default " + name : values;
-                    case "nemesis" -> values.replace("none", "no faults");
-                    case "node-count" -> values + (values.equals("1") ? " node" : " nodes");
-                    case "latency" -> values + " ms latency";
-                    case "rate" -> values + " requests/s";
-                    case "time-limit" -> "tests of " + values + " s";
-                    case "nemesis-interval" -> "faults change about every " + values + " s";
-                    case "concurrency" -> clients(values);
-                    default -> name + " " + values;
-                });
-    }
-
-    private static String clients(String values) {
-        boolean isPerNode = values.matches("\\d+n");
-        String count = isPerNode ? values.replace("n", "") : values;
-        return count + (count.equals("1") ? " client" : " clients") + (isPerNode ? " per node" : "");
     }
 }

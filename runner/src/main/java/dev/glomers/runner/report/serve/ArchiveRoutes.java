@@ -2,9 +2,12 @@ package dev.glomers.runner.report.serve;
 
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.ArchiveException;
+import dev.glomers.runner.archive.PackedCells;
 import dev.glomers.runner.report.ArchiveReport;
+import dev.glomers.runner.report.PackedRunPages;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -14,7 +17,7 @@ import java.util.Optional;
 
 /**
  * Answers requests for paths in the archive: unchanged reports, lists of directories, pages for histories and logs,
- * comparisons, and {@code ?progress}.
+ * comparisons, the pages of packed runs, and {@code ?progress}.
  */
 record ArchiveRoutes(Archive archive, ServedFiles servedFiles) {
     private static final Map<String, String> TYPES = Map.of(
@@ -23,6 +26,7 @@ record ArchiveRoutes(Archive archive, ServedFiles servedFiles) {
             "js", "text/javascript; charset=utf-8",
             "svg", "image/svg+xml",
             "png", "image/png");
+    private static final String PLAIN_TEXT = "text/plain; charset=utf-8";
     /** Browsers always request it. */
     private static final String ICON = "/favicon.ico";
 
@@ -48,6 +52,10 @@ record ArchiveRoutes(Archive archive, ServedFiles servedFiles) {
             if (request.path().equals(ICON)) {
                 return Response.icon();
             }
+            Optional<Response> rendered = ofPackedRun(names);
+            if (rendered.isPresent()) {
+                return rendered.get();
+            }
             Optional<Path> found = servedFiles.find(request.path());
             if (found.isEmpty()) {
                 return Response.words(404, "Found nothing at " + request.path());
@@ -58,6 +66,28 @@ record ArchiveRoutes(Archive archive, ServedFiles servedFiles) {
         } catch (ArchiveException | IOException e) {
             return Response.words(500, String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Empty unless the path is that of a page or a cell's file in a run with packed cells. */
+    private Optional<Response> ofPackedRun(List<String> names) {
+        if (names.size() <= DEPTH_OF_RUN || names.stream().anyMatch(ServedFiles::isHidden)) {
+            return Optional.empty();
+        }
+        String path = String.join("/", names.subList(DEPTH_OF_RUN, names.size()));
+        String type = TYPES.getOrDefault(extension(path), PLAIN_TEXT);
+        try {
+            return servedFiles
+                    .find(String.join("/", names.subList(0, DEPTH_OF_RUN)))
+                    .filter(PackedCells::areIn)
+                    .flatMap(run -> PackedRunPages.render(run, path))
+                    .map(text -> Response.rendered(text, type, Response.REPORT_POLICY));
+        } catch (InvalidPathException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static String extension(String file) {
+        return file.substring(file.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
     }
 
     private Response directory(Path directory, List<String> names, Request request) throws IOException {
@@ -74,7 +104,7 @@ record ArchiveRoutes(Archive archive, ServedFiles servedFiles) {
 
     private Response file(Path file, List<String> names, Request request) throws IOException {
         String name = String.valueOf(file.getFileName());
-        String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT));
+        String type = TYPES.get(extension(name));
         if (type == null && request.isOfReader() && TextLines.isText(file)) {
             return RecordedOp.areIn(name)
                     ? PageFrame.page("history.jte", HistoryPage.of(file, PageFrame.of(names), request))
@@ -83,7 +113,7 @@ record ArchiveRoutes(Archive archive, ServedFiles servedFiles) {
         boolean isText = !name.endsWith(".gz") && TextLines.isText(file);
         return Response.file(
                 file,
-                type != null ? type : isText ? "text/plain; charset=utf-8" : "application/octet-stream",
+                type != null ? type : isText ? PLAIN_TEXT : "application/octet-stream",
                 servedFiles.depth(file) <= DEPTH_OF_REPORTS ? Response.REPORT_POLICY : Response.UNTRUSTED_POLICY);
     }
 }

@@ -76,7 +76,11 @@ record Response(int status, Map<String, String> headers, IOConsumer<OutputStream
     }
 
     static Response page(String html, String policy) {
-        return text(200, "text/html; charset=utf-8", html).with("Content-Security-Policy", policy);
+        return rendered(html, "text/html; charset=utf-8", policy);
+    }
+
+    static Response rendered(String content, String type, String policy) {
+        return text(200, type, content).with("Content-Security-Policy", policy);
     }
 
     static Response file(Path file, String type, String policy) {

@@ -13,6 +13,7 @@ import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleRuns;
+import dev.glomers.runner.report.format.SettingWords;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,0 +1,93 @@
+package dev.glomers.runner.report.format;
+
+import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.plan.TestOption;
+import java.util.List;
+
+/** Names the values of a matrix in sentences and charts. */
+public final class SettingWords {
+    private SettingWords() {}
+
+    /** {@code with partitions}, {@code without faults}. */
+    public static String underNemesis(String nemesis) {
+        return nemesis.equals(Axes.NONE) ? "without faults" : "with " + faults(nemesis);
+    }
+
+    /** What can follow "with": {@code 5 nodes}, {@code no faults}, {@code strategy star}. */
+    public static String at(String parameter, String value) {
+        if (parameter.equals(TestOption.NEMESIS.label())) {
+            return value.equals(Axes.NONE) ? "no faults" : faults(value);
+        }
+        return Axes.isNumber(value) ? withUnit(parameter, value) : parameter + " " + value;
+    }
+
+    /** One value or a list of values, with as much of the parameter's name as a label needs: {@code 3 or 5 nodes}. */
+    public static String label(String parameter, String values) {
+        return SafeText.visible(
+                switch (parameter) {
+                    case "node", "program", "command", "strategy" ->
+                        values.equals(Axes.NONE) ? "default " + parameter : values;
+                    case "nemesis" -> values.replace(Axes.NONE, "no faults");
+                    case "time-limit" -> "tests of " + values + " s";
+                    case "nemesis-interval" -> "faults change about every " + values + " s";
+                    case "concurrency" -> clients(values);
+                    default -> withUnit(parameter, values);
+                });
+    }
+
+    private static String withUnit(String parameter, String values) {
+        String unit = unit(parameter, values.equals("1"));
+        return unit.isEmpty() ? parameter + " " + values : values + " " + unit;
+    }
+
+    private static String clients(String values) {
+        boolean isPerNode = values.matches("\\d+n");
+        String count = isPerNode ? values.replace("n", "") : values;
+        return count + (count.equals("1") ? " client" : " clients") + (isPerNode ? " per node" : "");
+    }
+
+    /** The name of an axis with the values of a parameter. */
+    public static String axis(String parameter) {
+        String unit = unit(parameter, false);
+        return unit.isEmpty() ? parameter : unit;
+    }
+
+    /** {@code from 3 to 7 nodes}, {@code from topology line to grid}, {@code from kills to pauses}. */
+    public static String range(String parameter, String from, String to) {
+        if (parameter.equals(TestOption.NEMESIS.label())) {
+            return "from " + at(parameter, from) + " to " + at(parameter, to);
+        }
+        return unit(parameter, false).isEmpty()
+                ? "from " + at(parameter, from) + " to " + to
+                : "from " + from + " to " + at(parameter, to);
+    }
+
+    /** {@code a, b and c}. */
+    public static String list(List<String> items) {
+        int last = items.size() - 1;
+        return last == 0 ? items.get(0) : String.join(", ", items.subList(0, last)) + " and " + items.get(last);
+    }
+
+    /** {@code kills and pauses} for the nemesis {@code kill,pause}. */
+    private static String faults(String nemesis) {
+        List<String> labels = TestOption.names(nemesis);
+        if (labels.isEmpty()
+                || !labels.stream().allMatch(label -> Fault.of(label).isPresent())) {
+            return "the faults of the nemesis " + nemesis;
+        }
+        return list(
+                labels.stream().map(label -> Fault.named(label).noun() + "s").toList());
+    }
+
+    /** What follows a value of the most common conditions. The others are called by their names. */
+    private static String unit(String parameter, boolean isOne) {
+        return TestOption.of(parameter)
+                .map(option -> switch (option) {
+                    case NODE_COUNT -> isOne ? "node" : "nodes";
+                    case LATENCY -> "ms of latency";
+                    case RATE -> isOne ? "request/s" : "requests/s";
+                    default -> "";
+                })
+                .orElse("");
+    }
+}
