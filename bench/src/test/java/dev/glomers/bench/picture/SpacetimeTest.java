@@ -14,7 +14,10 @@ import dev.glomers.checkers.picture.MissingValue;
 import dev.glomers.checkers.picture.Scene;
 import dev.glomers.checkers.picture.Script;
 import dev.glomers.wire.Json;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +25,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 class SpacetimeTest {
@@ -81,6 +85,20 @@ class SpacetimeTest {
                 texts(data.get("messages")),
                 "each so far behind the one before, and so long");
         assertEquals(List.of("[1,3,\"read\",0]"), texts(data.get("logs")));
+    }
+
+    @Test
+    void itsFilesAreRecognizedAndAUsersFileWithTheSameTitleIsNot(@TempDir Path directory) throws IOException {
+        receive(1, send(0, "n0", "n1", "{\"type\":\"gossip\"}"));
+        Script script = new Script().call(0, 2, OpType.OK, 0, "read", 7L);
+        Spacetime run = new Spacetime(script.scene(), journal, List.of(), List.of());
+        Path file = directory.resolve("picture");
+
+        assertTrue(PictureFile.PAGE.recognizes(Files.writeString(file, run.html())));
+        assertTrue(
+                PictureFile.SHEET.recognizes(Files.writeString(file, run.svg().orElseThrow())));
+        assertFalse(PictureFile.PAGE.recognizes(Files.writeString(file, "<title>Notes: space and time</title>")));
+        assertFalse(PictureFile.SHEET.recognizes(Files.writeString(file, "<svg class=\"drawn\"></svg>")));
     }
 
     @Test

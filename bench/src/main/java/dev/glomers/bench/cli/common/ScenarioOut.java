@@ -3,19 +3,17 @@ package dev.glomers.bench.cli.common;
 import dev.glomers.bench.hunt.shrink.ScenarioRun;
 import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.input.ScenarioFile;
+import dev.glomers.bench.picture.PictureFile;
 import dev.glomers.bench.regression.RegressionFile;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.scenario.ScenarioException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /** Keeps {@code --scenario-out}, and its default, from replacing a file of the user. */
 public final class ScenarioOut {
-    private static final int HEAD_BYTES = 1024;
 
     private ScenarioOut() {}
 
@@ -26,8 +24,9 @@ public final class ScenarioOut {
      */
     public static Path checked(Path file) {
         checkScenario(file);
-        checkPicture(ScenarioRun.pictureOf(file, ".html"), "space and time</title>");
-        checkPicture(ScenarioRun.pictureOf(file, ".svg"), "<svg class=\"drawn\"");
+        for (PictureFile kind : PictureFile.values()) {
+            checkPicture(ScenarioRun.pictureOf(file, kind.ending()), kind);
+        }
         return file;
     }
 
@@ -62,13 +61,13 @@ public final class ScenarioOut {
         }
     }
 
-    /** A scenario is drawn beside its file. A picture with the mark is that of an earlier scenario. */
-    private static void checkPicture(Path picture, String mark) {
+    /** A scenario is drawn beside its file. Only an earlier picture may be replaced there. */
+    private static void checkPicture(Path picture, PictureFile kind) {
         if (!Files.isRegularFile(picture) || picture.toFile().length() == 0) {
             return;
         }
-        try (InputStream in = Files.newInputStream(picture)) {
-            if (!new String(in.readNBytes(HEAD_BYTES), StandardCharsets.UTF_8).contains(mark)) {
+        try {
+            if (!kind.recognizes(picture)) {
                 throw refusal(picture, "has the name of the scenario's picture");
             }
         } catch (IOException e) {
