@@ -2,6 +2,7 @@
 # whether a cell passes; the report only lists the records beside the measured values. All records were measured
 # on the real Maelstrom, so on their authors' machines and in real time.
 question: Do our programs keep the promises that we make for them, and how do they compare with what others have published?
+race-tests: true
 
 cases:
   - name: 2-unique-ids

@@ -58,10 +58,13 @@ record CasesOfFile(Yaml.Mapping entries, String comment, Optional<Path> file) {
         Yaml list = new Yaml.Sequence(name.place(), withoutNodes(cases.items()));
         return new CasesOfFile(
                 new Yaml.Mapping(entries.place(), Map.of(CASES, new Yaml.Entry(name.place(), list)))
-                        .over(entries.over(
-                                theirs.only(ExperimentKeys::isOfCases).without(NODE))),
+                        .over(entries.over(theirs.only(CasesOfFile::comesWithCases))),
                 CaseScenario.comment("The cases of " + name.text(), source),
                 Optional.of(found.get().file().toAbsolutePath().normalize()));
+    }
+
+    private static boolean comesWithCases(String key) {
+        return key.equals(ExperimentDocument.RACE_TESTS) || ExperimentKeys.isOfCases(key) && !key.equals(NODE);
     }
 
     private static List<Yaml> withoutNodes(List<Yaml> cases) {

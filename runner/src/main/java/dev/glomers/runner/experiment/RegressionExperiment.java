@@ -93,6 +93,7 @@ public final class RegressionExperiment {
                 "Do the bugs that were found stay fixed"
                         + (hasVariations ? ", also in variations of their scenarios?" : "?"),
                 Experiment.MemoryRequest.NONE,
+                Optional.empty(),
                 cells,
                 List.of());
     }

@@ -3,13 +3,13 @@ package dev.glomers.runner.run;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.program.Launchers;
-import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.experiment.compat.ReleasedChallenges;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
 
 /**
  * The dense test with preemptions that follows a challenge whose node is a user's program, where races are the most common
- * bug. Preemptions are slow and change latencies, so the cell's own test has none.
+ * bug. Preemptions are slow and change latencies, so the cell's own test has none. An experiment asks for it
+ * with the key {@code race-tests}.
  */
 public final class ChallengeRaces {
     /** The directory of a cell in which the plan of a test stays that has failed, but not because of a race. */
@@ -41,9 +42,9 @@ public final class ChallengeRaces {
      * Returns the ids of up to two challenges for each program and workload: the first with one node, and the first with
      * several. A program may solve only the former, and runs more code in the latter.
      */
-    public static Set<String> chooseCells(List<Cell> cells, Engine engine) {
+    public static Set<String> chooseCells(Experiment experiment, Engine engine) {
         Map<List<Object>, Cell> chosen = new LinkedHashMap<>();
-        for (Cell cell : cells) {
+        for (Cell cell : wantedCells(experiment)) {
             if (isCandidate(cell, engine)) {
                 String student = cell.parameters().getOrDefault(Experiment.NODE, "");
                 chosen.putIfAbsent(List.of(student, cell.node(), cell.workload(), nodeCount(cell) > 1), cell);
@@ -52,14 +53,17 @@ public final class ChallengeRaces {
         return chosen.values().stream().map(Cell::id).collect(Collectors.toUnmodifiableSet());
     }
 
+    static List<Cell> wantedCells(Experiment experiment) {
+        return experiment.cells().stream()
+                .filter(cell -> experiment.raceTests().orElseGet(() -> ReleasedChallenges.contains(cell)))
+                .toList();
+    }
+
     private static boolean isCandidate(Cell cell, Engine engine) {
-        boolean isChallenge = !cell.name().isEmpty()
-                && Character.isDigit(cell.name().charAt(0))
-                && Workloads.names().contains(cell.workload());
         boolean isDecided = cell.options().containsKey(TestOption.PREEMPT.label()) || cell.hasScenario();
         boolean isPossible =
                 cell.node() instanceof NodeSpec.Command && engine.isBench() && CellTask.isVirtual(cell, engine);
-        return isChallenge && isPossible && !isDecided;
+        return isPossible && !isDecided;
     }
 
     private static int nodeCount(Cell cell) {
@@ -98,7 +102,7 @@ public final class ChallengeRaces {
                 new CellResult(failed.test(), failed.harnessFailure(), failed.logs(), own::metrics, failed.added());
         Grading grading = Grading.of(cell, both, Optional.empty());
         String remark =
-                "The challenge's own test passed, and the metrics are from it. This is a further test for races, with "
+                "The cell's own test passed, and the metrics are from it. This is a further test for races, with "
                         + load(cell) + ".";
         return new Grading(both, grading.results(), grading.grade(), List.of(remark));
     }
@@ -116,9 +120,9 @@ public final class ChallengeRaces {
                 : " With preemptions of threads, its failure was " + withPreemptions + ".";
         List<String> replay =
                 List.of("glomers", "replay", Launchers.argument(Path.of("").toAbsolutePath(), kept));
-        return "The challenge passed, but a further test with " + load(cell) + " failed: "
+        return "The cell passed, but a further test with " + load(cell) + " failed: "
                 + shown.failure().signature() + "." + other
-                + " The challenge does not ask for this load, but the failure may be a bug of the node. To see it, run:\n"
+                + " The experiment does not ask for this load, but the failure may be a bug of the node. To see it, run:\n"
                 + Launchers.shell(replay);
     }
 

@@ -24,7 +24,15 @@ final class KnownFailuresReaderTest {
     }
 
     private Experiment experiment() {
-        return new Experiment("hunt", folder.resolve("hunt.yaml"), "", "?", MemoryRequest.NONE, List.of(), List.of());
+        return new Experiment(
+                "hunt",
+                folder.resolve("hunt.yaml"),
+                "",
+                "?",
+                MemoryRequest.NONE,
+                Optional.empty(),
+                List.of(),
+                List.of());
     }
 
     private void assertProblem(String expected, String text) throws IOException {

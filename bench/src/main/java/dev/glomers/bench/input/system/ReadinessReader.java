@@ -73,7 +73,7 @@ record ReadinessReader(Optional<NamedWorkload> workload) {
                             "both " + kinds.get(0) + " and " + kinds.get(1), "one kind of check", "remove one of them");
         }
         Duration timeout = timeout(keys);
-        if (keys.get("exits").flatMap(ServiceReader::bool).orElse(false)) {
+        if (keys.get("exits").flatMap(Yaml::asBoolean).orElse(false)) {
             return new Readiness.Exit(timeout);
         }
         List<String> command = keys.get("command").map(ReadinessReader::command).orElse(List.of());

@@ -42,7 +42,7 @@ record ServiceReader(Path directory, Optional<NamedWorkload> workload) {
         ReadinessReader readiness = new ReadinessReader(workload);
         Optional<Readiness> check = readiness.ownCheck(all, image.map(ImageKeys::config));
         boolean servesClients = servesClients(name, all, isOnlyService);
-        boolean mayExit = all.get("may-exit").flatMap(ServiceReader::bool).orElse(false) && !servesClients;
+        boolean mayExit = all.get("may-exit").flatMap(Yaml::asBoolean).orElse(false) && !servesClients;
         Supervision supervision = supervision(mayExit, all, image);
         if (check.orElse(null) instanceof Readiness.Exit && supervision.restart() == Restart.ALWAYS) {
             all.get("restart").orElseThrow().refuse("always, for a service that exits", "never or on-failure", "");
@@ -73,7 +73,7 @@ record ServiceReader(Path directory, Optional<NamedWorkload> workload) {
     /** If the workload names its client, that service gets the ops, and no other. */
     private boolean servesClients(String name, Yaml.Mapping service, boolean isOnlyService) {
         boolean isMarked =
-                service.get("serves-clients").flatMap(ServiceReader::bool).orElse(isOnlyService);
+                service.get("serves-clients").flatMap(Yaml::asBoolean).orElse(isOnlyService);
         return workload.flatMap(NamedWorkload::clientService).map(name::equals).orElse(isMarked);
     }
 
@@ -114,7 +114,7 @@ record ServiceReader(Path directory, Optional<NamedWorkload> workload) {
                 service.get("stop-grace-period")
                         .flatMap(value -> value.asParsed(TimeWithUnit.EXPECTED, TimeWithUnit::parse))
                         .orElse(Stop.DEFAULT.gracePeriod()),
-                service.get("init-process").flatMap(ServiceReader::bool).orElse(false));
+                service.get("init-process").flatMap(Yaml::asBoolean).orElse(false));
     }
 
     static List<String> words(Yaml list) {
@@ -207,13 +207,5 @@ record ServiceReader(Path directory, Optional<NamedWorkload> workload) {
                                 .filter(each -> each.label().equals(text))
                                 .findFirst())
                 .orElse(Restart.NEVER);
-    }
-
-    static Optional<Boolean> bool(Yaml value) {
-        return value.asParsed(
-                "true or false",
-                text -> Optional.of(text)
-                        .filter(List.of("true", "false")::contains)
-                        .map(Boolean::valueOf));
     }
 }

@@ -91,6 +91,14 @@ public sealed interface Yaml {
                         .filter(it -> it >= min && it <= max));
     }
 
+    default Optional<Boolean> asBoolean() {
+        return asParsed(
+                "true or false",
+                text -> Optional.of(text)
+                        .filter(List.of("true", "false")::contains)
+                        .map(Boolean::valueOf));
+    }
+
     /** A time above zero, with its unit: {@code 90 s}, {@code 5 min}. */
     default Optional<Duration> asDuration() {
         return asParsed(TimeWithUnit.EXPECTED, text -> TimeWithUnit.parse(text).filter(time -> !time.isZero()));

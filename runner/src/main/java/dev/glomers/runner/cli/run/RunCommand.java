@@ -225,7 +225,7 @@ public final class RunCommand extends ArchiveCommand {
                 return run(cells, chosen.engine(), extended, untilEnd);
             }
             RunWriter writer = begin(faults.recordedIn(planned.manifest(archive.open())));
-            Set<String> raceTested = ChallengeRaces.chooseCells(experiment.cells(), chosen.engine());
+            Set<String> raceTested = ChallengeRaces.chooseCells(experiment, chosen.engine());
             return shards.exitCode(run(cells, chosen.engine(), writer, options.withRaceTests(raceTested)));
         }
     }
