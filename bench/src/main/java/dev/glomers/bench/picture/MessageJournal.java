@@ -2,6 +2,7 @@ package dev.glomers.bench.picture;
 
 import dev.glomers.bench.sim.NetworkLog;
 import dev.glomers.bench.sim.Packet;
+import dev.glomers.bench.sim.Segment;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -68,7 +69,7 @@ public final class MessageJournal implements NetworkLog {
             bytes += packet.json().length;
             long timeNanos = nowNanos.getAsLong() - startNanos;
             Message message = new Message(messages.size(), packet, timeNanos, new ArrayList<>(1));
-            if (packet.type().equals("tcp reset")) {
+            if (packet.isSegment(Segment.Kind.RESET)) {
                 refuse(message);
             }
             packet.setPlace(messages.size());

@@ -4,8 +4,8 @@ import dev.glomers.wire.Json;
 import dev.glomers.wire.MalformedLineException;
 import dev.glomers.wire.Message;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -21,7 +21,8 @@ public final class Packet {
      */
     public static final String FIRST_LINE = "line";
 
-    private static final byte[] TYPE = "\"type\":\"".getBytes(StandardCharsets.UTF_8);
+    /** The key that marks a segment in a {@link #logLine}. It is outside the body, where no node can write it. */
+    public static final String SEGMENT = "segment";
 
     private final String src;
     private final String dest;
@@ -32,6 +33,7 @@ public final class Packet {
     private boolean isShared;
     private Segment.@Nullable Kind segmentKind;
     private boolean isUnreadable;
+    private int payloadBytes;
 
     /** A message as {@link Json#encode} writes it. */
     public Packet(String src, String dest, byte[] json) {
@@ -44,11 +46,17 @@ public final class Packet {
         this.src = message.src();
         this.dest = message.dest();
         this.message = message;
+        this.type = message.type();
     }
 
     public static Packet of(Message message) {
         Message copy = Json.copy(message);
-        return copy == null ? new Packet(message.src(), message.dest(), Json.encode(message)) : new Packet(copy);
+        if (copy != null) {
+            return new Packet(copy);
+        }
+        Packet packet = new Packet(message.src(), message.dest(), Json.encode(message));
+        packet.type = message.type();
+        return packet;
     }
 
     /**
@@ -56,21 +64,30 @@ public final class Packet {
      * protocol, it may also have the field {@link #FIRST_LINE}.
      */
     public static Packet ofSegment(String src, String dest, Segment segment, UnaryOperator<String> payloads) {
-        String label = segment.label(payloads);
-        boolean isUnknown = label.equals(segment.sizeLabel());
-        ObjectNode body = Json.body(label);
-        if (isUnknown) {
+        Optional<String> label = segment.label(payloads);
+        ObjectNode body = Json.body(label.orElseGet(segment::sizeLabel));
+        if (label.isEmpty()) {
             segment.firstLine().ifPresent(line -> body.put(FIRST_LINE, line));
         }
         Packet packet = of(new Message(src, dest, body));
         packet.segmentKind = segment.kind();
-        packet.isUnreadable = isUnknown;
+        packet.isUnreadable = label.isEmpty();
+        packet.payloadBytes = segment.length();
         return packet;
     }
 
     /** Whether the packet belongs to TCP or UDP, and is not one of Maelstrom's messages. */
     public boolean isSegment() {
         return segmentKind != null;
+    }
+
+    public boolean isSegment(Segment.Kind kind) {
+        return segmentKind == kind;
+    }
+
+    /** The number of bytes that a segment carries; 0 for any other packet. */
+    public int payloadBytes() {
+        return payloadBytes;
     }
 
     /** Whether the packet stands for bytes of TCP or UDP, of which its label shows at most the beginning. */
@@ -109,6 +126,12 @@ public final class Packet {
         return json;
     }
 
+    /** The JSON for the test's log. Its last key is the body. */
+    public String logLine() {
+        String text = new String(json(), StandardCharsets.UTF_8);
+        return isSegment() ? "{\"" + SEGMENT + "\":true," + text.substring(1) : text;
+    }
+
     /** The message, which must not be changed. */
     public Message message() {
         if (message == null) {
@@ -145,13 +168,10 @@ public final class Packet {
         }
     }
 
-    /**
-     * The {@code type} of the body; empty if it has none. In a text, it is the first {@code type}, which is found
-     * without parsing.
-     */
+    /** The {@code type} of the body; empty if it has none. */
     public String type() {
         if (type == null) {
-            type = message == null ? typeInText(json()) : message.type();
+            type = typeIn(json());
         }
         return type;
     }
@@ -165,18 +185,12 @@ public final class Packet {
         return blank < 0 ? all : all.substring(0, blank);
     }
 
-    private static String typeInText(byte[] json) {
-        for (int at = 0; at + TYPE.length < json.length; at++) {
-            if (Arrays.equals(json, at, at + TYPE.length, TYPE, 0, TYPE.length)) {
-                int begin = at + TYPE.length;
-                int end = begin;
-                while (end < json.length && json[end] != '"') {
-                    end++;
-                }
-                return new String(json, begin, end - begin, StandardCharsets.UTF_8);
-            }
+    private static String typeIn(byte[] json) {
+        try {
+            return Json.decode(json).type();
+        } catch (MalformedLineException e) {
+            return "";
         }
-        return "";
     }
 
     public int place() {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.sim.Packet;
+import dev.glomers.bench.sim.Segment;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
@@ -15,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -89,7 +91,8 @@ class ValueStoryTest {
         lost(1505, "n0", "n2", "{\"type\":\"SADD numbers 9\"}");
         // It is sent again after the partition, to a connection that n2 has given up.
         send(7000, "n0", "n2", "{\"type\":\"SADD numbers 8\"}");
-        send(7010, "n2", "n0", "{\"type\":\"tcp reset\"}");
+        Segment reset = new Segment("198.18.0.3:1", "198.18.0.1:2", Segment.Kind.RESET);
+        journal.sent(Packet.ofSegment("n2", "n0", reset, UnaryOperator.identity()));
         send(9000, "n1", "n2", "{\"type\":\"PING\"}");
         for (int second : new int[] {0, 3, 4, 10}) {
             lines.add(new LogLine("n2", second * 1_000_000_000L, "1:M * MASTER MODE enabled (user request)", false));

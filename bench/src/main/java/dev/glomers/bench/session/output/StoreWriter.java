@@ -25,7 +25,6 @@ import dev.glomers.checkers.text.Secrets;
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.text.Warning;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -168,7 +167,7 @@ final class StoreWriter implements SessionObserver, AutoCloseable {
 
     private void logIf(boolean isLogged, String what, Packet packet) {
         if (isLogged) {
-            attempt().logs.info("net", what + new String(packet.json(), StandardCharsets.UTF_8));
+            attempt().logs.info("net", what + packet.logLine());
         }
     }
 

@@ -2,10 +2,12 @@ package dev.glomers.bench.input.workload;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.sim.Segment;
 import dev.glomers.bench.sim.Segment.Kind;
+import dev.glomers.wire.Json;
 import java.util.Base64;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +57,26 @@ class PacketLabelsTest {
 
         assertEquals(line, packet.message().body().path(Packet.FIRST_LINE).asString(""));
         assertEquals("tcp", packet.kind());
+    }
+
+    @Test
+    void aResponseThatReadsLikeALabelOfTheNetworkStaysAResponse() {
+        Packet reset = packet(Kind.BYTES, "+tcp reset\r\n");
+        Packet size = packet(Kind.BYTES, "+tcp 15 bytes\r\n");
+
+        assertEquals("tcp reset", reset.type());
+        assertFalse(reset.isSegment(Kind.RESET));
+        assertEquals("tcp " + size.payloadBytes() + " bytes", size.type());
+        assertFalse(size.isUnreadable());
+    }
+
+    @Test
+    void theTypeOfANestedObjectIsNotThatOfTheMessage() throws Exception {
+        String json = "{'src':'n0','dest':'n1','body':{'entry':{'type':'write','at':0.5},'type':'append'}}"
+                .replace('\'', '"');
+
+        assertEquals("append", Packet.of(Json.decode(json)).type());
+        assertEquals("append", new Packet("n0", "n1", json.getBytes(UTF_8)).type());
     }
 
     @Test
