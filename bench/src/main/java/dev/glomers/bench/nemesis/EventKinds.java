@@ -1,6 +1,7 @@
 package dev.glomers.bench.nemesis;
 
 import dev.glomers.bench.sim.Packet;
+import dev.glomers.bench.sim.Segment;
 
 /**
  * Reduces messages and log lines to their kinds, by leaving out the numbers, ids and paths in which similar events
@@ -28,10 +29,12 @@ public final class EventKinds {
         if (!packet.isSegment()) {
             return type.hashCode();
         }
-        if (packet.isOpaque() && type.endsWith(" bytes")) {
-            return combine(type.charAt(0), sizeClass(type));
+        if (packet.isUnreadable()) {
+            int sizeBits = Integer.SIZE - Integer.numberOfLeadingZeros(packet.payloadBytes());
+            return combine(packet.isSegment(Segment.Kind.DATAGRAM) ? 'u' : 't', sizeBits);
         }
-        return ofWords(type, type.startsWith("tcp ") ? 2 : 1);
+        // A segment without bytes has a label of two words, such as "tcp reset".
+        return ofWords(type, packet.isOpaque() ? 1 : 2);
     }
 
     /** The first words of a log line that consist only of letters. */
@@ -42,16 +45,6 @@ public final class EventKinds {
     public static long combine(long first, long second) {
         long hash = (first * PRIME ^ second) * PRIME;
         return hash ^ hash >>> Integer.SIZE;
-    }
-
-    /** The number of bits of the size in a label such as {@code tcp 120 bytes}. */
-    private static int sizeClass(String label) {
-        long size = 0;
-        for (int i = 0; i < label.length(); i++) {
-            int digit = Character.digit(label.charAt(i), 10);
-            size = digit < 0 ? size : size * 10 + digit;
-        }
-        return Long.SIZE - Long.numberOfLeadingZeros(size);
     }
 
     private static long ofWords(String text, int maxWords) {

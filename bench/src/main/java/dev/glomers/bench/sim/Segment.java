@@ -105,21 +105,21 @@ public record Segment(String from, String to, Kind kind, String base64) {
     }
 
     /**
-     * Its name in pictures and scenarios: {@code PUT /items/7}, {@code 200 OK}, {@code SET x 5} for Redis, else
-     * {@code tcp 120 bytes}.
+     * Its name in pictures and scenarios: {@code tcp reset}, {@code PUT /items/7}, {@code 200 OK}, or {@code SET x 5} for
+     * Redis. Empty for bytes in an unknown protocol, which have only a {@link #sizeLabel}.
      *
      * @param payloads as in {@link Connections#labelWith}
      */
-    String label(UnaryOperator<String> payloads) {
+    Optional<String> label(UnaryOperator<String> payloads) {
         if (kind == Kind.DATAGRAM) {
-            return sizeLabel();
+            return Optional.empty();
         }
         if (kind != Kind.BYTES) {
-            return "tcp " + kind.name().toLowerCase(Locale.ROOT);
+            return Optional.of("tcp " + kind.name().toLowerCase(Locale.ROOT));
         }
         String line = payloads.apply(new String(beginning(MAX_BYTES), StandardCharsets.ISO_8859_1));
         boolean isText = !line.isBlank() && line.chars().allMatch(letter -> letter >= ' ' && letter <= '~');
-        return isText ? plain(line) : sizeLabel();
+        return isText ? Optional.of(plain(line)) : Optional.empty();
     }
 
     /** The first line, if the bytes look like those of a protocol that sends lines of text. */

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 
 /** Turns the parsed YAML of one experiment file into an {@link Experiment}, and reports its mistakes. */
 final class ExperimentDocument {
+    static final String RACE_TESTS = "race-tests";
+
     /** Keys that begin with this are only for anchors. */
     private static final String FOR_ANCHORS = "x-";
 
@@ -93,8 +95,16 @@ final class ExperimentDocument {
                         + system.map(SystemKeys::comment).orElse(""),
                 question,
                 request,
+                entries.get(RACE_TESTS).flatMap(this::raceTests),
                 cells,
                 problems.warnings());
+    }
+
+    private Optional<Boolean> raceTests(Yaml value) {
+        Optional<Boolean> isWanted = value.asBoolean();
+        return isWanted.orElse(false) && system.isPresent()
+                ? value.refuse("true beside services", "a node", "to find races in services, set the option preempt")
+                : isWanted;
     }
 
     private static Optional<Long> amount(Optional<Yaml.Mapping> amounts, String key) {

@@ -2,6 +2,7 @@ package dev.glomers.bench.hunt.shrink;
 
 import dev.glomers.bench.input.ScenarioFile;
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.picture.PictureFile;
 import dev.glomers.bench.picture.Spacetime;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.result.FailureKind;
@@ -84,9 +85,9 @@ public record ScenarioRun(TestPlan plan, Scenario scenario) {
     }
 
     static Path write(Spacetime picture, Path file) throws IOException {
-        Path page = picture.write(pictureOf(file, ".html"));
+        Path page = picture.write(pictureOf(file, PictureFile.PAGE.ending()));
         Optional<String> sheet = picture.svg();
-        return sheet.isEmpty() ? page : StoreFile.write(pictureOf(file, ".svg"), sheet.get());
+        return sheet.isEmpty() ? page : StoreFile.write(pictureOf(file, PictureFile.SHEET.ending()), sheet.get());
     }
 
     /** The picture with this ending that belongs to the file of a scenario. */
