@@ -2,6 +2,7 @@ package dev.glomers.runner.experiment.api;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -17,11 +18,6 @@ public record Login(
     /** The most common way, for a service that refuses requests and does not say what it expects. */
     public static final Login UNKNOWN =
             new Login(List.of(), List.of(), Map.of("Authorization", "Bearer " + Placeholder.TOKEN));
-
-    private static final Map<String, String> INVENTED_USER = Map.of(
-            Placeholder.USER.name(), "tester",
-            Placeholder.EMAIL.name(), "tester@example.com",
-            Placeholder.PASSWORD.name(), "Example-phrase-71");
 
     /** The names of the {@link Placeholder}s that the user has to replace. */
     public List<String> placeholders() {
@@ -45,12 +41,23 @@ public record Login(
 
     /** Fills in a user that only the registration can create. */
     public Login withInventedUser() {
-        return new Login(withInventedUser(registration), withInventedUser(requests), headers);
+        return withInventedUser("tester");
     }
 
-    private static List<Map<String, Object>> withInventedUser(List<Map<String, Object>> requests) {
-        return requests.stream()
-                .map(request -> Values.withTexts(request, text -> INVENTED_USER.getOrDefault(text, text)))
-                .toList();
+    /** @param name a template */
+    public Login withInventedUser(String name) {
+        Map<String, String> user = Map.of(
+                Placeholder.USER.name(),
+                name,
+                Placeholder.EMAIL.name(),
+                name + "@example.com",
+                Placeholder.PASSWORD.name(),
+                "Example-phrase-71");
+        UnaryOperator<Map<String, Object>> fill =
+                request -> Values.withTexts(request, text -> user.getOrDefault(text, text));
+        return new Login(
+                registration.stream().map(fill).toList(),
+                requests.stream().map(fill).toList(),
+                headers);
     }
 }

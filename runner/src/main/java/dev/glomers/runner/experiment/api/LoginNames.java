@@ -1,9 +1,14 @@
 package dev.glomers.runner.experiment.api;
 
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /** The names that applications usually give to the parts of their login. */
 public final class LoginNames {
+    /** Captures the token from a response whose fields are unknown. */
+    public static final Map<String, String> ANY_TOKEN =
+            Map.of("regex", "(?i)\"(?:(?:access|auth)_?)?(?:token|jwt)\"\\s*:\\s*\"([^\"]+)");
+
     private static final Pattern LOGIN = Pattern.compile(
             "(?i).*(log[_-]?[io]n(_check)?|sign[_-]?in|token|sessions?|auth|authenticat(e|ion)|with-password)(\\.\\w+)?/?");
     private static final Pattern REGISTRATION = Pattern.compile("(?i).*(regist\\w+|sign[_-]?up|/users)(\\.\\w+)?/?");

@@ -43,8 +43,19 @@ public record Operation(
         return PARAMETER.matcher(path).replaceAll("{}").replaceFirst("/$", "");
     }
 
+    /** Whether the text is its name, which is followed by its id if other operations may have the same name. */
+    public boolean isNamed(String text) {
+        return text.equals(name()) || text.equals(name() + " " + id);
+    }
+
     public boolean isWriting() {
-        return !List.of("GET", "HEAD", "OPTIONS").contains(method);
+        return !List.of("GET", "HEAD", "OPTIONS").contains(method) && !isGraphQlQuery();
+    }
+
+    private boolean isGraphQlQuery() {
+        return body.stream()
+                .flatMap(each -> each.schema().property("query").choices().stream())
+                .anyMatch(query -> query.toString().matches("(?s)\\s*(query\\b[^{]*)?\\{.*"));
     }
 
     public List<Parameter> parameters(Parameter.In in) {

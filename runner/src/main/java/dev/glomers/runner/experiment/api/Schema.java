@@ -145,7 +145,8 @@ public final class Schema {
     }
 
     private static String nameIn(String reference) {
-        return reference.substring(reference.lastIndexOf('/') + 1).replaceFirst("\\.(json|ya?ml)$", "");
+        String last = reference.substring(reference.lastIndexOf('/') + 1);
+        return reference.contains("#") ? last : last.replaceFirst("\\.(json|ya?ml)$", "");
     }
 
     public String description() {
@@ -169,8 +170,7 @@ public final class Schema {
 
     /** A property that the schema does not describe can have any value. */
     public Schema property(String name) {
-        Schema property =
-                new Schema(all("properties").map(each -> each.path(name)).toList(), targets);
+        Schema property = declaredProperty(name);
         return all("discriminator")
                 .filter(each -> Values.text(each.isObject() ? each.path("propertyName") : each)
                         .equals(name))
@@ -180,6 +180,10 @@ public final class Schema {
                 .findFirst()
                 .map(value -> property.and(Json.object().put("const", value)))
                 .orElse(property);
+    }
+
+    private Schema declaredProperty(String name) {
+        return new Schema(all("properties").map(each -> each.path(name)).toList(), targets);
     }
 
     /** The values of a discriminator that may select this schema. Without a mapping, that is the subtype's name. */
@@ -201,7 +205,7 @@ public final class Schema {
     /** The properties that a client must send. */
     public Set<String> required() {
         return requiredNames()
-                .filter(name -> !property(name).isReadOnly())
+                .filter(name -> !declaredProperty(name).isReadOnly())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 

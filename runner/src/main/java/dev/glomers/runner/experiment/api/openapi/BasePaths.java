@@ -6,6 +6,7 @@ import dev.glomers.runner.experiment.api.UrlText;
 import dev.glomers.runner.experiment.api.Values;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,12 +33,17 @@ final class BasePaths {
         return owner.path("servers")
                 .valueStream()
                 .limit(MAX_SERVERS)
-                .map(BasePaths::url)
-                .sorted(Comparator.comparing((String url) -> url.contains("mock"))
-                        .thenComparing(url -> !LOCAL.matcher(url).find()))
-                .map(BasePaths::path)
+                .sorted(Comparator.comparing(BasePaths::isMock)
+                        .thenComparing(server -> !LOCAL.matcher(url(server)).find()))
+                .map(server -> path(url(server)))
                 .distinct()
                 .toList();
+    }
+
+    private static boolean isMock(JsonNode server) {
+        return (url(server) + bounded(server.path("description")))
+                .toLowerCase(Locale.ROOT)
+                .contains("mock");
     }
 
     private static String url(JsonNode server) {

@@ -70,9 +70,7 @@ final class DescribedLogin {
         if (token.isEmpty() && isCookie) {
             return new Login(registration, List.of(request), Map.of());
         }
-        Object capture = token.isPresent()
-                ? "$reply." + token.get()
-                : Map.of("regex", "(?i)\"(?:(?:access|auth)_?)?(?:token|jwt)\"\\s*:\\s*\"([^\"]+)");
+        Object capture = token.isPresent() ? "$reply." + token.get() : LoginNames.ANY_TOKEN;
         request.put("capture", Map.of("login-token", response.is("string") ? "$reply" : capture));
         return new Login(registration, List.of(request), header("${login-token}"));
     }

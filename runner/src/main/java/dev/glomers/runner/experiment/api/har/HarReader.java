@@ -1,0 +1,86 @@
+package dev.glomers.runner.experiment.api.har;
+
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.UnitFormat;
+import dev.glomers.runner.experiment.api.Api;
+import dev.glomers.runner.experiment.api.Documents;
+import dev.glomers.runner.experiment.api.Operation;
+import dev.glomers.runner.support.UserError;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Reads a browser's recording. It sends no request. */
+public final class HarReader {
+    private static final int MAX_REQUESTS = 2_000;
+
+    private HarReader() {}
+
+    /** @throws UserError if the file is no HAR file, exceeds a limit, or has nothing to test */
+    public static Api read(Path file) {
+        String name = Documents.name(file);
+        List<Exchange> all = HarFile.read(file);
+        List<Exchange> own = Traffic.ofApplication(all);
+        Set<String> feeds = Traffic.feeds(own);
+        List<Exchange> data = own.stream()
+                .filter(each -> Traffic.isAboutData(each)
+                        && !(each.isRead() && feeds.stream().anyMatch(each.path()::startsWith)))
+                .toList();
+        List<Exchange> successful = data.stream().filter(Exchange::hasSucceeded).toList();
+        UserError.require(
+                successful.size() <= MAX_REQUESTS,
+                name,
+                Plural.of(successful.size(), "request") + " for the application's data",
+                "at most " + UnitFormat.count(MAX_REQUESTS) + "; record a shorter session");
+
+        Account account = Account.in(successful);
+        List<Exchange> tested =
+                successful.stream().filter(each -> !account.manages(each)).toList();
+        UserError.require(
+                tested.stream().anyMatch(each -> !each.isRead()),
+                name,
+                "no successful write to the application, apart from a login, in " + Plural.of(all.size(), "request"),
+                "a recording in which you create or change something, with \"Preserve log\" switched on");
+
+        Set<String> notes = new LinkedHashSet<>();
+        notes.add("Took " + successful.size() + " of " + Plural.of(all.size(), "recorded request") + ". Left out "
+                + (all.size() - own.size())
+                + " to other hosts, " + (own.size() - data.size()) + " for assets, preflights or events, and "
+                + (data.size() - successful.size())
+                + " that failed or were redirected.");
+        long bodiless = successful.stream().filter(HarReader::lacksBody).count();
+        if (bodiless > 0) {
+            notes.add("The recording lacks the body of " + Plural.of(bodiless, "request")
+                    + ". Safari leaves out those of forms that redirect.");
+        }
+        Credentials credentials = new Credentials(all, account);
+        RecordedLogin login = new RecordedLogin(own, tested, account, credentials, notes);
+        List<Operation> operations = operations(tested, new IdFlow(account, login, credentials), credentials);
+        return new Api(List.of(""), operations, login.login(), List.copyOf(notes));
+    }
+
+    private static boolean lacksBody(Exchange exchange) {
+        Exchange.Message request = exchange.request();
+        return exchange.status() >= 300
+                && !request.type().isEmpty()
+                && request.text().isEmpty()
+                && request.body().isEmpty()
+                && !request.header("Content-Length").equals("0");
+    }
+
+    private static List<Operation> operations(List<Exchange> exchanges, IdFlow flow, Credentials credentials) {
+        Routes routes = new Routes(credentials);
+        Map<String, RecordedOperation> operations = new LinkedHashMap<>();
+        for (Exchange exchange : exchanges) {
+            Call call = routes.call(exchange);
+            operations
+                    .computeIfAbsent(call.operation(), name -> new RecordedOperation(call, credentials))
+                    .add(call, flow);
+            flow.add(call);
+        }
+        return operations.values().stream().map(RecordedOperation::operation).toList();
+    }
+}
