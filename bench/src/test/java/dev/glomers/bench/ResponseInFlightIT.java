@@ -29,7 +29,8 @@ class ResponseInFlightIT {
                     read: {read-only: true, at-end: only, http: GET /, result: $reply}
                   check: set
                   recovery-limit: 15 s
-                """.formatted(DiskRuns.PYTHON, DiskRuns.fixture("http_store.py"), variant));
+                """.formatted(
+                        DiskRuns.PYTHON, DiskRuns.fixture("http_store.py"), variant));
         Files.writeString(directory.resolve("scenario.txt"), """
                 test --system ./system.yaml --concurrency 1 %s
                 500 client 0 add 1

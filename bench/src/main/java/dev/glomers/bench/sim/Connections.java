@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,7 @@ public final class Connections {
     private final Set<String> joined = new TreeSet<>();
 
     private final IcmpRateLimit icmpRateLimit = new IcmpRateLimit();
+    private Consumer<TcpEndpoint> onPowerFailure = TcpEndpoint::losePower;
     private @Nullable SegmentSplitter splitter;
     private UnaryOperator<String> payloadLabels = payload -> "";
 
@@ -139,7 +141,12 @@ public final class Connections {
     void cutPower(String id) {
         poweredOff.add(id);
         programs.remove(id);
-        endpointsOn(id).forEach(TcpEndpoint::vanish);
+        endpointsOn(id).forEach(onPowerFailure);
+    }
+
+    /** Lets a power failure also erase the segments that have left the machine, as releases up to 1.3 did. */
+    public void eraseSegmentsInPowerFailures() {
+        onPowerFailure = TcpEndpoint::vanish;
     }
 
     private List<TcpEndpoint> endpointsOn(String id) {

@@ -41,6 +41,14 @@ final class RetransmissionQueue {
         InFlight lost() {
             return new InFlight(segment, packet, sentNanos, LOST, rtoNanos);
         }
+
+        InFlight abandoned() {
+            return new InFlight(segment, packet, sentNanos, arrivalNanos, NEVER);
+        }
+
+        boolean isAbandoned() {
+            return rtoNanos == NEVER;
+        }
     }
 
     RetransmissionQueue(Connections connections, TcpEndpoint sender) {
@@ -71,6 +79,17 @@ final class RetransmissionQueue {
         }
         acknowledgeArrivedSegments();
         firstRetransmissionNanos = NEVER;
+    }
+
+    /** Lets the segments in flight arrive, but retransmits none. The peer's program gets nothing after a lost one. */
+    void abandon() {
+        List<InFlight> travelling = queue.stream()
+                .takeWhile(sent -> !isStalled && sent.arrivalNanos != LOST)
+                .map(InFlight::abandoned)
+                .toList();
+        clear();
+        queue.addAll(travelling);
+        awaitFirst();
     }
 
     /** Makes up for lost acknowledgements. Every segment from the peer does that. */
@@ -134,12 +153,15 @@ final class RetransmissionQueue {
         if (network.isDropped(sender.machine(), sender.peerMachine())
                 || connections.isPoweredOff(sender.peerMachine())) {
             queue.addFirst(first.lost());
+            if (first.isAbandoned()) {
+                queue.removeIf(InFlight::isAbandoned);
+            }
             awaitFirst();
             return;
         }
         network.arrived(first.packet);
         Segment segment = connections.changesPieces() ? joinWaitingBytes(first.segment) : first.segment;
-        boolean needsAck = segment.kind() == Kind.BYTES || segment.kind() == Kind.END;
+        boolean needsAck = !first.isAbandoned() && (segment.kind() == Kind.BYTES || segment.kind() == Kind.END);
         if (!needsAck || connections.reaches(sender.peerMachine(), sender.machine())) {
             acknowledgeArrivedSegments();
             firstRetransmissionNanos = NEVER;

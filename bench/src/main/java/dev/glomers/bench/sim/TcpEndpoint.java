@@ -291,6 +291,13 @@ final class TcpEndpoint {
         }
     }
 
+    /** Forgets the connection, and tells nobody. The segments that have left the machine travel on. */
+    void losePower() {
+        rememberedUntilNanos = 0;
+        connections.unregister(this);
+        unacknowledged.abandon();
+    }
+
     /** Forgets the connection and the segments in flight, and tells nobody. */
     void vanish() {
         rememberedUntilNanos = 0;

@@ -97,6 +97,35 @@ class ServerNodeTest {
     }
 
     @Test
+    void dataThatLeftBeforeAPowerFailureArrives() throws Exception {
+        sendAndLosePower();
+        runUntil(5_000);
+        assertEquals(List.of("10 n1 connect", "20 n0 accepted", "60 n0 bytes", "63 n0 bytes"), received);
+    }
+
+    @Test
+    void nothingArrivesAfterALostSegmentOfAMachineWithoutPower() throws Exception {
+        sendAndLosePower();
+        Network.Blockade partition = network.addBlockade();
+        partition.drop("n1", "n0");
+        runUntil(61);
+        partition.heal();
+        server.start();
+        runUntil(5_000);
+        assertEquals(List.of("10 n1 connect", "20 n0 accepted"), received);
+    }
+
+    private void sendAndLosePower() throws InterruptedException {
+        network.connections().send(new Segment(CLIENT, SERVER, Kind.CONNECT));
+        for (long millis : List.of(50L, 53L)) {
+            runUntil(millis);
+            network.connections().send(new Segment(SERVER, CLIENT, Kind.BYTES, "aGVsbG8="));
+        }
+        server.cutPower(NodeDisk.LOSE_EVERYTHING);
+        server.kill();
+    }
+
+    @Test
     void aKillEndsConnectionsAndTheNextLifeHasNone() throws Exception {
         network.connections().send(new Segment(CLIENT, SERVER, Kind.CONNECT));
         runUntil(50);
