@@ -15,6 +15,8 @@ final class Captures {
     private static final int MAX_CONTEXT = 60;
     private static final Pattern NAMED_TAG =
             Pattern.compile("(?i)<(?:input|meta)\\b[^<>]*?\\sname=[\"']?([^\"'\\s<>.{}]++)[\"'\\s][^<>]*+");
+    private static final Pattern PRESET_TAG =
+            Pattern.compile("(?i)<(button|select|input(?=[^<>]*type=\"(hidden|submit|radio|checkbox)))[^<>]*+");
     /** A name and the punctuation between it and a value, as in {@code csrfToken: '}. */
     private static final Pattern LABEL = Pattern.compile("[A-Za-z_-]{2,}[\\s\"':=(,]{1,8}$");
 
@@ -87,6 +89,34 @@ final class Captures {
             return Optional.empty();
         }
         return Optional.of(Map.of("regex", found.indexOf(value) == found.size() - 1 ? "(?s)^.*" + regex : regex));
+    }
+
+    /** For an id in any link to an item with this {@link Names#noun}. */
+    static Optional<Object> link(String page, String noun, String id) {
+        if (!page.contains("/" + id)) {
+            return Optional.empty();
+        }
+        return Pattern.compile("/([\\w-]++)/" + Pattern.quote(id) + "(/[a-z]++|(?=[/\"'?#]))")
+                .matcher(page)
+                .results()
+                .filter(link -> Names.noun(link.group(1)).equals(noun))
+                .findFirst()
+                .flatMap(link -> firstOrLast(page, link.group(1) + "/" + idLike(id) + link.group(2), id));
+    }
+
+    /** A group that matches such ids in links, but not the word of a link such as /orders/new. */
+    static String idLike(String id) {
+        return id.matches("\\d+") ? "(\\d+)" : "(?!new\\b|add\\b)([^/\"'?#\\s<>]+)";
+    }
+
+    /** Whether the page has a control of this name into which a user cannot type. */
+    static boolean isPreset(String page, String name) {
+        String attribute = " name=\"" + name + "\"";
+        return page.contains(attribute)
+                && PRESET_TAG
+                        .matcher(page)
+                        .results()
+                        .anyMatch(tag -> tag.group().contains(attribute));
     }
 
     /** Unlike {@link Pattern#quote}, it leaves ordinary text readable. */

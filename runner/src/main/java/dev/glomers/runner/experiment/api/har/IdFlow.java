@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Finds the earlier response from which a request took a value. Small numbers occur everywhere, so equal values are not
@@ -33,6 +34,11 @@ final class IdFlow {
     private final Map<String, Set<String>> needs = new LinkedHashMap<>();
     /** The nouns and values of the ids that the current request has sent, and that its response merely repeats. */
     private final Set<List<String>> used = new LinkedHashSet<>();
+
+    /** Where each id was first found in a page, by its noun and value. All requests about one item take it from there. */
+    private final Map<List<String>, Link> links = new LinkedHashMap<>();
+
+    private record Link(Call page, Object capture, Optional<Call> creation) {}
 
     IdFlow(Account account, RecordedLogin login, Credentials credentials) {
         this.login = login;
@@ -64,7 +70,7 @@ final class IdFlow {
         used.add(List.of(noun, value));
         return login.userName(value)
                 .or(() -> id(call, noun, value, true))
-                .or(() -> inPages(call, link(call, argument), value));
+                .or(() -> inPages(call, noun, value, Optional.of(link(call, argument))));
     }
 
     /** Matches the links and forms of a page that lead to the same operation. */
@@ -73,7 +79,7 @@ final class IdFlow {
                 .substring(call.path().indexOf("{" + argument.name() + "}")
                         + argument.name().length()
                         + 2);
-        String id = argument.value().matches("\\d+") ? "(\\d+)" : "([^/\"'?#\\s<>]+)";
+        String id = Captures.idLike(argument.value());
         return Captures.quoted(argument.collection()) + "/" + id + Captures.quoted(rest.split("\\{", 2)[0]);
     }
 
@@ -123,11 +129,11 @@ final class IdFlow {
             return Optional.empty();
         }
         Optional<Source> source = id(call, noun, field.text(), isId);
-        if (source.isEmpty() && isId) {
+        if (source.isEmpty() && (isId || Names.looksGenerated(field.text()))) {
             // A link's query, a hidden input, or the first option of a menu.
             String regex = "(?:[?&;]%1$s=|name=\"%1$s\"(?s:.){0,300}?value=\")([\\w-]+)"
                     .formatted(Captures.quoted(field.name()));
-            source = inPages(call, regex, field.text());
+            source = inPages(call, noun, field.text(), isId ? Optional.of(regex) : Optional.empty());
         }
         source.ifPresent(found -> used.add(List.of(noun, field.text())));
         return source;
@@ -199,18 +205,45 @@ final class IdFlow {
                 .toList();
     }
 
-    private Optional<Source> inPages(Call call, String regex, String value) {
-        for (Call page : pages(call)) {
-            Optional<Object> capture =
-                    Captures.firstOrLast(page.exchange().response().text(), regex, value);
-            if (capture.isPresent()) {
-                return Optional.of(response(call, page, capture.get(), creation(page, call)));
-            }
-        }
-        return Optional.empty();
+    /** @param regex matches the places of a page that lead to this very request */
+    private Optional<Source> inPages(Call call, String noun, String value, Optional<String> regex) {
+        List<String> item = List.of(noun, value);
+        Optional<Link> link = Optional.ofNullable(links.get(item))
+                .filter(known -> Stream.concat(Stream.of(known.page), known.creation.stream())
+                        .allMatch(each -> canPrecede(each, call)))
+                .or(() -> findLink(call, noun, value, regex));
+        link.ifPresent(found -> links.putIfAbsent(item, found));
+        return link.map(found -> response(call, found.page, found.capture, found.creation));
     }
 
-    /** The input of the form that the user has sent. A browser may drop the bodies of pages that the user has left. */
+    private Optional<Link> findLink(Call call, String noun, String value, Optional<String> regex) {
+        for (Call page : pages(call)) {
+            String text = page.exchange().response().text();
+            Optional<Object> capture = regex.flatMap(own -> Captures.firstOrLast(text, own, value))
+                    .or(() -> Captures.link(text, noun, value));
+            if (capture.isPresent()) {
+                return Optional.of(new Link(page, capture.get(), creation(page, call)));
+            }
+        }
+        return lostPage(call)
+                .flatMap(page -> regex.map(own -> new Link(page, Map.of("regex", own), creation(page, call))));
+    }
+
+    /** The page from which the request came, if the browser has dropped its body, as it may when the user leaves it. */
+    private Optional<Call> lostPage(Call call) {
+        return pages(call).stream()
+                .filter(page -> page.exchange().isPage())
+                .reduce((earlier, later) -> later)
+                .filter(page -> page.exchange().response().text().isEmpty());
+    }
+
+    /** Whether the form has the value in a hidden input, a button or a menu, so that the user has not typed it. */
+    boolean isPreset(Call call, Leaf field) {
+        return pages(call).stream()
+                .anyMatch(page -> Captures.isPreset(page.exchange().response().text(), field.name()));
+    }
+
+    /** The input of the form that the user has sent. */
     private Optional<Source> inForm(Call call, Leaf field) {
         List<Call> pages =
                 pages(call).stream().filter(page -> page.exchange().isPage()).toList();
@@ -221,10 +254,8 @@ final class IdFlow {
                 return Optional.of(response(call, page, capture.get(), Optional.empty()));
             }
         }
-        return pages.stream()
-                .reduce((earlier, later) -> later)
-                .filter(page -> Names.isCsrf(field.name())
-                        && page.exchange().response().text().isEmpty())
+        return lostPage(call)
+                .filter(page -> Names.isCsrf(field.name()))
                 .map(page -> response(call, page, Captures.variable("html", field.name()), Optional.empty()));
     }
 

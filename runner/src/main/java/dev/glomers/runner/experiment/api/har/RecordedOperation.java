@@ -80,12 +80,11 @@ final class RecordedOperation {
                     : exchange.request().type();
             boolean isDocument = exchange.fields().size() > MAX_TYPED_FIELDS;
             boolean isForm = mediaType.equals(Body.FORM) || mediaType.equals(Body.MULTIPART);
+            Predicate<Leaf> isPreset = field -> isForm && (field.text().isEmpty() || flow.isPreset(call, field));
             body.add(
                     sent,
                     new Samples.Reading(
-                            isForm,
-                            sources,
-                            isSelector.or(field -> isDocument || field.text().isEmpty())));
+                            isForm, sources, isSelector.or(field -> isDocument).or(isPreset)));
         }
         statuses.add(exchange.status());
         response.addStructure(exchange.response().body());

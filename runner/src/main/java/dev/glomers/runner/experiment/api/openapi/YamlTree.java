@@ -47,7 +47,10 @@ final class YamlTree {
     private static final Pattern UNPRINTABLE =
             Pattern.compile("[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x9f\\ufffe\\uffff]");
     /** YAML allows tabs between values and at the end of a line, but the parser does not. */
-    private static final Pattern SEPARATING_TABS = Pattern.compile("(?m)(?<=\\S) *+\\t[ \\t]*+|^ *+\\t[ \\t]*+$");
+    private static final Pattern SEPARATING_TABS = Pattern.compile("(?m)(?<=\\S) *+\\t[ \\t]*+");
+    /** The parser refuses an indented empty line at the beginning of a block scalar. */
+    private static final Pattern BLANK_LINE = Pattern.compile("\\n[ \\t]++(?=[\\r\\n]|\\z)");
+
     /** Text from a web page has other blanks than spaces before a key or after it. */
     private static final Pattern PASTED_BLANK = Pattern.compile("[ -]*+([\\w$/{}.'\"+-]++:)?[\\p{Zs}\\u200b&&[^ ]]");
 
@@ -70,6 +73,7 @@ final class YamlTree {
     /** The first document of the text. */
     static JsonNode parse(String name, String text) {
         String plain = UNPRINTABLE.matcher(text).replaceAll("\ufffd");
+        plain = BLANK_LINE.matcher(plain).replaceAll("\n");
         if (plain.contains("\t")) {
             plain = SEPARATING_TABS.matcher(plain).replaceAll(" ");
         }

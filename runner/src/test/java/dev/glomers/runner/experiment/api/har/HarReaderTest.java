@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -158,6 +159,27 @@ class HarReaderTest {
                 POST /tasks/{id}/done
                   id: {regex=(?s)^.*tasks/(\\d+)/done} of GET /lists/{slug} after POST /lists/{slug}/tasks
                 """, shown(read(), false));
+    }
+
+    @Test
+    void allRequestsAboutAnItemTakeItsIdFromTheSameLink() throws IOException {
+        record("POST /sites/add", "name=Shop", 302, "");
+        record(
+                "GET /sites",
+                "",
+                200,
+                "<a href='/sites/2/change'><a href='/sites/1/change'><input type='submit' name='go'>");
+        record("POST /pages/add", "site=2&size=2&go=Save", 302, "");
+        record("POST /sites/2/delete", "", 302, "");
+        List<Operation> operations = read().operations();
+        Schema page = operations.get(2).body().orElseThrow().schema();
+        Optional<Source> link = Optional.of(new Source.Response(
+                "GET /sites", Map.of("regex", "sites/(\\d+)/change"), Optional.of("POST /sites/add")));
+
+        assertEquals(link, page.property("site").source());
+        assertEquals(link, operations.get(3).parameters().get(0).schema().source());
+        assertEquals(Optional.empty(), page.property("size").source());
+        assertEquals(List.of("Save"), page.property("go").choices());
     }
 
     @Test

@@ -217,6 +217,15 @@ class OpenApiReaderTest {
     }
 
     @Test
+    void aBlockScalarCanHaveOnlyAnIndentedEmptyLine() throws IOException {
+        assertEquals(
+                1,
+                read("x-a:\n  example: |+\n    \n  nullable: true\n" + withBody("{}"))
+                        .operations()
+                        .size());
+    }
+
+    @Test
     void aSyntaxErrorHasItsLineAndCause() throws IOException {
         assertRefused("openapi: 3.0.3\ninfo:\n\ttitle: Notes\npaths: {}\n", "openapi.yaml:3:", "a tab");
         assertRefused("openapi: 3.0.3\ninfo:\n  title:\u00a0Notes\npaths: {}\n", "openapi.yaml:3:", "no-break");
