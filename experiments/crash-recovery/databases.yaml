@@ -2,7 +2,7 @@
 # commit survives a power failure. benchmarks/power-failures runs this experiment until each has had 1,000 of them.
 question: Do real databases keep what they have acknowledged when their power fails?
 
-workload: ../servers/acknowledged.yaml
+workload: ../servers/python/acknowledged.yaml
 # A client waits for seconds if its request reaches a node that is down, so there are many clients.
 options: {node-count: 1, concurrency: 200, rate: 40, time-limit: 60, nemesis: power-failure, nemesis-interval: 0.1}
 timeout: 1h

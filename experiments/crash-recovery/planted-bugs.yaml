@@ -2,7 +2,7 @@
 # that it needs. fixed.yaml has the same stores without the bugs. docs/guides/crash-recovery.md explains both.
 question: Does a hunt find the classic bugs of crash recovery?
 
-workload: ../servers/acknowledged.yaml
+workload: ../servers/python/acknowledged.yaml
 options: {node-count: 1, concurrency: 50, rate: 20, time-limit: 5, nemesis: power-failure, nemesis-interval: 0.5}
 cases:
   - name: acknowledge-before-sync

@@ -29,7 +29,7 @@ def number_of(text: str) -> int:
 
 
 def serve(add: Callable[[int, Acknowledge], None], read: Callable[[], list[int]]) -> None:
-    """Serves the workload servers/acknowledged.yaml. The function `add` decides when its request is acknowledged."""
+    """Serves the workload servers/python/acknowledged.yaml. The function `add` decides when its request is acknowledged."""
     for line in sys.stdin:
         message = json.loads(line)
         request = message["body"]

@@ -1,3 +1,4 @@
+# First run `glomers library javascript > glomers.cjs` in this directory, as benchmarks/applications does.
 question: Does Verdaccio keep each version that it has accepted?
 
 services:

@@ -6,7 +6,7 @@ workload: txn-list-append
 node:
   command: [/usr/bin/python3, mariadb_lists.py]
   cwd: .
-  env: {PYTHONPATH: ../../servers, PYTHONDONTWRITEBYTECODE: 1}
+  env: {PYTHONPATH: ../../servers/python, PYTHONDONTWRITEBYTECODE: 1}
   user: nobody
 options: {node-count: 1, concurrency: 5, rate: 50, time-limit: 10, consistency-models: snapshot-isolation,
           nemesis: "kill,pause", nemesis-interval: 5, network: isolated}

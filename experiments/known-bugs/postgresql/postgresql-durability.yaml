@@ -11,7 +11,7 @@ workload:
 node:
   command: [/usr/bin/python3, postgres_numbers.py]
   cwd: .
-  env: {PYTHONPATH: ../../servers, PYTHONDONTWRITEBYTECODE: 1}
+  env: {PYTHONPATH: ../../servers/python, PYTHONDONTWRITEBYTECODE: 1}
   user: nobody
 options: {node-count: 1, concurrency: 10, rate: 10, time-limit: 20, nemesis: "kill,power-failure,disk-error,disk-full",
           nemesis-interval: 4, network: isolated}

@@ -14,7 +14,7 @@ workload:
 node:
   command: [/usr/bin/python3, postgres_numbers.py]
   cwd: .
-  env: {PYTHONPATH: ../../servers, PYTHONDONTWRITEBYTECODE: 1}
+  env: {PYTHONPATH: ../../servers/python, PYTHONDONTWRITEBYTECODE: 1}
   user: nobody
 options: {node-count: 1, concurrency: 10, rate: 20, time-limit: 10, nemesis: "pause,disk-slow", nemesis-interval: 4,
           network: isolated}

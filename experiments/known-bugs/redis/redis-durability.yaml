@@ -10,7 +10,7 @@ workload:
 node:
   command: [/usr/bin/python3, single_redis.py]
   cwd: .
-  env: {PYTHONPATH: ../../servers, PYTHONDONTWRITEBYTECODE: 1}
+  env: {PYTHONPATH: ../../servers/python, PYTHONDONTWRITEBYTECODE: 1}
 options: {node-count: 1, concurrency: 10, rate: 10, time-limit: 10, nemesis: "kill,pause,power-failure",
           nemesis-interval: 2, file-system: posix, network: isolated}
 matrix: {args.appendfsync: [everysec, always]}

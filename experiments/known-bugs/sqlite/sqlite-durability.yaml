@@ -1,7 +1,7 @@
 # SQLite promises that a committed transaction survives a power failure.
 question: Does SQLite in WAL mode keep what it has committed?
 
-workload: ../../servers/acknowledged.yaml
+workload: ../../servers/python/acknowledged.yaml
 node:
   command: [/usr/bin/python3, sqlite_numbers.py]
   cwd: .

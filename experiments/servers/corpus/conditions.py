@@ -12,8 +12,7 @@ from systems import SERVERS
 
 CONDITIONS = ("quiet", "busy", "elsewhere")
 EXTRA_MOUNTS = 20
-# The name is computed, because a node inherits each variable that is named in its PYTHONPATH, which includes this file.
-UNRELATED_VARIABLE = "an unrelated variable".upper().replace(" ", "")
+UNRELATED_VARIABLE = "AN_UNRELATED_VARIABLE"
 # Runs in a new mount namespace. The arguments are a number of directories below $TMPDIR, and the command.
 MOUNT_AND_RUN = """
 mount -t tmpfs tmpfs "$TMPDIR" || exit

@@ -2,11 +2,13 @@
 # https://etcd.io/docs/v3.5/learning/api_guarantees/
 question: Is etcd linearizable while its network is partitioned and its servers are killed?
 
-node:
-  command: [etcd, --name, $NODE, --data-dir, $STORAGE/etcd,
-            --initial-cluster, "n0=http://n0:2380,n1=http://n1:2380,n2=http://n2:2380",
-            --listen-peer-urls, "http://$ADDRESS:2380", --initial-advertise-peer-urls, "http://$NODE:2380",
-            --listen-client-urls, "http://$ADDRESS:2379", --advertise-client-urls, "http://$ADDRESS:2379"]
+services:
+  etcd:
+    command: [etcd, --name, $NODE, --data-dir, $STORAGE/etcd,
+              --initial-cluster, "etcd-1=http://etcd-1:2380,etcd-2=http://etcd-2:2380,etcd-3=http://etcd-3:2380",
+              --listen-peer-urls, "http://$ADDRESS:2380", --initial-advertise-peer-urls, "http://$NODE:2380",
+              --listen-client-urls, "http://$ADDRESS:2379", --advertise-client-urls, "http://$ADDRESS:2379"]
+    count: 3
 workload:
   port: 2379
   ready: GET /health
@@ -22,4 +24,5 @@ workload:
       http: POST /v3/kv/put
       send: {key: $key.to-base64, value: $value.to-base64}
   check: {linearizable: register}
-options: {node-count: 3, concurrency: 2n, rate: 10, time-limit: 15, nemesis: "partition,kill", nemesis-interval: 3}
+faults: {partition: all, kill: all}
+options: {concurrency: 2n, rate: 10, time-limit: 15, nemesis-interval: 3}

@@ -1,8 +1,8 @@
-// A stateless application that counts its stock in the PostgreSQL server of the node n0.
+// A stateless application that counts its stock in PostgreSQL.
 const express = require('express');
 const { Pool } = require('pg');
 
-const pool = new Pool({ host: 'n0', user: 'shop', database: 'postgres', max: 4, connectionTimeoutMillis: 900, query_timeout: 900 });
+const pool = new Pool({ host: 'db', user: 'postgres', max: 4, connectionTimeoutMillis: 900, query_timeout: 900 });
 pool.on('error', error => console.error('An idle connection failed:', error.message));
 
 // Express 4 does not catch the errors of asynchronous handlers.
@@ -11,7 +11,7 @@ const respondWith = handler => (request, response, next) => handler(request).the
 const app = express().use(express.json());
 
 app.get('/health', respondWith(async () => {
-  await pool.query('CREATE TABLE IF NOT EXISTS deliveries (amount int)');
+  await pool.query('SELECT 1');
   return {};
 }));
 

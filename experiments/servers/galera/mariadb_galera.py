@@ -18,7 +18,7 @@ os.environ["PATH"] += ":/usr/sbin"  # Debian's package has its server there
 def start(cluster: Cluster) -> None:
     data = cluster.storage + "/data"
     common = ["--no-defaults", f"--datadir={data}", "--innodb-buffer-pool-size=16M", "--innodb-log-file-size=4M", "--skip-name-resolve"]
-    is_founder = cluster.me == "n0" and not os.path.exists(data)
+    is_founder = cluster.me == cluster.first and not os.path.exists(data)
     os.makedirs(data, exist_ok=True)
     if os.geteuid() == 0:  # rsync's daemon writes as nobody if root starts it
         common.append("--user=nobody")
@@ -48,7 +48,7 @@ def execute(cluster: Cluster, *statements: str) -> list[Any]:
 
 
 def is_ready(cluster: Cluster) -> bool:
-    if cluster.me == "n0":
+    if cluster.me == cluster.first:
         execute(cluster, "CREATE DATABASE IF NOT EXISTS test", "CREATE TABLE IF NOT EXISTS test.numbers (number int PRIMARY KEY)")
     return execute(cluster, "SELECT count(*) FROM test.numbers") == [0]
 

@@ -61,7 +61,7 @@ def is_ready(cluster: Cluster) -> bool:
     ids = {address: next(iter(administer(address, "GetNodeInfo?node=self")["success"])) for address in cluster.addresses.values()}
     peers = [f"{node}@{address}:{RPC_PORT}" for address, node in ids.items() if address != cluster.address]
     peers_file(cluster).write_text(json.dumps(peers))
-    if cluster.me == "n0" and administer(cluster.address, "GetClusterLayout")["version"] == 0:
+    if cluster.me == cluster.first and administer(cluster.address, "GetClusterLayout")["version"] == 0:
         found_cluster(cluster.address, ids, peers)
     return store(cluster).numbers() == []
 

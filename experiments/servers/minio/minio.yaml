@@ -1,9 +1,11 @@
 # Each number is an object, which MinIO spreads over the three nodes with an erasure code.
 question: Does MinIO keep what it has acknowledged, while its network is partitioned and its servers are killed?
 
-workload: ../acknowledged.yaml
-node:
-  command: [/usr/bin/python3, minio_node.py]
-  cwd: .
-  env: {PYTHONPATH: .., PYTHONDONTWRITEBYTECODE: 1}
-options: {node-count: 3, rate: 5, time-limit: 15, nemesis: "partition,kill", nemesis-interval: 3, network: isolated}
+services:
+  minio:
+    command: [/usr/bin/python3, -B, minio_node.py]
+    count: 3
+    env: {PYTHONPATH: ../python}
+workload: ../python/acknowledged.yaml
+faults: {partition: all, kill: all}
+options: {rate: 5, time-limit: 15, nemesis-interval: 3, network: isolated}

@@ -22,7 +22,7 @@ def store(cluster: Cluster) -> Store:
 
 
 def is_ready(cluster: Cluster) -> bool:
-    if cluster.me == "n0" and BUCKET not in store(cluster).request("GET", "/"):
+    if cluster.me == cluster.first and BUCKET not in store(cluster).request("GET", "/"):
         store(cluster).request("PUT", f"/{BUCKET}")
     return store(cluster).numbers() == []
 

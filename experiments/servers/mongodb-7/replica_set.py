@@ -37,7 +37,7 @@ def replica_set(cluster: Cluster) -> Any:
 def is_ready(cluster: Cluster) -> bool:
     """The first node creates the replica set, which is ready when it has elected a primary."""
     state = own_member(cluster).admin.command("isMaster")
-    if "setName" not in state and cluster.me == "n0":
+    if "setName" not in state and cluster.me == cluster.first:
         members = [{"_id": i, "host": address} for i, address in enumerate(cluster.addresses.values())]
         settings = {"electionTimeoutMillis": 2000, "heartbeatIntervalMillis": 500}
         own_member(cluster).admin.command("replSetInitiate", {"_id": SET, "members": members, "settings": settings})

@@ -1,4 +1,4 @@
-"""A node that keeps numbers as retained messages in a Mosquitto broker, which has a bridge to the broker of n0."""
+"""A node that keeps numbers as retained messages in a Mosquitto broker, which has a bridge to that of the first node."""
 
 import os
 import time
@@ -9,15 +9,15 @@ from typing import Any
 from adapter import TIMEOUT, Cluster, keep_running, serve
 from paho.mqtt import client as mqtt
 
-PORT, HUB = 1883, "n0"
+PORT = 1883
 os.environ["PATH"] += ":/usr/sbin"  # Debian's package has its server there
 
 
 def start(cluster: Cluster) -> None:
     lines = [f"listener {PORT} {cluster.address}", "allow_anonymous true", "user root"]  # root stays root, and keeps its storage
     lines += ["persistence true", f"persistence_location {cluster.storage}/", "autosave_interval 1"]
-    if cluster.me != HUB:
-        lines += [f"connection {cluster.me}", f"address {cluster.addresses[HUB]}:{PORT}", "topic numbers/# both 1"]
+    if cluster.me != cluster.first:
+        lines += [f"connection {cluster.me}", f"address {cluster.addresses[cluster.first]}:{PORT}", "topic numbers/# both 1"]
         lines += ["restart_timeout 1", "keepalive_interval 5"]
     with open(cluster.storage + "/mosquitto.conf", "w") as file:
         file.writelines(line + "\n" for line in lines)

@@ -46,7 +46,7 @@ def read(cluster: Cluster) -> list[int]:
 
 def is_ready(cluster: Cluster) -> bool:
     """The first node creates the root entry, and the others are ready when they have copied it."""
-    if cluster.me == "n0":
+    if cluster.me == cluster.first:
         with connect(cluster) as connection:
             connection.add_s(SUFFIX, [("objectClass", [b"organization"]), ("o", [b"numbers"])])
     return read(cluster) == []

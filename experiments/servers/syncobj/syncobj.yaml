@@ -1,9 +1,11 @@
 # PySyncObj is a library that replicates Python objects with Raft, so the node is the server.
 question: Does PySyncObj keep what it has acknowledged, while its network is partitioned and its nodes are killed?
 
-workload: ../acknowledged.yaml
-node:
-  command: [/usr/bin/python3, replicated_set.py]
-  cwd: .
-  env: {PYTHONPATH: .., PYTHONDONTWRITEBYTECODE: 1}
-options: {node-count: 3, rate: 5, time-limit: 15, nemesis: "partition,kill", nemesis-interval: 3, network: isolated}
+services:
+  replica:
+    command: [/usr/bin/python3, -B, replicated_set.py]
+    count: 3
+    env: {PYTHONPATH: ../python}
+workload: ../python/acknowledged.yaml
+faults: {partition: all, kill: all}
+options: {rate: 5, time-limit: 15, nemesis-interval: 3, network: isolated}

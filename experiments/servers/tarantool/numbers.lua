@@ -7,13 +7,13 @@ local storage, node = arg[1], arg[2]
 box.cfg({
     work_dir = storage,
     listen = 3301,
-    replication = {'n0:3301', 'n1:3301', 'n2:3301'},
+    replication = {'db-1:3301', 'db-2:3301', 'db-3:3301'},
     replication_connect_timeout = 2,
     replication_connect_quorum = 1,
-    read_only = node ~= 'n0', -- so that n0 founds the replica set
+    read_only = node ~= 'db-1', -- so that db-1 founds the replica set
     memtx_memory = 64 * 1024 * 1024,
 })
-if node == 'n0' then
+if node == 'db-1' then
     box.once('schema', function()
         box.schema.user.grant('guest', 'replication')
         box.schema.space.create('numbers'):create_index('primary')

@@ -2,9 +2,11 @@
 # acknowledged writes.
 question: Does Valkey Cluster keep what it has acknowledged, while its network is partitioned and its servers are killed?
 
-workload: ../acknowledged.yaml
-node:
-  command: [/usr/bin/python3, valkey_cluster.py]
-  cwd: .
-  env: {PYTHONPATH: .., PYTHONDONTWRITEBYTECODE: 1}
-options: {node-count: 3, rate: 5, time-limit: 15, nemesis: "partition,kill", nemesis-interval: 3, network: isolated}
+services:
+  valkey:
+    command: [/usr/bin/python3, -B, valkey_cluster.py]
+    count: 3
+    env: {PYTHONPATH: ../python}
+workload: ../python/acknowledged.yaml
+faults: {partition: all, kill: all}
+options: {rate: 5, time-limit: 15, nemesis-interval: 3, network: isolated}

@@ -47,9 +47,10 @@ class ClustersIT {
         // So many faults may leave no majority, so only the warm-up is sure to have ops that succeed.
         String options = "-w lin-kv --concurrency 4n --rate 30 --time-limit 15 --seed 4"
                 + " --nemesis partition,kill,pause,reset --nemesis-interval 3 --nemesis-warmup 3";
-        BenchRun first = play(Files.createDirectory(directory.resolve("1")), "../experiments/servers/etcd.py", options);
-        BenchRun second =
-                play(Files.createDirectory(directory.resolve("2")), "../experiments/servers/etcd.py", options);
+        BenchRun first = play(
+                Files.createDirectory(directory.resolve("1")), "../experiments/servers/etcd/adapters/etcd.py", options);
+        BenchRun second = play(
+                Files.createDirectory(directory.resolve("2")), "../experiments/servers/etcd/adapters/etcd.py", options);
 
         assertEquals(0, first.exitCode(), first::toString);
         assertEquals(files(first), files(second));
@@ -65,7 +66,7 @@ class ClustersIT {
         assumeTrue(python.waitFor() == 0, "Debian's package python3-grpcio is not installed");
         BenchRun run = play(
                 directory,
-                "../experiments/servers/etcd-grpc.py",
+                "../experiments/servers/etcd/adapters/etcd-grpc.py",
                 // This seed's partitions leave no majority, so only the warm-up is sure to have ops that succeed.
                 "-w lin-kv --concurrency 2n --rate 30 --time-limit 10 --seed 2"
                         + " --nemesis partition --nemesis-interval 3 --nemesis-warmup 3");
@@ -85,7 +86,7 @@ class ClustersIT {
         needs("redis-server");
         BenchRun run = play(
                 directory,
-                "../experiments/servers/redis.py",
+                "../experiments/servers/redis/sentinel/redis_sentinel.py",
                 "-w g-set --rate 20 --time-limit 40 --seed 1 --nemesis partition");
 
         assertEquals(1, run.exitCode(), run::toString);
@@ -100,7 +101,7 @@ class ClustersIT {
                 directory,
                 "shrink -w g-set --clock virtual --node-count 3 --rate 20 --time-limit 20 --seed 1 --nemesis partition"
                         + " --trials 8 --budget 600 --bin "
-                        + Path.of("../experiments/servers/redis.py")
+                        + Path.of("../experiments/servers/redis/sentinel/redis_sentinel.py")
                                 .toAbsolutePath()
                                 .normalize());
 

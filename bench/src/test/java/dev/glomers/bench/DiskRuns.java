@@ -11,7 +11,7 @@ import java.util.List;
 /** Runs Python nodes that keep a set of numbers in files. */
 final class DiskRuns {
     static final Path PYTHON = Path.of("/usr/bin/python3");
-    static final String WORKLOAD = absolute("../experiments/servers/acknowledged.yaml");
+    static final String WORKLOAD = absolute("../experiments/servers/python/acknowledged.yaml");
 
     private DiskRuns() {}
 

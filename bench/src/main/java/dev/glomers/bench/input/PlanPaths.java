@@ -1,8 +1,10 @@
 package dev.glomers.bench.input;
 
+import dev.glomers.bench.input.compat.MovedExamples;
 import dev.glomers.bench.input.compat.PlanMigration;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.support.json.JsonTexts;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -51,7 +53,7 @@ final class PlanPaths {
         for (String source : strings(List.of(plan.path("workload").path("source")))) {
             paths.expect(WorkloadFiles.file(source).stream().toList());
         }
-        convert(plan, path -> paths.path(path).toString(), paths::text);
+        convert(plan, path -> currentFile(paths.path(path)).toString(), paths::text);
         if (!plan.has("writtenBy") && !plan.path("workload").has("directory")) {
             Optional<Path> source = WorkloadFiles.file(
                             plan.at("/workload/source").stringValue(""))
@@ -61,6 +63,11 @@ final class PlanPaths {
                     "definition",
                     text -> PlanMigration.withJarsAsWritten(text, source, paths::text));
         }
+    }
+
+    /** A directory that has moved stays as it is, because the launch that runs in it needs more changes. */
+    private static Path currentFile(Path path) {
+        return MovedExamples.find(path).filter(Files::isRegularFile).orElse(path);
     }
 
     /** @param inText converts the paths that a longer text, such as an argument, may contain */

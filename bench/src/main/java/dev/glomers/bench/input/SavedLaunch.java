@@ -1,5 +1,6 @@
 package dev.glomers.bench.input;
 
+import dev.glomers.bench.input.compat.MovedExamples;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Supervision;
 import dev.glomers.bench.process.image.Container;
@@ -97,7 +98,7 @@ sealed interface SavedLaunch {
                     Optional.empty(),
                     container,
                     supervision);
-            return user.isPresent() ? process.withUser(user.get()) : process;
+            return MovedExamples.current(user.isPresent() ? process.withUser(user.get()) : process);
         }
     }
 

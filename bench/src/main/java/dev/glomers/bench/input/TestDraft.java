@@ -1,5 +1,6 @@
 package dev.glomers.bench.input;
 
+import dev.glomers.bench.input.compat.MovedExamples;
 import dev.glomers.bench.input.workload.WorkloadLoader.UnusableWorkloadException;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Origin;
@@ -289,8 +290,8 @@ public final class TestDraft {
         // Stored flags only refer to a password that the node shares with the workload.
         SortedMap<String, String> environment = new TreeMap<>(executable.environment());
         environment.replaceAll((name, value) -> Secrets.reveal(value));
-        return new Launch.AsProcess(
-                file, arguments.stream().map(Secrets::reveal).toList(), own, environment, directory.toAbsolutePath());
+        return MovedExamples.current(new Launch.AsProcess(
+                file, arguments.stream().map(Secrets::reveal).toList(), own, environment, directory.toAbsolutePath()));
     }
 
     private static TestPlan built(PlanBuilder builder) {

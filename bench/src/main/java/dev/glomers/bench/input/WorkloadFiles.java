@@ -1,5 +1,6 @@
 package dev.glomers.bench.input;
 
+import dev.glomers.bench.input.compat.MovedExamples;
 import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.workload.NamedWorkload;
@@ -21,7 +22,8 @@ final class WorkloadFiles {
 
     /** Finds a workload. The flag of the result has an absolute path, so it is valid in any directory. */
     static NamedWorkload find(String flag, Path directory) {
-        NamedWorkload found = WorkloadLoader.find(flag, directory);
+        NamedWorkload found =
+                WorkloadLoader.find(mapFile(flag, file -> MovedExamples.current(file, directory)), directory);
         String absolute = mapFile(
                 found.flag(),
                 file -> directory

@@ -1,5 +1,6 @@
 package dev.glomers.runner.experiment;
 
+import dev.glomers.bench.input.compat.MovedExamples;
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.support.yaml.Location;
@@ -58,10 +59,15 @@ public record ExperimentFiles(Path bundled) {
         } catch (InvalidPathException e) {
             return Optional.empty();
         }
+        Optional<Path> moved = MovedExamples.find(path);
+        if (moved.isPresent()) {
+            String fix = "it has moved, so taking " + shown(moved.get(), directory.toAbsolutePath());
+            return Optional.of(new Found(moved.get(), Optional.of(problem(written, "no such file", "", fix))));
+        }
         boolean isName = isName(written);
         // An executable named broadcast is a node.
         if (!Files.isRegularFile(path) || isName && Files.isExecutable(path)) {
-            Optional<Found> found = isName ? named(written, directory) : moved(written, directory);
+            Optional<Found> found = isName ? named(written, directory) : builtIn(written, directory);
             if (found.isPresent()) {
                 return found;
             }
@@ -102,7 +108,7 @@ public record ExperimentFiles(Path bundled) {
     }
 
     /** Takes {@code experiments/broadcast.yaml} from Glomers if there is no such directory here. */
-    private Optional<Found> moved(String written, Path directory) {
+    private Optional<Found> builtIn(String written, Path directory) {
         Path path = Path.of(written).normalize();
         Path file = bundled.resolve(String.valueOf(path.getFileName()));
         boolean isOurs = path.getNameCount() == 2 && path.startsWith(DIRECTORY) && Files.isRegularFile(file);

@@ -184,7 +184,7 @@ class ExplanationsIT {
 
     @Test
     void adaptersWhoseServersNeverStartedAreUnknown() throws IOException {
-        Path adapter = Path.of("../experiments/servers").toAbsolutePath();
+        Path adapter = Path.of("../experiments/servers/python").toAbsolutePath();
         String screen = run(
                 "unique-ids",
                 SERVERS.resolve("adapted.py") + ", " + adapter,

@@ -164,14 +164,9 @@ class FunctionsIT {
 
     @Test
     void theExamplesHaveTheCurrentLibrary() throws IOException {
-        for (String example : List.of("servers", "servers/redis-service")) {
-            assertEquals(
-                    Printed.by("library", "python").out(),
-                    Files.readString(Path.of("../experiments", example, "glomers.py")));
-        }
         assertEquals(
-                Printed.by("library", "javascript").out(),
-                Files.readString(Path.of("../experiments/applications/verdaccio/glomers.cjs")));
+                Printed.by("library", "python").out(),
+                Files.readString(Path.of("../experiments/servers/python/glomers.py")));
     }
 
     private void writePython() throws IOException {

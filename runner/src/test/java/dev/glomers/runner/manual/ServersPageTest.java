@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -40,7 +41,9 @@ final class ServersPageTest {
             Path file = directory.resolve(directory.getFileName() + ".yaml");
             JsonNode experiment = YamlJson.parse(Files.readString(file));
             String nemesis = experiment.path("options").path("nemesis").asString("");
-            assertTrue(List.of(nemesis.split(",")).containsAll(List.of("partition", "kill")), file::toString);
+            Collection<String> faults =
+                    experiment.has("faults") ? experiment.path("faults").propertyNames() : List.of(nemesis.split(","));
+            assertTrue(faults.containsAll(List.of("partition", "kill")), file::toString);
             assertEquals(
                     List.of(),
                     Stream.of("matrix", "cases").filter(experiment::has).toList(),

@@ -4,11 +4,13 @@
 import base64
 import http.client
 import json
+import os
 import sys
 from contextlib import closing
 from typing import Any
 
 sys.dont_write_bytecode = True  # a later run must do the same as the first one
+sys.path.insert(1, os.path.normpath(sys.path[0] + "/../../python"))
 from adapter import KEY_DOES_NOT_EXIST, PRECONDITION_FAILED, TIMEOUT, Body, Cluster, keep_running, serve  # noqa: E402
 from glomers import Failed  # noqa: E402
 

@@ -7,6 +7,7 @@ import sys
 import time
 
 sys.dont_write_bytecode = True  # a later run must do the same as the first one
+sys.path.insert(1, os.path.normpath(sys.path[0] + "/../../python"))
 from adapter import Cluster, keep_running, serve  # noqa: E402
 from redis_driver import Redis, connect  # noqa: E402
 

@@ -1,17 +1,11 @@
 """Connects to Redis and Valkey with redis-py, which is Debian's package python3-redis."""
 
-import os
-import sys
-
 from adapter import TIMEOUT
-
-# The node redis.py in this directory would hide the driver, so the directory is searched last.
-sys.path.sort(key=lambda entry: os.path.realpath(entry) == os.path.dirname(os.path.realpath(__file__)))
-from redis.backoff import NoBackoff  # noqa: E402
-from redis.client import Redis  # noqa: E402
-from redis.exceptions import ConnectionError as RedisConnectionError  # noqa: E402
-from redis.exceptions import ResponseError  # noqa: E402
-from redis.retry import Retry  # noqa: E402
+from redis.backoff import NoBackoff
+from redis.client import Redis
+from redis.exceptions import ConnectionError as RedisConnectionError
+from redis.exceptions import ResponseError
+from redis.retry import Retry
 
 __all__ = ["Redis", "ResponseError", "connect"]
 

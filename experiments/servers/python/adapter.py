@@ -1,4 +1,4 @@
-"""What the nodes in this folder have in common: each starts a server, and asks it what clients want to know."""
+"""Shared code of the adapters that start their own server, and pass the requests of clients on to it."""
 
 import contextlib
 import functools
@@ -31,6 +31,7 @@ class Cluster:
         own = os.environ.get("GLOMERS_ADDRESS") or socket.gethostbyname(me)
         peers = os.environ.get("GLOMERS_PEERS")
         self.me = me
+        self.first = nodes[0]  # the node that founds the cluster
         self.address = own
         self.addresses = dict(zip(nodes, nodes)) | dict(zip(others, peers.split(",") if peers else others)) | {me: own}
         self.storage = os.environ.get("GLOMERS_STORAGE", f"/tmp/{me}")

@@ -2,10 +2,12 @@
 """A node that keeps a set of numbers under one key of etcd. It reads, changes and writes the set while it holds a lock."""
 
 import argparse
+import os
 import sys
 import time
 
 sys.dont_write_bytecode = True  # a later run must do the same as the first one
+sys.path.insert(1, os.path.normpath(sys.path[0] + "/../../python"))
 from adapter import Cluster, serve  # noqa: E402
 from etcd import call, decode, encode, is_ready, start  # noqa: E402
 from glomers import Failed  # noqa: E402

@@ -1,5 +1,5 @@
 #!/usr/bin/python3 -B
-"""The operations of redis-service.yaml. `glomers library python > glomers.py` writes the module that calls them."""
+"""The operations of redis-service.yaml."""
 
 import glomers
 from redis.backoff import NoBackoff

@@ -3,6 +3,6 @@
 question: Is etcd linearizable while its network breaks, and its servers fail?
 
 workload: lin-kv
-node: ./etcd.py
+node: {command: etcd/adapters/etcd.py, cwd: ../..}  # Docker mounts only cwd, and the node imports from python/.
 options: {node-count: 3, concurrency: 4n, rate: 50, time-limit: 40, nemesis: "partition,kill,pause,reset",
           nemesis-interval: 3}

@@ -16,6 +16,7 @@ from contextlib import closing
 from typing import Any
 
 sys.dont_write_bytecode = True  # a later run must do the same as the first one
+sys.path.insert(1, os.path.normpath(sys.path[0] + "/../python"))
 import psycopg2.extensions  # noqa: E402
 from adapter import TIMEOUT, Cluster, keep_running, require, serve  # noqa: E402
 

@@ -4,11 +4,13 @@
 # violation.
 question: Is etcd linearizable, as its clients with HTTP see it?
 
-node:
-  command: [/usr/bin/etcd, --name, $NODE, --data-dir, $STORAGE/etcd,
-            --initial-cluster, "n0=http://n0:2380,n1=http://n1:2380,n2=http://n2:2380",
-            --listen-peer-urls, "http://$ADDRESS:2380", --initial-advertise-peer-urls, "http://$NODE:2380",
-            --listen-client-urls, "http://$ADDRESS:2379", --advertise-client-urls, "http://$ADDRESS:2379"]
+services:
+  etcd:
+    command: [etcd, --name, $NODE, --data-dir, $STORAGE/etcd,
+              --initial-cluster, "etcd-1=http://etcd-1:2380,etcd-2=http://etcd-2:2380,etcd-3=http://etcd-3:2380",
+              --listen-peer-urls, "http://$ADDRESS:2380", --initial-advertise-peer-urls, "http://$NODE:2380",
+              --listen-client-urls, "http://$ADDRESS:2379", --advertise-client-urls, "http://$ADDRESS:2379"]
+    count: 3
 workload:
   port: 2379
   ready: GET /health
@@ -24,5 +26,5 @@ workload:
       http: POST /v3/kv/put
       send: {key: $key.to-base64, value: $value.to-base64}
   check: {linearizable: register}
-options: {node-count: 3, concurrency: 2n, rate: 30, time-limit: 6, nemesis: "partition,kill,reset",
-          nemesis-interval: 1}
+faults: {partition: all, kill: all, reset: all}
+options: {concurrency: 2n, rate: 30, time-limit: 6, nemesis-interval: 1}

@@ -3,5 +3,5 @@
 question: Is etcd linearizable, as its clients with gRPC see it?
 
 workload: lin-kv
-node: ./etcd-grpc.py
+node: {command: etcd/adapters/etcd-grpc.py, cwd: ../..}  # Docker mounts only cwd, and the node imports from python/.
 options: {node-count: 3, concurrency: 2n, rate: 30, time-limit: 10, nemesis: partition, nemesis-interval: 3}
