@@ -1,9 +1,11 @@
 package dev.glomers.checkers;
 
+import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Combines the checkers of a history. */
 public final class Checks {
@@ -44,6 +46,19 @@ public final class Checks {
      */
     public static Checker allowingRefusals(Checker workload, Availability availability) {
         Checker stats = history -> RefusedRequests.excuse(new StatsChecker().check(history, availability), history);
+        return all(stats, workload, availability);
+    }
+
+    /** The same for the check {@code serial}, to which a refusal is an answer. So {@code :stats} only counts. */
+    public static Checker ofRounds(Checker workload, Availability availability) {
+        Checker stats = history -> {
+            Map<Keyword, @Nullable Object> counts =
+                    new LinkedHashMap<>(new StatsChecker().check(history).results());
+            counts.remove(Keyword.of(Explained.KEY));
+            // An explanation would blame each function that is marked as invalid there.
+            counts.remove(Keyword.of("by-f"));
+            return Verdict.of(true, counts);
+        };
         return all(stats, workload, availability);
     }
 

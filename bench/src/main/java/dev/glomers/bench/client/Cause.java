@@ -22,6 +22,9 @@ public sealed interface Cause {
      */
     record Described(ErrorCode name, String text) implements Cause {}
 
+    /** A server did not acknowledge a request of a round, for which every status is an answer. */
+    record Refusal(int status, String response) implements Cause {}
+
     /** A server responded with a 5xx status that the workload does not expect. */
     record ServerError(int status, String response) implements Cause {
         /** The entry of an op that has the status. */

@@ -17,20 +17,27 @@ public final class Client {
     private static final int PORTS = 5_000;
 
     private final String id;
+    private final String session;
     private final Clients test;
     private final List<Runnable> closers = new ArrayList<>();
     private @Nullable RpcClient messages;
     private @Nullable ClientSockets machine;
     private @Nullable Connector sockets;
 
-    Client(String id, Clients test) {
+    Client(String id, String session, Clients test) {
         this.id = id;
+        this.session = session;
         this.test = test;
     }
 
     /** The client's id on the simulated network, such as {@code c7}. */
     public String id() {
         return id;
+    }
+
+    /** Clients with the same session share their cookies, like two tabs of a browser. */
+    public String session() {
+        return session;
     }
 
     /** What the wall clocks of nodes show when the test begins. */

@@ -32,6 +32,11 @@ public final class Clients {
     }
 
     public Client open() {
-        return new Client("c" + nextNumber++, this);
+        return openIn("c" + nextNumber);
+    }
+
+    /** Opens a client in the {@linkplain Client#session session} of another one. */
+    public Client openIn(String session) {
+        return new Client("c" + nextNumber++, session, this);
     }
 }

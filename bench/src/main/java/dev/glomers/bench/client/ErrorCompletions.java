@@ -6,10 +6,10 @@ import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.edn.Symbol;
 import dev.glomers.checkers.history.Completion;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.serial.RoundOps;
 import dev.glomers.wire.ErrorCode;
 import dev.glomers.wire.RpcError;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -34,11 +34,13 @@ record ErrorCompletions(@Nullable Object value, OnError onError) {
         if (cause instanceof Cause.Described described) {
             return error(isDefinite, List.of(Keyword.of(described.name().label()), described.text()));
         }
+        if (cause instanceof Cause.Refusal refusal) {
+            return of(new Cause.Described(ErrorCode.PRECONDITION_FAILED, refusal.response()), isDefinite)
+                    .with(RoundOps.STATUS, (long) refusal.status());
+        }
         if (cause instanceof Cause.ServerError error) {
-            Completion crash = of(new Cause.Described(ErrorCode.CRASH, error.response()), isDefinite);
-            Map<Keyword, @Nullable Object> extra = new LinkedHashMap<>(crash.extra());
-            extra.put(Cause.ServerError.STATUS, (long) error.status());
-            return new Completion(crash.type(), value, extra);
+            return of(new Cause.Described(ErrorCode.CRASH, error.response()), isDefinite)
+                    .with(Cause.ServerError.STATUS, (long) error.status());
         }
         if (onError == OnError.CRASH) {
             Keyword type = Keyword.of("maelstrom.client/timeout");

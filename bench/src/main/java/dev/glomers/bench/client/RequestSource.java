@@ -24,6 +24,8 @@ public record RequestSource(
     public enum Purpose {
         /** It is below {@code requests}. */
         OP,
+        /** It is below {@code requests}, in a workload with the check {@code serial}. */
+        ROUND,
         /** It belongs to the login, or to a setup that runs once. */
         PREPARATION,
         /** It is the setup that each node gets. */

@@ -68,6 +68,10 @@ public interface Hunt {
 
         @Override
         public TestPlan play(TestPlan usual, long number) {
+            if (usual.workload().sendsPairs()) {
+                // The seed chooses the pairs and the points, and random conditions would only blur the serial rounds.
+                return usual.withSeed(number);
+            }
             if (ServerSwarm.suits(usual)) {
                 return new ServerSwarm().play(usual, number);
             }

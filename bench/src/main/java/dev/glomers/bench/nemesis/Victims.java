@@ -21,12 +21,12 @@ public record Victims(List<String> all, Map<String, List<String>> roles, FaultSc
         }
     }
 
-    boolean isLimited(Fault fault) {
+    public boolean isLimited(Fault fault) {
         return scopes.scopes().containsKey(fault);
     }
 
     /** The nodes from which the targets of a fault are drawn. For a link, they are those of its first role. */
-    List<String> of(Fault fault) {
+    public List<String> of(Fault fault) {
         List<Link> links = links(fault);
         return all.stream()
                 .filter(node -> links.stream().anyMatch(link -> link.nodes().contains(node)))

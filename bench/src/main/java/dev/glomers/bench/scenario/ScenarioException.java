@@ -11,7 +11,7 @@ public final class ScenarioException extends IllegalArgumentException {
         super(message);
     }
 
-    ScenarioException(Place place, String message) {
+    public ScenarioException(Place place, String message) {
         super(place + ": " + message);
     }
 

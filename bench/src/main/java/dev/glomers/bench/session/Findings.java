@@ -167,7 +167,9 @@ final class Findings {
             if (!schedule.hasScenario()) {
                 missedFaults(history).forEach(fault -> observed.add(Explanation.of(fault)));
             }
-            if (schedule.isScripted() && setup.warnsOfUnservedRequests) {
+            if (schedule.isScripted()
+                    && setup.warnsOfUnservedRequests
+                    && !plan.workload().sendsPairs()) {
                 UnservedRequests unserved = new UnservedRequests(
                         scene(), schedule.effectiveScenario().messages());
                 verdict = unserved.addTo(verdict);
@@ -357,6 +359,9 @@ final class Findings {
     }
 
     private Checker checker() {
+        if (plan.workload().sendsPairs()) {
+            return Checks.ofRounds(workload.checker(), plan.availability());
+        }
         if (schedule.isScripted()) {
             return Checks.ofScenario(workload.checker().ofScenario(), plan.availability());
         }

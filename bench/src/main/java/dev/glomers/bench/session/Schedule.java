@@ -21,6 +21,7 @@ import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.MessageRule;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.scenario.ScenarioPlayer;
+import dev.glomers.bench.serial.SerialRun;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.Network.DeliveryPolicy;
@@ -45,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +81,9 @@ final class Schedule {
     private final BehaviourLog behaviours;
     private long originNanos = Long.MAX_VALUE;
 
+    /** Present after {@link #pairUp}. */
+    private @Nullable SerialRun pairs;
+
     /** Present after {@link #createFaults}. */
     private @Nullable FaultContext faultContext;
 
@@ -103,7 +108,11 @@ final class Schedule {
             Objects.requireNonNull(scenario, "A driver needs a scenario").leaveEventsToDriver();
         }
         this.script = scenario != null && scenario.hasEvents() ? scenario : null;
-        FaultPlan random = plan.faults();
+        if (plan.workload().sendsPairs()) {
+            faults.add(Fault.KILL);
+            faults.addAll(plan.faults().kinds());
+        }
+        FaultPlan random = plan.workload().sendsPairs() ? FaultPlan.NONE : plan.faults();
         faults.addAll(script == null ? random.kinds() : script.faults());
         this.faultScript = script != null || random.script().isEmpty()
                 ? script
@@ -150,6 +159,12 @@ final class Schedule {
         return driver;
     }
 
+    /** Leaves the operations and faults to the rounds of a workload that sends pairs. */
+    SerialRun pairUp(Workload workload) {
+        pairs = new SerialRun(plan, workload, Optional.ofNullable(script).map(ScenarioPlayer::played));
+        return pairs;
+    }
+
     /** The kinds of faults that can occur. */
     Set<Fault> faults() {
         return Collections.unmodifiableSet(faults);
@@ -181,7 +196,8 @@ final class Schedule {
 
     /** Whether threads can be preempted. */
     boolean mayPreempt() {
-        return plan.settings().environment().preempts()
+        // A random preemption would not come again when a suspect round is repeated.
+        return plan.settings().environment().preempts() && !plan.workload().sendsPairs()
                 || script != null && !script.preemptions().isEmpty();
     }
 
@@ -399,6 +415,9 @@ final class Schedule {
     /** Warnings about parts of the scenario or the plan that had no effect. */
     List<String> warnings() {
         List<String> warnings = new ArrayList<>(scenario == null ? List.of() : scenario.remarks());
+        if (pairs != null) {
+            warnings.addAll(pairs.warnings());
+        }
         missedPreemptions().stream()
                 .filter(event -> event.line() > 0)
                 .findFirst()
@@ -436,6 +455,9 @@ final class Schedule {
     }
 
     private Scenario scenarioOf(List<String> flags, History history, List<MessageRule> rules) {
+        if (pairs != null) {
+            return new Scenario("run", flags, OptionalLong.of(plan.seed()), pairs.events(), rules);
+        }
         return Scenario.of(
                 flags,
                 plan.seed(),

@@ -1,8 +1,11 @@
 package dev.glomers.bench.session;
 
 import dev.glomers.bench.client.WorkloadClient;
+import dev.glomers.bench.input.workload.ClientProtocols;
 import dev.glomers.bench.nemesis.Faults;
+import dev.glomers.bench.nemesis.Points;
 import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.serial.SerialRun;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
@@ -16,7 +19,9 @@ import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.text.Warning;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -41,6 +46,9 @@ record WorkloadRun(
             startSystem();
             return programs.execute();
         }
+        if (cluster.plan().workload().sendsPairs() && schedule.driver().isEmpty()) {
+            return tryPairs(faults);
+        }
         startSystem();
         List<Worker> workers = new ArrayList<>();
         ClientAssignment clients = cluster.plan().clients();
@@ -57,6 +65,25 @@ record WorkloadRun(
             return history;
         }
         return interpret(workers, faults);
+    }
+
+    private History tryPairs(Faults faults) throws NodeFailure, InterruptedException {
+        TestPlan plan = cluster.plan();
+        failOn(SerialRun.problemWith(plan.faults()));
+        SerialRun pairs = schedule.pairUp(workload);
+        Map<String, String> roles = new LinkedHashMap<>();
+        plan.nodes().forEach(node -> roles.put(node, plan.roleOf(node).name()));
+        Points points = new Points(cluster, roles, ClientProtocols::label);
+        network.connections().setGate(points);
+        startSystem();
+        return pairs.execute(new SerialRun.Controls(
+                plan,
+                cluster,
+                cluster.clients(),
+                points,
+                schedule.nemesisWorker(faults),
+                recorder,
+                schedule.originNanos()));
     }
 
     private void startSystem() throws NodeFailure, InterruptedException {

@@ -49,6 +49,7 @@ public final class Connections {
     private final IcmpRateLimit icmpRateLimit = new IcmpRateLimit();
     private Consumer<TcpEndpoint> onPowerFailure = TcpEndpoint::losePower;
     private @Nullable SegmentSplitter splitter;
+    private TcpGate gate = TcpGate.OPEN;
     private UnaryOperator<String> payloadLabels = payload -> "";
 
     Connections(EventLoop loop, Network network) {
@@ -87,6 +88,14 @@ public final class Connections {
      */
     public void labelWith(UnaryOperator<String> labels) {
         this.payloadLabels = labels;
+    }
+
+    public void setGate(TcpGate gate) {
+        this.gate = gate;
+    }
+
+    TcpGate gate() {
+        return gate;
     }
 
     Packet packetOf(String src, String dest, Segment segment) {

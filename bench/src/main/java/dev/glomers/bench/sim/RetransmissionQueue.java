@@ -121,7 +121,7 @@ final class RetransmissionQueue {
         }
         timer = first.arrivalNanos == LOST
                 ? scheduleRetransmission(first.sentNanos + first.rtoNanos, this::retransmit)
-                : loop.schedule(first.arrivalNanos - loop.nowNanos(), this::arrive);
+                : loop.schedule(first.arrivalNanos - loop.nowNanos(), this::reachGate);
     }
 
     /** Runs the retransmission at this time, unless the sender gives up by then. */
@@ -146,6 +146,22 @@ final class RetransmissionQueue {
         InFlight lost = queue.remove();
         queue.addFirst(transmit(lost.segment, TcpOptions.backOff(lost.rtoNanos), false));
         awaitFirst();
+    }
+
+    private void reachGate() {
+        InFlight first = queue.element();
+        TcpGate.Data data =
+                new TcpGate.Data(sender.machine(), sender.peerMachine(), sender.isActiveOpen(), first.segment);
+        if (first.segment.kind() != Kind.BYTES || connections.gate().admits(data, () -> release(first))) {
+            arrive();
+        }
+    }
+
+    /** The connection may have been reset while the segment was held. */
+    private void release(InFlight held) {
+        if (held.equals(queue.peek())) {
+            arrive();
+        }
     }
 
     private void arrive() {

@@ -88,7 +88,7 @@ public record Segment(String from, String to, Kind kind, String base64) {
     }
 
     /** The bytes, or the first ones of very many. */
-    byte[] beginning(int maxBytes) {
+    public byte[] beginning(int maxBytes) {
         int letters = Math.min(base64.length(), (maxBytes + 2) / 3 * 4);
         byte[] bytes = Base64.getDecoder().decode(base64.substring(0, letters));
         return Arrays.copyOf(bytes, Math.min(bytes.length, maxBytes));

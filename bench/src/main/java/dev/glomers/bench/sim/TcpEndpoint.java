@@ -98,6 +98,10 @@ final class TcpEndpoint {
         return connections.isRegistered(this);
     }
 
+    boolean isActiveOpen() {
+        return isActiveOpen;
+    }
+
     boolean isConnecting() {
         return isActiveOpen && !isEstablished;
     }

@@ -93,6 +93,11 @@ public record NamedWorkload(
                 .orElse(List.of());
     }
 
+    /** Whether it sends pairs of requests in rounds, and not random ops. */
+    public boolean sendsPairs() {
+        return servers.filter(Servers::getPairs).isPresent();
+    }
+
     public boolean isOfMaelstrom() {
         return Workloads.names().contains(flag);
     }

@@ -13,13 +13,15 @@ import java.util.Optional;
  * @param startTimeout how long a server may take to become ready
  * @param mocks the host names of the servers that the workload mocks
  * @param databases what requests name as their servers
+ * @param getPairs whether the workload has the check {@code serial}, so that its clients are {@link RoundClient}s
  */
 public record Servers(
         int port,
         Optional<String> readyRequest,
         Duration startTimeout,
         List<String> mocks,
-        List<DatabaseName> databases) {
+        List<DatabaseName> databases,
+        boolean getPairs) {
 
     /** The name of a service or a node in a request, with its place in the workload's file. */
     public record DatabaseName(String name, Location at, String path) {}

@@ -20,6 +20,13 @@ public record Completion(OpType type, @Nullable Object value, Map<Keyword, @Null
         return new Completion(type, value, Map.of(ERROR, error));
     }
 
+    /** The same with a further entry. */
+    public Completion with(Keyword key, Object entry) {
+        Map<Keyword, @Nullable Object> entries = new LinkedHashMap<>(extra);
+        entries.put(key, entry);
+        return new Completion(type, value, entries);
+    }
+
     public Op of(Op invocation, int index, long timeNanos) {
         Map<Keyword, @Nullable Object> entries = new LinkedHashMap<>(invocation.extra());
         entries.putAll(extra);

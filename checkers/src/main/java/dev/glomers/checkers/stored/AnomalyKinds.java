@@ -27,6 +27,7 @@ import dev.glomers.checkers.elle.ElleKinds;
 import dev.glomers.checkers.elle.LongForkChecker;
 import dev.glomers.checkers.kafka.KafkaKinds;
 import dev.glomers.checkers.linearizable.Linearizability;
+import dev.glomers.checkers.serial.SerialChecker;
 import dev.glomers.checkers.workload.CounterLimitsChecker;
 import dev.glomers.checkers.workload.RateLimitChecker;
 import dev.glomers.checkers.workload.TransfersChecker;
@@ -65,6 +66,7 @@ public final class AnomalyKinds {
             OwnerChecker.class,
             RateLimitChecker.class,
             SameElementsChecker.class,
+            SerialChecker.class,
             SetChecker.class,
             SetFullChecker.class,
             SetWithRemovalChecker.class,

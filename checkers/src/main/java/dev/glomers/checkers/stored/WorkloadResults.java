@@ -21,6 +21,7 @@ import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.kafka.KafkaAnomalies;
 import dev.glomers.checkers.linearizable.Linearizability;
 import dev.glomers.checkers.linearizable.RegisterAnomalies;
+import dev.glomers.checkers.serial.SerialChecker;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -45,6 +46,7 @@ record WorkloadResults(Map<?, ?> results, Map<String, String> explanations, Hist
     /** At least one anomaly, the clearest first. */
     List<Anomaly> anomalies() {
         List<Anomaly> anomalies = new ArrayList<>(ofKeys());
+        anomalies.addAll(SerialChecker.anomaliesIn(results));
         if (anomalies.isEmpty()) {
             anomalies.addAll(ofTransactions());
             anomalies.addAll(KafkaAnomalies.of(items("bad-error-types"), results, history));

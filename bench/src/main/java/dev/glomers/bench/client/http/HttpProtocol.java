@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -93,6 +94,7 @@ public final class HttpProtocol implements ClientProtocol<HttpRequestSpec> {
         Template headers = headers(source);
         Optional<Template> body = map.get("send").map(reader::read);
         Optional<Yaml> reply = map.get("reply");
+        boolean isOfRound = source.purpose() == RequestSource.Purpose.ROUND;
         if (source.isReadOnly() && reply.isEmpty() && !map.has("result") && !map.has("capture")) {
             map.refuse("no reply", "what the request reads", "write, for example, reply: {value: any}");
         }
@@ -112,8 +114,9 @@ public final class HttpProtocol implements ClientProtocol<HttpRequestSpec> {
                 source.name(),
                 source.isReadOnly(),
                 isPreparation,
+                isOfRound,
                 // A login begins by fetching its form.
-                isPreparation && method.equals("GET"),
+                (isPreparation || isOfRound) && method.equals("GET"),
                 message,
                 pathVariables(url),
                 port(source.workload()),
@@ -144,6 +147,7 @@ public final class HttpProtocol implements ClientProtocol<HttpRequestSpec> {
             }
             // The requests that lead to a token cannot have the header with that token.
             boolean isTooEarly = source.purpose() != RequestSource.Purpose.OP
+                    && source.purpose() != RequestSource.Purpose.ROUND
                     && shared.value() instanceof Yaml.Scalar value
                     && !source.templates().knowsVariablesOf(value.text());
             if (!isTooEarly) {
@@ -173,7 +177,12 @@ public final class HttpProtocol implements ClientProtocol<HttpRequestSpec> {
     @Override
     public Function<Client, Transport<HttpRequestSpec>> start(Mistakes mistakes) {
         KeepAlive keepAlive = new KeepAlive(true);
-        return client -> new HttpTransport(client, keepAlive, mistakes);
+        Map<String, CookieJar> cookies = new TreeMap<>();
+        return client -> new HttpTransport(
+                client,
+                cookies.computeIfAbsent(client.session(), first -> new CookieJar(client.startDate())),
+                keepAlive,
+                mistakes);
     }
 
     /** The first line without the version: {@code PUT /items/7} or {@code 200 OK}. */

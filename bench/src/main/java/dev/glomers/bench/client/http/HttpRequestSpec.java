@@ -6,6 +6,7 @@ import dev.glomers.bench.client.http.ResponsePattern.Meaning;
 import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.client.template.TemplateReader;
 import dev.glomers.bench.client.template.ValuePath;
+import dev.glomers.wire.Json;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +20,7 @@ import tools.jackson.databind.JsonNode;
  * @param name the name of the request in the workload, for messages to the user
  * @param isReadOnly whether the request has no effect, so that a client may repeat it
  * @param isPreparation whether it belongs to the login, or to a setup that runs once
+ * @param isOfRound whether a response that does not acknowledge it is a refusal, and no mistake of the workload
  * @param acceptsHtml whether an HTML page acknowledges it
  * @param template has the fields of an {@link HttpRequest}
  * @param pathVariables the names of the variables in the path, without those in the query
@@ -30,6 +32,7 @@ record HttpRequestSpec(
         String name,
         boolean isReadOnly,
         boolean isPreparation,
+        boolean isOfRound,
         boolean acceptsHtml,
         Template template,
         List<String> pathVariables,
@@ -44,7 +47,9 @@ record HttpRequestSpec(
 
     @Override
     public String summary(JsonNode values) {
-        return new HttpRequest(values).start();
+        // The body of a login has a password.
+        JsonNode body = values.path(HttpRequest.BODY);
+        return new HttpRequest(values).start() + (isOfRound && !body.isMissingNode() ? " " + Json.text(body) : "");
     }
 
     @Override

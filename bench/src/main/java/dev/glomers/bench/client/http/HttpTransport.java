@@ -26,10 +26,10 @@ final class HttpTransport implements Transport<HttpRequestSpec> {
     private final CookieJar cookies;
 
     /** All transports of a test share one {@code keepAlive}. */
-    HttpTransport(Client client, KeepAlive keepAlive, Mistakes mistakes) {
+    HttpTransport(Client client, CookieJar cookies, KeepAlive keepAlive, Mistakes mistakes) {
         this.loop = client.loop();
         this.client = new HttpClient(client);
-        this.cookies = new CookieJar(client.startDate());
+        this.cookies = cookies;
         this.keepAlive = keepAlive;
         this.mistakes = mistakes;
     }
@@ -58,7 +58,9 @@ final class HttpTransport implements Transport<HttpRequestSpec> {
 
     private void recordResponse(
             HttpRequestSpec request, String target, HttpAnswer.Reply reply, RequestOutcome outcome) {
-        Optional<Sentences> mistake = UnexpectedResponses.onResponse(request, target, reply.message(), outcome);
+        Optional<Sentences> mistake = request.isOfRound()
+                ? Optional.empty()
+                : UnexpectedResponses.onResponse(request, target, reply.message(), outcome);
         if (mistake.isPresent()) {
             Sentences advice =
                     UnexpectedResponses.protocolMismatch(request.port(), reply).orElse(mistake.get());
@@ -79,6 +81,9 @@ final class HttpTransport implements Transport<HttpRequestSpec> {
                     outcome instanceof RequestOutcome.Ok ok ? Optional.of(ok.body()) : Optional.empty();
             return new Reply.Succeeded<>(
                     new HttpResponse(request, fields, response, body, cookies.byName(loop.nowNanos()), mistakes));
+        }
+        if (request.isOfRound() && (response.status() < 500 || outcome instanceof RequestOutcome.Refused)) {
+            return new Reply.Failed<>(new Cause.Refusal(response.status(), response.quoted()));
         }
         if (outcome instanceof RequestOutcome.Refused) {
             ErrorCode code = UNAVAILABLE.contains(response.status())

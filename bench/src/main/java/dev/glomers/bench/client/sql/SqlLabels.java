@@ -1,5 +1,8 @@
 package dev.glomers.bench.client.sql;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * Finds the statement, or its outcome, in the first bytes of a payload of PostgreSQL's or MySQL's protocol. Each method
  * takes one character for each byte, and returns an empty string if the payload shows neither.
@@ -9,10 +12,13 @@ final class SqlLabels {
     private static final int POSTGRES_HEADER = 5;
 
     /** A packet of MySQL has three bytes of length and a sequence number, and a command follows. */
-    private static final int MYSQL_HEADER = 4;
+    static final int MYSQL_HEADER = 4;
 
     private static final char COM_QUERY = 0x03;
-    private static final char COM_STMT_PREPARE = 0x16;
+    static final char COM_STMT_PREPARE = 0x16;
+
+    /** A message of PostgreSQL, split at its zeros. */
+    record PostgresText(char type, List<String> strings) {}
 
     private SqlLabels() {}
 
@@ -25,22 +31,28 @@ final class SqlLabels {
      * @see <a href="https://www.postgresql.org/docs/current/protocol-message-formats.html">Message Formats</a>
      */
     private static String ofPostgres(String payload) {
+        return postgresMessages(payload).stream()
+                .map(message -> textOf(message.type, message.strings.toArray(String[]::new)))
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
+    static List<PostgresText> postgresMessages(String payload) {
+        List<PostgresText> messages = new ArrayList<>();
         int at = 0;
         // No message of interest is as long as 16 MiB, so the first byte of each length is 0.
         while (at + POSTGRES_HEADER <= payload.length() && payload.charAt(at + 1) == 0) {
             int length = payload.charAt(at + 2) << 16 | payload.charAt(at + 3) << 8 | payload.charAt(at + 4);
             if (length < POSTGRES_HEADER - 1) {
-                return "";
+                break;
             }
             String[] strings = payload.substring(at + POSTGRES_HEADER, Math.min(at + 1 + length, payload.length()))
                     .split("\0", -1);
-            String found = textOf(payload.charAt(at), strings);
-            if (!found.isEmpty()) {
-                return found;
-            }
+            messages.add(new PostgresText(payload.charAt(at), List.of(strings)));
             at += 1 + length;
         }
-        return "";
+        return messages;
     }
 
     /** Clients and servers use some letters for different messages, so the content has to fit as well. */
@@ -66,7 +78,7 @@ final class SqlLabels {
     /**
      * @see <a href="https://dev.mysql.com/doc/dev/mysql-server/latest/page_protocol_com_query.html">COM_QUERY</a>
      */
-    private static String ofMysql(String payload) {
+    static String ofMysql(String payload) {
         if (payload.length() <= MYSQL_HEADER + 1 || payload.charAt(MYSQL_HEADER - 1) != 0) {
             return "";
         }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +47,7 @@ public interface Template {
         return fill(reference -> {
             Seed own = seed.fork("draw " + draws[0]++);
             return reference instanceof Reference.Drawn drawn
-                    ? drawn.draw().apply(own)
+                    ? drawn.byIndex().apply(own.below(drawn.count()))
                     : ((Reference.Named) reference).in(sender);
         });
     }
@@ -59,11 +60,26 @@ public interface Template {
         };
     }
 
-    /** Whether the template uses this variable, or a part of it. */
-    default boolean refersTo(String name) {
+    default List<Reference> references() {
         List<Reference> references = new ArrayList<>();
         fill(references::add);
-        return references.stream()
+        return references;
+    }
+
+    /** The template that takes the value with this index, counted in a circle, wherever this one would draw. */
+    default Template choosing(int index) {
+        return values -> fill(reference -> {
+            if (!(reference instanceof Reference.Drawn drawn)) {
+                return values.apply(reference);
+            }
+            Object chosen = drawn.byIndex().apply(index % drawn.count());
+            return List.of("true", "false").contains(chosen.toString()) ? Boolean.valueOf(chosen.toString()) : chosen;
+        });
+    }
+
+    /** Whether the template uses this variable, or a part of it. */
+    default boolean refersTo(String name) {
+        return references().stream()
                 .anyMatch(each ->
                         each instanceof Reference.Named named && named.name().equals(name));
     }
@@ -122,8 +138,8 @@ public interface Template {
 
     /** What a {@code $} in a {@link Template} stands for. */
     sealed interface Reference {
-        /** A value that is drawn for each op. */
-        record Drawn(Function<Seed, Object> draw) implements Reference {}
+        /** One of so many values, which is drawn for each op. */
+        record Drawn(long count, LongFunction<Object> byIndex) implements Reference {}
 
         /** {@code $value.from}: a part of what has this name. */
         record Named(String name, List<String> path) implements Reference {

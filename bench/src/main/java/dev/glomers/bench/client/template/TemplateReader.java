@@ -172,7 +172,7 @@ public record TemplateReader(Collection<String> names, Map<String, @Nullable Obj
         }
         if (!names.contains(name)) {
             scalar.refuse(
-                    canDraw
+                    canDraw && !names.contains(Template.VALUE)
                             ? DRAWS + ", " + shownNames() + " (a value is drawn for each request)"
                             : "one of " + shownNames(),
                     fixOfUnknown(name));
@@ -254,7 +254,9 @@ public record TemplateReader(Collection<String> names, Map<String, @Nullable Obj
                 : Stream.of(match.group("choice").split("\\|", -1))
                         .map(Template::value)
                         .toList();
-        return Optional.of(new Reference.Drawn(
-                seed -> isRange ? min + seed.below(max - min + 1) : choice.get(seed.below(choice.size()))));
+        return Optional.of(
+                isRange
+                        ? new Reference.Drawn(max - min + 1, index -> min + index)
+                        : new Reference.Drawn(choice.size(), index -> choice.get((int) index)));
     }
 }

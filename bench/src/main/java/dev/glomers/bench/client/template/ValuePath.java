@@ -102,6 +102,9 @@ public final class ValuePath {
             // Go, for example, writes an empty list as null.
             return new Found(step.equals(EACH) ? List.of() : null);
         }
+        if (value instanceof Long number && NumberForm.ofStep(step).isPresent()) {
+            return find(NumberForm.ofStep(step).orElseThrow().of(number), path, index + 1);
+        }
         if (isConversion(step) && (value instanceof String || value instanceof Number)) {
             return find(convert(step, value.toString()), path, index + 1);
         }

@@ -8,6 +8,9 @@ import dev.glomers.bench.result.FailureKind;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.serial.PairEvents;
+import dev.glomers.checkers.serial.Pair;
+import dev.glomers.checkers.serial.RoundPlan;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashSet;
@@ -15,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -184,6 +188,10 @@ public final class Shrinking {
     /** Shrinks the run until nothing more can be removed, or until it is stopped. */
     public ScenarioRun run() {
         ScenarioRun first = smallest();
+        if (first.plan().workload().sendsPairs()) {
+            reducePairs(first);
+            return smallest();
+        }
         // Trials give servers only seconds to settle. Minutes would take most of each trial's CPU time.
         boolean isHasty = first.plan().hasServers() && first.plan().clock() == Clock.VIRTUAL && kind.isOfAnswers();
         smallest.setHasty(isHasty);
@@ -198,6 +206,19 @@ public final class Shrinking {
             }
         }
         return smallest();
+    }
+
+    /** Pairs have resources of their own, so the one that has failed is nearly always enough. */
+    private void reducePairs(ScenarioRun first) {
+        Function<List<Pair>, ScenarioRun> with = pairs -> first.with(PairEvents.of(pairs));
+        // A trial has repeated the failing round already.
+        isConfirmed = smallest.takeAny(original.result().anomalies().stream()
+                        .filter(anomaly -> FailureKind.signaturesOf(anomaly).contains(kind.signature()))
+                        .flatMap(anomaly -> anomaly.subject(RoundPlan.class).stream())
+                        .map(round -> with.apply(List.of(round.pair()))))
+                && first.plan().clock() == Clock.VIRTUAL;
+        smallest.bisect(PairEvents.pairsIn(smallest().scenario()), with, Integer.MAX_VALUE);
+        isComplete = isConfirmed || smallest.continues();
     }
 
     /** The steps that remove most for each trial come first, since the budget may end after any of them. */

@@ -12,6 +12,7 @@ import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.Explained;
+import dev.glomers.checkers.serial.SerialChecker;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -99,6 +100,13 @@ record CheckReader(Path directory, Yaml.Mapping declared, Map<String, Request> r
         if (jarClass.isPresent()) {
             return readUsersCheck(entry, jarClass.get());
         }
+        if (entry.name().equals(SerialChecker.NAME)) {
+            return entry.place()
+                    .refuse(
+                            entry.found(),
+                            "serial as the only check, in a workload of http, sql or redis requests",
+                            "give other checks a workload of their own");
+        }
         Optional<CheckDefinition> definition = CheckDefinition.named(entry.name());
         if (definition.isPresent()) {
             return readDefinedCheck(entry, definition.get(), isOnlyCheck);
@@ -108,7 +116,10 @@ record CheckReader(Path directory, Yaml.Mapping declared, Map<String, Request> r
                         entry.found(),
                         "one of " + String.join(", ", checkerNames())
                                 + "; or a class of yours, such as my.jar:com.example.MyChecker",
-                        Nearest.hint(entry.name(), checkerNames()));
+                        Nearest.hint(
+                                entry.name(),
+                                Stream.concat(checkerNames().stream(), Stream.of(SerialChecker.NAME))
+                                        .toList()));
     }
 
     private Optional<Check> readDefinedCheck(CheckEntry entry, CheckDefinition checker, boolean isOnlyCheck) {

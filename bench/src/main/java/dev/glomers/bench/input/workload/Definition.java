@@ -67,7 +67,8 @@ record Definition(
                 functions);
     }
 
-    Workload workload(WorkloadOptions options) {
+    /** Begins a test. */
+    DefinedClient.Shared sharedByClients(WorkloadOptions options) {
         Map<String, Object> constants = new TreeMap<>();
         constants.put(Template.NODES, options.nodes());
         constants.put(Template.TOPOLOGY, JsonEdn.body(options.topology().toJson(options.nodes())));
@@ -75,7 +76,7 @@ record Definition(
         Mistakes mistakes = new Mistakes();
         Map<String, Function<Client, Transport<Integer>>> transports = new TreeMap<>();
         protocols.forEach((key, each) -> transports.put(key, each.start(mistakes)));
-        DefinedClient.Shared shared = new DefinedClient.Shared(
+        return new DefinedClient.Shared(
                 constants,
                 new TreeMap<>(),
                 options.clients(),
@@ -84,11 +85,15 @@ record Definition(
                 mocked,
                 new UnresolvedVariables(),
                 mistakes);
+    }
+
+    Workload workload(WorkloadOptions options) {
+        DefinedClient.Shared shared = sharedByClients(options);
         Workload workload = Workload.of(() -> new DefinedClient(this, shared), ops(options), checks.checker(options))
                 .withIdempotent(names(Request::isReadOnly).toArray(String[]::new))
                 .withRule(order())
                 .withTolerance(tolerance)
-                .withMocks(mocked.servers(mistakes));
+                .withMocks(shared.mocks().servers(shared.mistakes()));
         return finalOps(options).map(workload::withFinalGenerator).orElse(workload);
     }
 

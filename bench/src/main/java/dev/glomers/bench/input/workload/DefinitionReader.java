@@ -41,7 +41,7 @@ record DefinitionReader(Path directory) {
     private static final String REQUESTS = "the requests of clients, by name";
 
     /** Returns empty if the definition has a mistake. It reads on after a mistake, so as to report all of them. */
-    Optional<Definition> read(Yaml.Mapping asWritten) {
+    Optional<WorkloadDefinition> read(Yaml.Mapping asWritten) {
         if (dollarSigns(asWritten) > MAX_VARIABLES) {
             return asWritten
                     .place()
@@ -73,7 +73,11 @@ record DefinitionReader(Path directory) {
                 .map(Long::intValue);
 
         Map<String, Request> requests = new LinkedHashMap<>();
-        if (written.isPresent()) {
+        Optional<SerialReader> serial = written.filter(all -> hasServers && SerialReader.isChosenBy(workload))
+                .map(all -> new SerialReader(workload, all, reader));
+        if (serial.isPresent()) {
+            requests.putAll(serial.get().readRequests(preparations));
+        } else if (written.isPresent()) {
             requests.putAll(readRequests(workload, written.get(), reader, preparations.captured()));
             checkOrder(written.get(), requests);
             checkRivals(written.get(), requests);
@@ -93,14 +97,16 @@ record DefinitionReader(Path directory) {
         if (check.isEmpty() || written.isEmpty()) {
             return Optional.empty();
         }
-        Optional<WorkloadChecks> checks = new CheckReader(
-                        directory, withMocks(written.get(), workload), requests, keys.isPresent())
-                .read(check.get());
+        Yaml.Mapping declared = withMocks(written.get(), workload);
+        Optional<WorkloadChecks> checks = serial.isPresent()
+                ? Optional.of(SerialReader.checks(requests.keySet()))
+                : new CheckReader(directory, declared, requests, keys.isPresent()).read(check.get());
         if (checks.isEmpty() || requests.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new Definition(
-                keys, setUp, login, requests, checks.get(), reader.protocols(), servers, functions, mocks, tolerance));
+        Definition definition = new Definition(
+                keys, setUp, login, requests, checks.get(), reader.protocols(), servers, functions, mocks, tolerance);
+        return Optional.of(serial.isPresent() ? serial.get().define(definition) : definition);
     }
 
     private static Tolerance readTolerance(Yaml.Mapping workload, List<Mock> mocks) {
@@ -134,7 +140,8 @@ record DefinitionReader(Path directory) {
                 request.flatMap(HttpProtocol::request).map(Matcher::group),
                 keys.valueIn(ready, "within").asDuration().orElse(Duration.ZERO),
                 hosts(mocks),
-                databases);
+                databases,
+                SerialReader.isChosenBy(workload));
     }
 
     private static List<String> hosts(List<Mock> mocks) {
@@ -198,7 +205,7 @@ record DefinitionReader(Path directory) {
     }
 
     /** What to write instead of a key that other tools have for a request. */
-    private static String otherKey(String key) {
+    static String otherKey(String key) {
         if (key.equals("definite-errors")) {
             return "write refused, with the statuses after which the request had no effect";
         }

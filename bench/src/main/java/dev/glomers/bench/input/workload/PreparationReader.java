@@ -148,7 +148,7 @@ final class PreparationReader {
         return names;
     }
 
-    private void addCaptures(Yaml.Mapping request) {
+    void addCaptures(Yaml.Mapping request) {
         if (!(request.get(Capture.KEY).orElse(null) instanceof Yaml.Mapping captures)) {
             return;
         }
@@ -176,7 +176,7 @@ final class PreparationReader {
         }
     }
 
-    private static List<String> withCapture(KeyTable table) {
+    static List<String> withCapture(KeyTable table) {
         return Stream.concat(table.names().stream(), Stream.of(Capture.KEY)).toList();
     }
 

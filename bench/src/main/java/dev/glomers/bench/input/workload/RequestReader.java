@@ -29,7 +29,7 @@ final class RequestReader {
     /** The variables that have one value during the whole test. */
     static final List<String> CONSTANTS = List.of(Template.NODES, Template.TOPOLOGY);
 
-    private static final int MAX_WEIGHT = 100;
+    static final int MAX_WEIGHT = 100;
     private static final String TIMEOUT = "timeout";
 
     private final Yaml.Mapping workload;
@@ -86,12 +86,18 @@ final class RequestReader {
                 .map(new TemplateReader(Template.OF_OP, Map.of(), true)::read)
                 .orElse(values -> null);
         Set<String> known = new LinkedHashSet<>(variables);
-        if (value.refersTo(Template.UNIQUE)) {
+        boolean isOfRound = purpose == RequestSource.Purpose.ROUND;
+        if (value.refersTo(Template.UNIQUE) && !isOfRound) {
             // The message must take the number from $value, since its own $unique would be a different one.
             known.remove(Template.UNIQUE);
         }
         boolean isReadOnly = WorkloadValues.isTrue(map, "read-only");
-        TemplateReader reader = new TemplateReader(known, examples(map, value, requests), false);
+        Map<String, @Nullable Object> examples = examples(map, value, requests);
+        if (isOfRound) {
+            // A resource may well be called client or key.
+            examples.keySet().retainAll(List.of(Template.UNIQUE, Template.VALUE));
+        }
+        TemplateReader reader = new TemplateReader(known, examples, isOfRound);
         ClientProtocol<?> protocol = protocolOf(map);
         Duration timeout = protocol.keys().has(TIMEOUT) ? timeout(map).orElse(usualTimeout) : usualTimeout;
         Optional<RequestForm.Sent> sent = protocols
@@ -107,7 +113,7 @@ final class RequestReader {
         TemplateReader ofResponse = resultReader(reader, spec);
         Optional<Template> result = map.get("result").map(ofResponse::read);
         List<Capture> captures = new ArrayList<>();
-        if (purpose == RequestSource.Purpose.PREPARATION) {
+        if (purpose == RequestSource.Purpose.PREPARATION || isOfRound) {
             map.entries(Capture.KEY, "a map from names to parts of the response, such as {id: $reply.id}")
                     .forEach((variable, entry) -> captures.add(Capture.read(variable, entry.value(), ofResponse)));
         }

@@ -28,8 +28,13 @@ final class RequestSender {
 
     /** Fills in a request's template. If there is a problem, the request must not be sent. */
     Filled fill(Request request, Map<String, ? extends @Nullable Object> variables) {
+        return fill(request, sent(request).spec().template(), variables);
+    }
+
+    /** The same with another form of its template. */
+    Filled fill(Request request, Template template, Map<String, ? extends @Nullable Object> variables) {
         Use use = new Use("the request " + request.name(), "the request was not sent", "correct the variable");
-        return shared.variables().fill(sent(request).spec().template(), variables, use, Need.REQUIRED);
+        return shared.variables().fill(template, variables, use, Need.REQUIRED);
     }
 
     /** @param values the filled-in template */

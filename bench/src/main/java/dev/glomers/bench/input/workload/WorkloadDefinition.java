@@ -4,7 +4,7 @@ import dev.glomers.bench.workload.NamedWorkload;
 import java.util.Optional;
 
 /** What the map {@code workload} of a YAML file defines: requests for Glomers to send, or a program of the user. */
-sealed interface WorkloadDefinition permits Definition, ProgramDefinition {
+sealed interface WorkloadDefinition permits Definition, SerialDefinition, ProgramDefinition {
     /** The parameters are those of {@link NamedWorkload}. */
     NamedWorkload named(String name, String flag, String text);
 

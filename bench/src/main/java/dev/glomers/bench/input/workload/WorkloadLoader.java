@@ -138,8 +138,11 @@ public final class WorkloadLoader {
             return Checkers.of(flag, options);
         }
         WorkloadOptions common = WorkloadOptions.forChecker(options.consistencyModels(), options.strict());
-        Workload workload = find(flag, Path.of("")).create(common);
-        return Checks.allowingRefusals(workload.checker(), options.availability());
+        NamedWorkload workload = find(flag, Path.of(""));
+        Checker checker = workload.create(common).checker();
+        return workload.sendsPairs()
+                ? Checks.ofRounds(checker, options.availability())
+                : Checks.allowingRefusals(checker, options.availability());
     }
 
     private static String text(String name, Path file) {

@@ -1,0 +1,118 @@
+package dev.glomers.bench.serial;
+
+import dev.glomers.bench.nemesis.Point;
+import dev.glomers.bench.nemesis.Points;
+import dev.glomers.bench.support.Seed;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a request does when it runs alone.
+ *
+ * @param reads those that show it
+ * @param before the round trips until its response
+ * @param after those of the jobs that it leaves behind
+ * @param fileChanges those of the node that has answered it
+ * @param settleNanos how long after the response the reads show their last change
+ */
+record Footprint(
+        List<String> reads,
+        List<Points.Passage> before,
+        List<Points.Passage> after,
+        List<Point> fileChanges,
+        long durationNanos,
+        long settleNanos) {
+    /** A request with more round trips is held at other ones with each seed. */
+    private static final int MAX_HOLDS = 14;
+
+    private static final int MAX_HOLDS_OF_JOBS = 4;
+    private static final int STAGGERED_STARTS = 5;
+
+    /** Whether it seems to keep its data in a node's own memory or files. A proxy's call is one round trip. */
+    boolean isLocal() {
+        return statements(before).size() <= 1;
+    }
+
+    static List<Points.Passage> statements(List<Points.Passage> passages) {
+        return passages.stream()
+                .filter(each -> each.point().kind() == Point.Kind.REQUEST)
+                .toList();
+    }
+
+    /** The round trips at which to hold it until its response. */
+    List<Moment> holds(Seed seed) {
+        List<Points.Passage> statements = statements(before);
+        List<Points.Passage> chosen = new ArrayList<>(statements);
+        chosen.sort(Comparator.comparing(
+                        (Points.Passage each) -> !each.statement().mayWrite())
+                .thenComparing(each -> seed.fork(each.point().toString()).value()));
+        List<Points.Passage> held = new ArrayList<>(statements);
+        held.retainAll(chosen.subList(0, Math.min(MAX_HOLDS, chosen.size())));
+        // After its last reply, a request may still update a cache in its own memory.
+        before.stream()
+                .filter(each -> each.point().kind() == Point.Kind.REPLY
+                        && !each.statement().isRollback())
+                .reduce((earlier, later) -> later)
+                .ifPresent(held::add);
+        return held.stream().<Moment>map(each -> new Moment.At(each.point())).toList();
+    }
+
+    /** The response, and the first round trips after it. */
+    List<Moment> momentsOfJobs() {
+        List<Moment> moments = new ArrayList<>(List.of(new Moment.Responded()));
+        statements(after).stream().limit(MAX_HOLDS_OF_JOBS).forEach(each -> moments.add(new Moment.At(each.point())));
+        return moments;
+    }
+
+    /** When else to start a second request: at once, and at times within this one if it has no round trips to hold. */
+    List<Moment> starts(Seed seed) {
+        List<Moment> moments = new ArrayList<>(List.of(new Moment.After(0)));
+        long stepNanos = Math.max(1, durationNanos / STAGGERED_STARTS);
+        for (int i = 0; isLocal() && i < STAGGERED_STARTS; i++) {
+            moments.add(new Moment.After(i * stepNanos + seed.below(stepNanos)));
+        }
+        return moments;
+    }
+
+    /**
+     * Where a kill leaves the state that a hold at this moment shows. A statement that has been sent still runs after a
+     * kill, so that is at the statement before. Empty if nothing has been sent by then.
+     */
+    Optional<Moment> killFor(Moment hold) {
+        List<Moment> all = kills();
+        int index = all.indexOf(hold);
+        if (index < 0 || hold instanceof Moment.Responded) {
+            return Optional.of(hold);
+        }
+        return index == 0 ? Optional.empty() : Optional.of(all.get(index - 1));
+    }
+
+    /** All moments at which it can be killed, in their order. */
+    List<Moment> kills() {
+        List<Moment> moments = new ArrayList<>();
+        statements(before).forEach(each -> moments.add(new Moment.At(each.point())));
+        if (isLocal()) {
+            fileChanges.forEach(change -> moments.add(new Moment.At(change)));
+        }
+        moments.addAll(momentsOfJobs());
+        return moments;
+    }
+
+    /** The kill that leaves out only the last of its transactions. */
+    Optional<Moment> likeliestKill() {
+        if (isLocal()) {
+            // The last few changes of a commit may only clean up.
+            return fileChanges.stream()
+                    .skip(fileChanges.size() * 3L / 4)
+                    .findFirst()
+                    .map(Moment.At::new);
+        }
+        return statements(before).stream()
+                .filter(each -> each.statement().mayWrite())
+                .skip(1)
+                .reduce((earlier, later) -> later)
+                .flatMap(last -> killFor(new Moment.At(last.point())));
+    }
+}

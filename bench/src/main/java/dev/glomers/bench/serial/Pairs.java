@@ -1,0 +1,129 @@
+package dev.glomers.bench.serial;
+
+import dev.glomers.bench.workload.RoundClient;
+import dev.glomers.checkers.serial.Pair;
+import dev.glomers.checkers.text.Plural;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** All pairs of a workload, the most promising first, divided among the tests of consecutive seeds. */
+final class Pairs {
+    /** A test takes one pair for so many seconds of its time limit. */
+    private static final int SECONDS_PER_PAIR = 3;
+
+    /** How closely two requests are related. Most races are between the closest. */
+    private enum Closeness {
+        SAME_REQUEST,
+        SAME_RESOURCE,
+        SAME_PARENT,
+        DISTANT
+    }
+
+    private final RequestGraph graph;
+    private final Map<String, List<String>> setUps = new TreeMap<>();
+    private final Map<Pair, Closeness> all = new LinkedHashMap<>();
+    private final long seed;
+    private final int tests;
+
+    Pairs(RequestGraph graph, long seed, long timeLimitSeconds) {
+        this.graph = graph;
+        this.seed = seed;
+        // Plain creations come last, since rules are mostly about what exists already.
+        List<RoundClient.Outline> writes = graph.writes().stream()
+                .sorted(Comparator.comparing((RoundClient.Outline write) -> -write.weight())
+                        .thenComparing(write -> write.needs().isEmpty()))
+                .toList();
+        for (int i = 0; i < writes.size(); i++) {
+            RoundClient.Outline write = writes.get(i);
+            addOwnPairs(write);
+            int rivals = 0;
+            for (int j = i - 1; j >= 0; j--) {
+                Closeness closeness = closeness(writes.get(j), write).orElse(null);
+                if (closeness != null) {
+                    // A resource can have dozens of writes, whose pairs must not hold up all other resources.
+                    boolean isNearest = closeness == Closeness.SAME_RESOURCE && rivals++ == 0;
+                    all.put(
+                            Pair.of(writes.get(j).name(), write.name()),
+                            isNearest ? Closeness.SAME_REQUEST : closeness);
+                }
+            }
+        }
+        long perTest = Math.max(1, timeLimitSeconds / SECONDS_PER_PAIR);
+        this.tests = (int) Math.max(1, (all.size() + perTest - 1) / perTest);
+    }
+
+    private void addOwnPairs(RoundClient.Outline write) {
+        List<String> twice = List.of(write.name(), write.name());
+        all.put(Pair.of(write.name()), Closeness.SAME_REQUEST);
+        all.put(new Pair(twice, false, ""), Closeness.SAME_REQUEST);
+        if (write.varies()) {
+            all.put(new Pair(twice, true, ""), Closeness.SAME_REQUEST);
+        }
+        for (String need : write.needs()) {
+            if (!graph.get(need).isRead()
+                    && graph.ownSetUpOf(write.name(), need).size()
+                            < setUp(write).size()) {
+                all.put(new Pair(twice, false, need), Closeness.SAME_RESOURCE);
+            }
+            // A read that overlaps with a write can leave the old value in a cache.
+            graph.reads().stream()
+                    .map(graph::get)
+                    .filter(read -> resourceOf(read).equals(need))
+                    .min(Comparator.comparing(
+                                    (RoundClient.Outline read) -> !read.target().equals(write.target()))
+                            .thenComparing(read -> !read.target().matches(".*\\*/?")))
+                    .ifPresent(read -> all.put(Pair.of(read.name(), write.name()), Closeness.SAME_PARENT));
+        }
+    }
+
+    private List<String> setUp(RoundClient.Outline request) {
+        return setUps.computeIfAbsent(request.name(), name -> graph.setUpOf(List.of(name)));
+    }
+
+    /** The last write of a request's set-up, or an empty string. */
+    private String resourceOf(RoundClient.Outline request) {
+        return setUp(request).stream().filter(name -> !graph.get(name).isRead()).reduce("", (earlier, later) -> later);
+    }
+
+    private Optional<Closeness> closeness(RoundClient.Outline one, RoundClient.Outline other) {
+        if (one.target().equals(other.target())
+                || one.needs().contains(resourceOf(other)) && other.needs().contains(resourceOf(one))) {
+            return Optional.of(Closeness.SAME_RESOURCE);
+        }
+        if (Collections.disjoint(setUp(one), setUp(other))) {
+            return Optional.empty();
+        }
+        boolean isNested =
+                setUp(one).contains(resourceOf(other)) || setUp(other).contains(resourceOf(one));
+        return Optional.of(isNested ? Closeness.SAME_PARENT : Closeness.DISTANT);
+    }
+
+    /** Those of this seed. The single requests come last, since an application may not survive their kills. */
+    List<Pair> ofTest() {
+        List<Pair> ranked = all.keySet().stream()
+                .sorted(Comparator.comparing(pair -> all.getOrDefault(pair, Closeness.DISTANT)))
+                .toList();
+        long part = Math.floorMod(seed - 1, tests);
+        return ranked.subList((int) (part * all.size() / tests), (int) ((part + 1) * all.size() / tests)).stream()
+                .sorted(Comparator.comparing(Pair::isSingle))
+                .toList();
+    }
+
+    /** Whether a hunt from seed 1 meets this test's pairs for the first time. It then tries only the likeliest points. */
+    boolean isFirstPass() {
+        return seed >= 1 && seed <= tests;
+    }
+
+    /** Says that a test leaves pairs to other seeds, if it does. */
+    Optional<String> remark() {
+        return tests == 1
+                ? Optional.empty()
+                : Optional.of("One test tries only some of the workload's %s. It takes %d consecutive seeds to try all."
+                        .formatted(Plural.of(all.size(), "pair"), tests));
+    }
+}

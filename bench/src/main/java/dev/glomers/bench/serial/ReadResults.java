@@ -1,0 +1,73 @@
+package dev.glomers.bench.serial;
+
+import dev.glomers.checkers.ResultMap;
+import dev.glomers.checkers.serial.RoundOps;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reduces the result of a request to what its round is about. */
+final class ReadResults {
+    /** The fields by which an item of a list is recognized after it has changed, the most reliable first. */
+    private static final List<String> IDENTIFYING = List.of("id", "_id", "ID", "Id", "uuid", "pk");
+
+    private static final Pattern INVISIBLE = Pattern.compile("(?is)<(script|style)\\b.*?(?:</\\1>|$)|<!--.*?(?:-->|$)");
+    private static final Pattern BREAK =
+            Pattern.compile("(?i)</?(?:p|div|li|tr|br|h\\d|dt|option|title|article|section)\\b[^<>]*+>");
+
+    private ReadResults() {}
+
+    /** Turns a page into the lines of its visible text, and leaves any other result as it is. */
+    static @Nullable Object withoutMarkup(@Nullable Object result) {
+        if (!(result instanceof String page)) {
+            return result;
+        }
+        String text = page;
+        if (page.stripLeading().startsWith("<")) {
+            String visible = INVISIBLE.matcher(page).replaceAll("").replaceAll("\\s+", " ");
+            text = BREAK.matcher(visible).replaceAll("\n").replaceAll("<[^<>]*+>", " ");
+        }
+        return Map.of(
+                RoundOps.LINES,
+                text.lines()
+                        .map(line -> line.strip().replaceAll("\\s+", " "))
+                        .filter(line -> !line.isEmpty())
+                        .toList());
+    }
+
+    /** What has changed in data that all rounds share: the new items of each list, and the growth of each number. */
+    static @Nullable Object since(@Nullable Object before, @Nullable Object now) {
+        if (now instanceof Map<?, ?> fields && before instanceof Map<?, ?> earlier) {
+            Map<Object, @Nullable Object> changes = new LinkedHashMap<>();
+            fields.forEach((key, value) -> {
+                // In a map from names to items, each round would add a field to all later ones.
+                if (!(value instanceof Map && value.equals(earlier.get(key)))) {
+                    changes.put(key, since(earlier.get(key), value));
+                }
+            });
+            return changes;
+        }
+        if (now instanceof List<?> items && before instanceof List<?> earlier) {
+            Map<@Nullable Object, Integer> old = new LinkedHashMap<>();
+            earlier.forEach(item -> old.merge(identity(item), 1, Integer::sum));
+            return items.stream()
+                    .filter(item -> old.merge(identity(item), -1, Integer::sum) < 0)
+                    .toList();
+        }
+        if (now instanceof Long number && before instanceof Long earlier) {
+            return number - earlier;
+        }
+        return now instanceof Number number && before instanceof Number earlier
+                ? (Object) (number.doubleValue() - earlier.doubleValue())
+                : now;
+    }
+
+    private static @Nullable Object identity(@Nullable Object item) {
+        Map<?, ?> fields = ResultMap.fields(item);
+        Optional<String> key = IDENTIFYING.stream().filter(fields::containsKey).findFirst();
+        return key.isPresent() ? fields.get(key.get()) : item;
+    }
+}

@@ -1,0 +1,132 @@
+package dev.glomers.bench.serial;
+
+import dev.glomers.bench.nemesis.Point;
+import dev.glomers.bench.nemesis.Points;
+import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.serial.Comparison;
+import dev.glomers.checkers.serial.Field;
+import dev.glomers.checkers.serial.Pair;
+import dev.glomers.checkers.serial.Round;
+import dev.glomers.checkers.serial.RoundPlan;
+import dev.glomers.checkers.serial.Side;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Sends a request alone a few times, to find its {@link Footprint}. */
+final class Survey {
+    /** The times that a state may get to settle in each round. Only a suspect round gets more. */
+    private static final List<Long> SETTLE_NANOS = Stream.of(250, 2500, 6500)
+            .map(millis -> Duration.ofMillis(millis).toNanos())
+            .toList();
+
+    static final long LONGEST_SETTLE_NANOS = SETTLE_NANOS.get(SETTLE_NANOS.size() - 1);
+
+    /** Further reads mostly show the same change again. */
+    private static final int MAX_READS = 10;
+
+    private static final List<Side> DONE = List.of(Side.A);
+
+    private final Rounds test;
+    private final String request;
+    private final Comparison comparison;
+    private final Set<Point> background;
+
+    private record Sample(Round round, Footprint footprint) {}
+
+    /**
+     * @param comparison that of the single request, which gets the serial rounds
+     * @param background the points that the nodes pass without any request
+     */
+    Survey(Rounds test, String request, Comparison comparison, Set<Point> background) {
+        this.test = test;
+        this.request = request;
+        this.comparison = comparison;
+        this.background = background;
+    }
+
+    Footprint run() throws InterruptedException, UntriedException {
+        if (test.graph.get(request).isRead()) {
+            return sample(List.of(), 0).footprint;
+        }
+        Sample first = sample(test.graph.reads(), LONGEST_SETTLE_NANOS);
+        RoundRun without = test.begin(RoundPlan.serial(Pair.of(request), List.of()), test.graph.reads());
+        test.actors.sleep(LONGEST_SETTLE_NANOS);
+        without.read();
+        comparison.add(without.round());
+        // The second sample tells which of the differences are only new ids.
+        Sample second = sample(readsThatShow(first.round), LONGEST_SETTLE_NANOS);
+        List<String> reads =
+                readsThatShow(second.round).stream().limit(MAX_READS).toList();
+        List<Point> earlier = Stream.concat(first.footprint.before().stream(), first.footprint.after().stream())
+                .map(Points.Passage::point)
+                .toList();
+        Footprint warm = second.footprint;
+        List<Points.Passage> ofJobs = warm.after().stream()
+                .filter(each -> earlier.contains(each.point())
+                        && !background.contains(each.point().withOccurrence(1)))
+                .toList();
+        return new Footprint(
+                reads, warm.before(), ofJobs, warm.fileChanges(), warm.durationNanos(), settleNanos(reads));
+    }
+
+    private List<String> readsThatShow(Round done) throws UntriedException {
+        List<String> reads = Stream.concat(
+                        comparison.differences(done.first(), List.of()).stream().map(Field::read),
+                        done.first().readsOfCreated().stream())
+                .distinct()
+                .toList();
+        if (reads.isEmpty()) {
+            throw new UntriedException("no read shows what " + request + " does");
+        }
+        return reads;
+    }
+
+    private Sample sample(List<String> reads, long settleNanos) throws InterruptedException, UntriedException {
+        RoundRun run = test.begin(RoundPlan.serial(Pair.of(request), DONE), reads);
+        List<Points.Passage> passages = new ArrayList<>();
+        test.points.watch(passage -> {
+            if (passage.statement().touchesData()) {
+                passages.add(passage);
+            }
+        });
+        long startNanos = test.actors.nowNanos();
+        Op response = run.send(Side.A);
+        List<Points.Passage> before = List.copyOf(passages);
+        // Behind a proxy, the node that does the work is the server of the only round trip.
+        List<Point> changes = test.points.latestFileChanges(before.stream()
+                .filter(each -> each.statement().isHttp())
+                .map(Points.Passage::server)
+                .findFirst()
+                .orElse(test.actors.nodeOf(Side.A)));
+        passages.clear();
+        test.actors.sleep(settleNanos);
+        test.points.stopWatching();
+        if (response.type() != OpType.OK) {
+            throw new UntriedException(request + " failed alone: " + Actors.errorIn(response.extra()));
+        }
+        run.read();
+        Round round = run.round();
+        comparison.add(round);
+        return new Sample(
+                round, new Footprint(reads, before, passages, changes, response.timeNanos() - startNanos, settleNanos));
+    }
+
+    /** The shortest time after which the reads show what they show after the longest one. */
+    private long settleNanos(List<String> reads) throws InterruptedException, UntriedException {
+        RoundRun run = test.begin(new RoundPlan(Pair.of(request), RoundPlan.Mode.PROBE, DONE, ""), reads);
+        long responseNanos = run.send(Side.A).timeNanos();
+        // A worker that polls can be quick by chance.
+        for (long nanos : SETTLE_NANOS.subList(background.isEmpty() ? 0 : 1, SETTLE_NANOS.size())) {
+            test.actors.sleep(responseNanos + nanos - test.actors.nowNanos());
+            run.read();
+            if (comparison.differences(run.round().last(), DONE).isEmpty()) {
+                return nanos;
+            }
+        }
+        return LONGEST_SETTLE_NANOS;
+    }
+}

@@ -1,0 +1,46 @@
+package dev.glomers.checkers.serial;
+
+/**
+ * A place in the results of a round's reads.
+ *
+ * @param read the name of the request
+ * @param of as {@link RoundOps#OF}, or {@link #CREATED}
+ * @param path such as {@code .items[].price}, which stands for the prices of all items
+ */
+public record Field(String read, String of, String path, Aspect aspect) {
+    /** Stands for the resources that A and B have created, taken together. */
+    static final String CREATED = "A and B";
+
+    /** What is compared of the place, the most telling first. */
+    enum Aspect {
+        STATUS(" status"),
+        SIZE(" (count)"),
+        VALUES(""),
+        /** How many values are equal to an earlier one. This shows a duplicate even among numbers that are new in each round. */
+        DUPLICATES(" (duplicates)");
+
+        private final String suffix;
+
+        Aspect(String suffix) {
+            this.suffix = suffix;
+        }
+    }
+
+    /** The field that each outcome has in which this field's read was answered. */
+    Field root() {
+        return new Field(read, of, "", of.equals(CREATED) ? Aspect.SIZE : Aspect.STATUS);
+    }
+
+    Field with(Aspect other) {
+        return new Field(read, of, path, other);
+    }
+
+    Field below(String step) {
+        return new Field(read, of, path + step, aspect);
+    }
+
+    @Override
+    public String toString() {
+        return read + path + aspect.suffix + (of.isEmpty() ? "" : " of " + of);
+    }
+}

@@ -1,0 +1,99 @@
+package dev.glomers.checkers.serial;
+
+import dev.glomers.checkers.ResultMap;
+import dev.glomers.checkers.history.Op;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replaces the values that are new in each round by names that are the same in all rounds. Unlike a mask, a name still
+ * shows whose value has won, and what an id refers to.
+ */
+final class Renaming {
+    static final String TIME = "<time>";
+
+    private static final Pattern ID_FIELD = Pattern.compile("(?i)_?(id|uu?id|guid|pk)");
+
+    /** A shorter id can be equal to another value by chance. */
+    private static final int MIN_DISTINCTIVE_LENGTH = 12;
+
+    private static final Pattern TIME_OF_DAY =
+            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d[T ])?\\d\\d?:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]\\d\\d:?\\d\\d)?");
+
+    /** Seconds since 1970, or a thousandth, millionth or billionth of them, in the years 2017 to 2065. */
+    private static final Pattern EPOCH_TIME = Pattern.compile("(1[5-9]|2\\d)\\d{8}(\\d{3}){0,3}(\\.\\d+)?");
+
+    /** The name of each text that can be recognized anywhere, even within another text. */
+    private final Map<String, String> distinctive = new LinkedHashMap<>();
+
+    /** The short ids of the set-up, by the names of their resources. */
+    private final Map<String, String> shortIds = new LinkedHashMap<>();
+
+    Renaming(List<Op> round, boolean hasEqualValues) {
+        for (Op op : round) {
+            String side = hasEqualValues && op.isMarked(RoundOps.SIDE) ? "A and B" : RoundOps.text(op, RoundOps.SIDE);
+            String name = RoundOps.text(op, RoundOps.SETUP) + side;
+            RoundOps.texts(op.extra().get(RoundOps.UNIQUE))
+                    .forEach(text -> distinctive.putIfAbsent(text, "<" + name + ">"));
+            // The ids of the pair get no names, because a request that was cut off has not told its id.
+            if (op.isMarked(RoundOps.SETUP)) {
+                idIn(op.value()).ifPresent(id -> addId(name, id));
+            }
+        }
+    }
+
+    private static Optional<String> idIn(@Nullable Object result) {
+        return ResultMap.fields(result).entrySet().stream()
+                .filter(field ->
+                        ID_FIELD.matcher(String.valueOf(field.getKey())).matches())
+                .map(field -> String.valueOf(field.getValue()))
+                .findFirst();
+    }
+
+    private void addId(String resource, String id) {
+        if (id.length() >= MIN_DISTINCTIVE_LENGTH) {
+            distinctive.putIfAbsent(id, nameOfId(resource));
+        } else {
+            shortIds.put(resource, id);
+        }
+    }
+
+    private static String nameOfId(String resource) {
+        return "<id of " + resource + ">";
+    }
+
+    /** The text of a value that is no collection, in a field with this name. */
+    String value(String field, @Nullable Object value) {
+        String text = value instanceof Double number && Double.isFinite(number)
+                // The order of two additions can change the last digits.
+                ? new BigDecimal(number, new MathContext(12))
+                        .stripTrailingZeros()
+                        .toPlainString()
+                : String.valueOf(value);
+        for (Map.Entry<String, String> id : shortIds.entrySet()) {
+            if (id.getValue().equals(text) && letters(field).equals(letters(id.getKey()) + "id")) {
+                return nameOfId(id.getKey());
+            }
+        }
+        return EPOCH_TIME.matcher(text).matches() ? TIME : text(text);
+    }
+
+    String text(String original) {
+        String text = original;
+        for (Map.Entry<String, String> each : distinctive.entrySet()) {
+            text = text.replace(each.getKey(), each.getValue());
+        }
+        return text.indexOf(':') < 0 ? text : TIME_OF_DAY.matcher(text).replaceAll(TIME);
+    }
+
+    private static String letters(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
+    }
+}

@@ -1,0 +1,72 @@
+package dev.glomers.checkers.serial;
+
+import dev.glomers.checkers.ResultMap;
+import dev.glomers.checkers.edn.Keyword;
+import dev.glomers.checkers.history.Op;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The entries by which the ops of a history say what they are in their rounds. */
+public final class RoundOps {
+    /** The number of the op's round. */
+    public static final Keyword ROUND = Keyword.of("round");
+
+    /** In the first op of a round, its {@link RoundPlan}. */
+    public static final Keyword PLAN = Keyword.of("plan");
+
+    /** In a request of the set-up, the name of its resource. */
+    public static final Keyword SETUP = Keyword.of("setup");
+
+    /** In a request of the pair, the name of its {@link Side}. */
+    public static final Keyword SIDE = Keyword.of("side");
+
+    /** Marks a request of the pair that started before the other one had ended. */
+    public static final Keyword OVERLAPS = Keyword.of("overlaps?");
+
+    /** The texts that stand for the request's unique number. */
+    public static final Keyword UNIQUE = Keyword.of("unique");
+
+    /** In a read after the pair, how many times the round has sent its reads before. */
+    public static final Keyword READING = Keyword.of("reading");
+
+    /** In a read, whose resource it reads, unless the pair shares it. The name of a {@link Side} means what that has created. */
+    public static final Keyword OF = Keyword.of("of");
+
+    /** The status of the response. It is missing if there was none. */
+    public static final Keyword STATUS = Keyword.of("status");
+
+    /** In the first op after the pair, a line for each statement and response of the pair. */
+    public static final Keyword STEPS = Keyword.of("steps");
+
+    /** Marks the reads that came when the system had used up its time to settle. */
+    public static final Keyword SETTLED = Keyword.of("settled?");
+
+    /** The only key of a result that is a page of text. Its value is the list of the lines. */
+    public static final Keyword LINES = Keyword.of("lines");
+
+    /** The status of a request without a response. */
+    public static final int NO_RESPONSE = 0;
+
+    /** These tell of the session, a rate limit or an outage, and not of the data. */
+    private static final List<Integer> UNINFORMATIVE = List.of(NO_RESPONSE, 401, 408, 429, 502, 503, 504);
+
+    private RoundOps() {}
+
+    public static int status(Op completion) {
+        return completion.extra().get(STATUS) instanceof Number status ? status.intValue() : NO_RESPONSE;
+    }
+
+    public static boolean isInformative(Op completion) {
+        return !UNINFORMATIVE.contains(status(completion));
+    }
+
+    /** Empty if the op has no such entry. */
+    static String text(Op op, Keyword key) {
+        return Objects.toString(op.extra().get(key), "");
+    }
+
+    static List<String> texts(@Nullable Object list) {
+        return ResultMap.items(list).stream().map(String::valueOf).toList();
+    }
+}
