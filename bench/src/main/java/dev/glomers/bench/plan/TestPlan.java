@@ -68,6 +68,9 @@ public record TestPlan(
         roles = List.copyOf(roles);
         nodes = List.copyOf(nodes);
         RoleRules.check(roles, nodes, workload);
+        if (workload.sendsPairs()) {
+            concurrency = Math.max(2, concurrency);
+        }
         if (workload.clientProgram().isPresent()) {
             concurrency = roles.stream()
                     .filter(Role::servesClients)

@@ -33,6 +33,7 @@ class ArchitectureIT {
             "nemesis",
             "scenario",
             "plan",
+            "serial",
             "explain",
             "check",
             "input",

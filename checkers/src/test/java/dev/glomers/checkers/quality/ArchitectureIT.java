@@ -31,6 +31,7 @@ class ArchitectureIT {
             ".elle",
             ".kafka",
             ".linearizable",
+            ".serial",
             ".workload",
             ".stored",
             ".evidence",
