@@ -103,7 +103,12 @@ class FullMatrixIT {
                 "the Debian package " + debianPackage + " is not installed");
         assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
         Printed run = Printed.by(
-                "run", "../experiments/servers/lost-writes.yaml", "--only", cases, "--results", RESULTS.toString());
+                "run",
+                "../experiments/servers/lost-writes/lost-writes.yaml",
+                "--only",
+                cases,
+                "--results",
+                RESULTS.toString());
         assertEquals(0, run.exitCode(), run::toString);
     }
 }
