@@ -7,7 +7,7 @@ import dev.glomers.bench.support.yaml.Problems;
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.support.yaml.YamlReader;
 import dev.glomers.runner.cli.common.Terminal;
-import dev.glomers.runner.experiment.openapi.ExperimentText;
+import dev.glomers.runner.experiment.init.ExperimentText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,30 +28,27 @@ record FirstExperiment(Path directory) {
     static final Map<String, String> PLACEHOLDER_OPTIONS =
             Map.of("rate", "50", "concurrency", "12", "time-limit", "5", "latency", "5", "nemesis-interval", "1");
 
+    static final String PLACEHOLDER_KEYS = """
+            requests:
+              # This request only shows that the service starts and responds. To find bugs, replace it with requests
+              # that write and read your data, and check what must hold: see Glomers' docs/guides/own-system.md.
+              %1$s: {read-only: true, http: GET /, ok: [200, 204, 301, 302, 303, 307, 308, 401, 403, 404, 405], result: $status}
+            check: {convergence: {read: %1$s}}
+            """.formatted(ExperimentText.PLACEHOLDER);
+
     /** Each comment is in or above a key that a generated workload replaces, so that it goes with that key. */
     private static String httpWorkload(int port, String service) {
         return """
                 workload:
                   port: %s
-                  requests:
-                    # This request only shows that the service starts and responds. To find bugs, replace it with requests
-                    # that write and read your data, and check what must hold: see Glomers' docs/guides/own-system.md.
-                    %s
-                  check: convergence
-                  # A response with a 5xx status fails the test, unless a fault explains it.
-                  server-errors: fail
-                # Without writes, the check has nothing to judge. Remove this line once the workload has some.
                 %s
+                # Without writes, the check has nothing to judge. Remove this line once the workload has some.
+                expectations: {verdict: unknown, ok-count: "> 0"}
                 # To add faults, remove the # from the next line.
                 # faults: {kill: %s, rolling-restart: %s}
                 options: %s
                 """.formatted(
-                        port,
-                        ExperimentText.PLACEHOLDER_REQUEST,
-                        ExperimentText.PLACEHOLDER_EXPECTATIONS,
-                        service,
-                        service,
-                        flow(PLACEHOLDER_OPTIONS));
+                        port, PLACEHOLDER_KEYS.indent(2).stripTrailing(), service, service, flow(PLACEHOLDER_OPTIONS));
     }
 
     private static String flow(Map<String, String> map) {

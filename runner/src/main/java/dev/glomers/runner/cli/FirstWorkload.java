@@ -6,39 +6,35 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.support.yaml.Problem;
+import dev.glomers.bench.support.yaml.YamlReader;
+import dev.glomers.checkers.history.TextFile;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
 import dev.glomers.runner.experiment.ExperimentReader;
 import dev.glomers.runner.experiment.ExperimentReader.ReadResult;
-import dev.glomers.runner.experiment.openapi.ExperimentText;
-import dev.glomers.runner.experiment.openapi.WorkloadGeneration;
-import dev.glomers.runner.experiment.openapi.WorkloadGeneration.Result;
+import dev.glomers.runner.experiment.init.ExperimentText;
+import dev.glomers.runner.experiment.init.NotRunning;
+import dev.glomers.runner.experiment.init.WorkloadGeneration;
+import dev.glomers.runner.experiment.init.WorkloadGeneration.Result;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
  * The second step of {@code glomers init}: replaces the placeholder in an experiment with a workload from the service's
- * OpenAPI description.
- *
- * @param source the value of {@code --openapi}
+ * OpenAPI description, or from a recording.
  */
-record FirstWorkload(Path file, Optional<String> source, List<String> resources, PrintWriter out) {
-    /** Whether the file is an experiment that still has the request which {@code init} wrote. */
-    boolean isPending() {
-        return placeholder().isPresent();
-    }
-
-    private Optional<ExperimentText> placeholder() {
+record FirstWorkload(Path file, WorkloadGeneration.Choices choices, PrintWriter out) {
+    /** Empty unless the file is an experiment that could get a generated workload. */
+    Optional<ExperimentText> experiment() {
         try {
-            return ExperimentText.of(Files.readString(file), ExperimentText.PLACEHOLDER_REQUEST);
+            return ExperimentText.of(file.toString(), TextFile.read(file, 4 * YamlReader.MAX_CHARACTERS));
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -48,8 +44,16 @@ record FirstWorkload(Path file, Optional<String> source, List<String> resources,
     String command() {
         String name = ShellWords.quoted(file);
         return "glomers init" + (file.equals(ExperimentArgument.FIRST_EXPERIMENT) ? "" : " " + name)
-                + source.map(each -> " --openapi " + ShellWords.quoted(each)).orElse("")
-                + resources.stream()
+                + (experiment().filter(text -> !text.isPending()).isPresent() ? " --replace" : "")
+                + choices.source()
+                        .har()
+                        .map(each -> " --har " + ShellWords.quoted(each))
+                        .orElse("")
+                + choices.source()
+                        .openapi()
+                        .map(each -> " --openapi " + ShellWords.quoted(each))
+                        .orElse("")
+                + choices.resources().stream()
                         .map(each -> " --resource " + ShellWords.quoted(each))
                         .collect(Collectors.joining());
     }
@@ -58,12 +62,12 @@ record FirstWorkload(Path file, Optional<String> source, List<String> resources,
         String name = ShellWords.quoted(file);
         Result result = result();
         if (result instanceof Result.Generated generated) {
-            try {
-                Files.writeString(file, HuntingExperiment.of(generated.experiment()));
-            } catch (IOException e) {
-                throw new UncheckedIOException("Failed to write " + file + ": " + e.getMessage(), e);
-            }
+            write(HuntingExperiment.of(generated.experiment()));
             say(generated.summary());
+            if (!generated.isComplete()) {
+                say("To test more, give bodies or parameters as in Glomers' docs/reference/init.md, and run: "
+                        + command());
+            }
             say("Wrote " + file + ". Search for bugs with: glomers hunt " + name);
             return ExitCode.MET;
         }
@@ -73,13 +77,16 @@ record FirstWorkload(Path file, Optional<String> source, List<String> resources,
                     + ", with values instead of the capitals. Variables from .env do not work there.");
             say("");
             login.lines().forEach(line -> say("  " + line));
-            login.registration().ifPresent(line -> say("\nIf the user does not exist yet, also add:\n\n  " + line));
+            if (!login.registration().isEmpty()) {
+                say("\nIf the user does not exist yet, also add:\n");
+                login.registration().forEach(line -> say("  " + line));
+            }
             say("\nThen run this again, which keeps your lines: " + command());
             return ExitCode.BAD_INPUT;
         }
         if (result instanceof Result.Failed failed) {
             say(failed.why());
-            say(file + " has no workload from the description yet. To try again, run: " + command());
+            say("Wrote no workload to " + file + ". To try again, run: " + command());
             return ExitCode.BAD_INPUT;
         }
         say(((Result.NoDescription) result).why());
@@ -88,20 +95,33 @@ record FirstWorkload(Path file, Optional<String> source, List<String> resources,
         return ExitCode.MET;
     }
 
-    private Result result() {
-        ExperimentText text = placeholder().orElseThrow();
-        Path directory = file.toAbsolutePath().normalize().resolveSibling("");
-        return new WorkloadGeneration(text, directory, this::plan, this::say).run(source, resources);
+    private void write(String text) {
+        try {
+            Files.writeString(file, text);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Failed to write " + file + ": " + e.getMessage(), e);
+        }
     }
 
-    private TestPlan plan() throws WorkloadGeneration.NotRunning {
+    private Result result() {
+        // Only a complete experiment can start its system.
+        experiment()
+                .flatMap(text ->
+                        text.completed(FirstExperiment.PLACEHOLDER_KEYS.lines().toList()))
+                .ifPresent(this::write);
+        ExperimentText text = experiment().orElseThrow();
+        Path directory = file.toAbsolutePath().normalize().resolveSibling("");
+        return new WorkloadGeneration(text, directory, this::plan, choices, this::say).run();
+    }
+
+    private TestPlan plan() throws NotRunning {
         Optional<String> problem = TracerProgram.ourProblem();
         if (problem.isPresent()) {
-            throw new WorkloadGeneration.NotRunning("Virtual time is not available here: " + problem.get() + ".");
+            throw new NotRunning("Virtual time is not available here: " + problem.get() + ".");
         }
         ReadResult read = new ExperimentReader(Home.find().experiments()).read(file);
         if (read instanceof ReadResult.Rejected rejected) {
-            throw new WorkloadGeneration.NotRunning(
+            throw new NotRunning(
                     rejected.problems().stream().map(Problem::toString).collect(Collectors.joining("\n")));
         }
         try {
@@ -114,7 +134,7 @@ record FirstWorkload(Path file, Optional<String> source, List<String> resources,
                     .plan();
             return plan.toBuilder().faults(FaultPlan.NONE).build();
         } catch (InvalidTestException e) {
-            throw new WorkloadGeneration.NotRunning(String.valueOf(e.getMessage()));
+            throw new NotRunning(String.valueOf(e.getMessage()));
         }
     }
 

@@ -8,19 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Adapts a {@link FirstExperiment} to its generated workload. A key whose value the user has changed stays. */
 final class HuntingExperiment {
     private static final String QUESTION = "question: Does the API keep its data under concurrent requests and faults?";
-    private static final String OPTIONS =
-            "options: {rate: 100, bursts: true, concurrency: 12, time-limit: 5, latency: 1, latency-dist: exponential}";
-    private static final String CASES = """
-            # To kill the database too, add its name to the list.
-            cases:
-              - {name: concurrency}
-              - {name: kills, faults: {kill: [%s]}, options: {nemesis-interval: 1}}
-            """;
 
     private final List<String> lines;
     private final Yaml.Mapping root;
@@ -42,12 +33,7 @@ final class HuntingExperiment {
             int to = i + 1 < keys.size() ? firstComment(keys.get(i + 1)) : lines.size();
             result.addAll(replacement(keys.get(i)).orElse(lines.subList(from, to)));
         }
-        boolean hasFaults = Stream.of("faults", "cases", "matrix").anyMatch(root::has)
-                || scalars(root, "options").containsKey("nemesis");
-        String cases = server().filter(name -> !hasFaults)
-                .map(name -> CASES.formatted(FirstExperiment.scalar(name)))
-                .orElse("");
-        return String.join("\n", result) + "\n" + cases;
+        return String.join("\n", result) + "\n";
     }
 
     /** The lines that replace a key and the comment above it; empty if they stay. */
@@ -60,24 +46,13 @@ final class HuntingExperiment {
                         QUESTION);
             case "expectations" ->
                 replacementIf("unknown".equals(scalars(root, key).get("verdict")));
-            case "options" -> replacementIf(scalars(root, key).equals(FirstExperiment.PLACEHOLDER_OPTIONS), OPTIONS);
+            case "options" -> replacementIf(scalars(root, key).equals(FirstExperiment.PLACEHOLDER_OPTIONS));
             default -> Optional.empty();
         };
     }
 
     private static Optional<List<String>> replacementIf(boolean isPlaceholder, String... lines) {
         return isPlaceholder ? Optional.of(List.of(lines)) : Optional.empty();
-    }
-
-    /** The service that serves clients, or the only one. */
-    private Optional<String> server() {
-        if (!(root.get("services").orElse(null) instanceof Yaml.Mapping services)) {
-            return Optional.empty();
-        }
-        return services.entries().keySet().stream()
-                .filter(name -> services.entries().size() == 1
-                        || "true".equals(scalars(services, name).get("serves-clients")))
-                .findFirst();
     }
 
     /** The entries of the map below this key. A value that is no scalar becomes an empty text. */

@@ -13,6 +13,8 @@ import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.selection.ComposeFile;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
 import dev.glomers.runner.experiment.ExperimentReader;
+import dev.glomers.runner.experiment.init.ApiSource;
+import dev.glomers.runner.experiment.init.WorkloadGeneration;
 import dev.glomers.runner.support.UserError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,13 +38,14 @@ import picocli.CommandLine.Parameters;
         Without an argument, the experiment is for the Compose files that `docker compose` takes in this directory. It
         leaves out the services that cannot be simulated, and says which.
 
-        If the service has an OpenAPI description, this starts the system in the simulator, tries its requests, and writes
-        a workload of those that work. If you must first add a login, run the command again afterwards. It never changes
-        an experiment that already has requests of its own.
+        With an OpenAPI description or a HAR file, this starts the system in the simulator, tries its requests, and writes
+        a workload of those that work. If you must first add a login, run the command again afterwards. Only --replace
+        changes an experiment that already has requests of its own.
         """, footer = """
         glomers init
         glomers init compose.yaml
         glomers init --openapi docs/api.yaml --resource orders
+        glomers init --har session.har
         glomers init --service "python3 shop.py" --port 8000
         glomers init --node ./my-node --workload broadcast
         """)
@@ -99,19 +102,44 @@ final class InitCommand extends GlomersCommand {
             names = "--resource",
             paramLabel = "NAME",
             description =
-                    "Test the collection with this name or path in the description. Repeat the option for several."
-                            + " Default: up to three related ones, but none that may hold accounts.")
+                    "Test the operations with this word in their path, or below this path. Repeat the option for several."
+                            + " Default: all, up to 60 that write.")
     private List<String> resources = new ArrayList<>();
+
+    @Option(
+            names = "--har",
+            paramLabel = "FILE",
+            description = "Take the requests from this recording of a browser, in place of a description.")
+    private @Nullable Path har;
+
+    @Option(names = "--replace", description = "Replace the requests and the check of an existing experiment.")
+    private boolean replaces;
+
+    @Option(names = "--verbose", description = "Print each request that is tried, with its response.")
+    private boolean isVerbose;
 
     @Override
     protected ExitCode run() {
         sortPaths();
         checkOptions();
-        FirstWorkload firstWorkload = new FirstWorkload(file, Optional.ofNullable(openapi), resources, out());
+        ApiSource source = new ApiSource(Optional.ofNullable(openapi), Optional.ofNullable(har));
+        FirstWorkload firstWorkload =
+                new FirstWorkload(file, new WorkloadGeneration.Choices(source, resources, isVerbose), out());
         boolean mayGenerate = node == null && !"none".equals(openapi);
-        if (mayGenerate && firstWorkload.isPending()) {
-            out().println("Continuing with " + file + ", which has no requests of its own yet.");
+        if (mayGenerate
+                && firstWorkload
+                        .experiment()
+                        .filter(text -> replaces || text.isPending())
+                        .isPresent()) {
+            out().println("Continuing with " + file + (replaces ? "." : ", which has no requests of its own yet."));
             return firstWorkload.generate();
+        }
+        if (replaces && Files.exists(file)) {
+            throw new UserError(
+                    syntaxErrors()
+                            .orElse(
+                                    "glomers init: found --replace, but cannot generate the requests of " + file
+                                            + "; expected services, a workload with a line for each key, and neither --node nor --openapi none"));
         }
         FirstExperiment experiment =
                 new FirstExperiment(file.toAbsolutePath().normalize().resolveSibling(""));
@@ -194,6 +222,9 @@ final class InitCommand extends GlomersCommand {
         UserError.require(port == null || port >= 1 && port <= MAX_PORT, "--port", port, "1 to " + MAX_PORT);
         UserError.require(port == null || node == null, "--port", port, "no port beside --node");
         UserError.require(node == null || resources.isEmpty(), "--node", node, "no --resource beside it");
+        UserError.require(
+                har == null || node == null && openapi == null, "--har", har, "no --node or --openapi beside it");
+        UserError.require(har == null || Files.isRegularFile(har), "--har", "no file " + har, "a HAR file");
         UserError.require(workload == null || node != null, "--workload", workload, "a workload only beside --node");
         UserError.require(file.toString().matches(".*\\.ya?ml"), "FILE", file, "a name that ends with .yaml");
         composeFiles.forEach(
@@ -225,7 +256,8 @@ final class InitCommand extends GlomersCommand {
         } catch (FileAlreadyExistsException e) {
             throw new UserError(syntaxErrors()
                     .orElse("glomers init: found " + file + ", which exists already; test it with glomers hunt "
-                            + ShellWords.quoted(file) + ", or name another file, as in glomers init second.yaml"));
+                            + ShellWords.quoted(file) + ", generate its requests again with --replace,"
+                            + " or name another file, as in glomers init second.yaml"));
         } catch (IOException e) {
             throw new UncheckedIOException("Failed to write " + file + ": " + e.getMessage(), e);
         }

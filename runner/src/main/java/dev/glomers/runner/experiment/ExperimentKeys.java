@@ -19,6 +19,7 @@ public final class ExperimentKeys {
     static final KeyTable RECORD = table("record");
     static final KeyTable TUNE = table("tune");
     static final KeyTable RANGE = table("range");
+    static final KeyTable INIT = table("init");
     static final KeyTable MEMORY = table("memory");
     static final KeyTable KNOWN_FAILURE = table("known-failure");
 

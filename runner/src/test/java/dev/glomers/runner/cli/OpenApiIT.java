@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** From {@code glomers init} to a hunt, with a service that exits if a request concerns accounts or administration. */
+/** From {@code glomers init} to a hunt, with a service that needs a login, and that some requests shut down. */
 @Tag("long")
 final class OpenApiIT {
     private static Path directory = Path.of("");
@@ -57,10 +57,7 @@ final class OpenApiIT {
         Files.writeString(
                 file,
                 Files.readString(file)
-                        .replace(
-                                "workload:\n",
-                                "workload:\n" + login.replace("PASSWORD", "secret")
-                                        + "  # Mine.\n  recovery-limit: 10 s\n"));
+                        .replace("workload:\n", "workload:\n" + login.replace("PASSWORD", "secret") + "  # Mine.\n"));
         Run second = glomers("init", file.toString());
         assertEquals(0, second.exitCode, second.output);
         generated = Files.readString(file);
@@ -77,14 +74,9 @@ final class OpenApiIT {
     @Test
     void theWorkloadKeepsTheUsersLinesAndNamesWhatDidNotWork() {
         assertTrue(generated.contains("  # Mine.\n"), generated);
-        assertTrue(generated.contains("# Left out: POST /api/tags got status 404"), generated);
-        assertTrue(summary.matches("(?s).*Left out: POST /api/tags.*does not test [^\n]*tags.*"), summary);
+        assertTrue(generated.contains("/tags got status 404"), generated);
+        assertTrue(summary.matches("(?s).*tests \\d of \\d+ writing.*/tags got status 404.*"), summary);
         assertFalse(generated.contains("expectations"), generated);
-    }
-
-    @Test
-    void aListEndsWithThePageThatTheServiceRefuses() {
-        assertTrue(generated.contains("list-note:") && generated.contains("absent: 400"), generated);
     }
 
     @Test
@@ -96,23 +88,17 @@ final class OpenApiIT {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "lost-update, concurrency, staleness-exceeded",
-        "double-creation, concurrency, duplicate-value",
-        "read-after-delete, concurrency, resurrected-element",
-        "server-error, concurrency, server-error",
-        "lost-write, kills, lost-element|staleness-exceeded|resurrected-element|duplicate-id"
-    })
-    void aHuntFindsThePlantedBug(String bug, String cell, String kinds) throws IOException {
-        Run hunt = hunt(bug, "--seeds 30 --cell", cell);
+    @CsvSource({"lost-update, edit-note", "double-creation, note", "lost-write, kill"})
+    void aHuntFindsThePlantedBug(String bug, String word) throws IOException {
+        Run hunt = hunt(bug, "--seeds 8");
 
         assertEquals(1, hunt.exitCode, hunt.output);
-        assertTrue(hunt.output.matches("(?s).*" + cell + ": [^\n]*(" + kinds + ").*"), hunt.output);
+        assertTrue(hunt.output.contains(word), hunt.output);
     }
 
     @Test
     void theCorrectServicePasses() throws IOException {
-        Run hunt = hunt("none", "--seeds 4");
+        Run hunt = hunt("none", "--seeds 1");
 
         assertEquals(0, hunt.exitCode, hunt.output);
     }

@@ -96,6 +96,7 @@ final class KeyExamplesIT {
             Map.entry("record", new Site("records: [{metric: ops, value: 1, by: me}]", "/records/0")),
             Map.entry("tune", new Site("tune: {args.batch: [1, 2]}", "/tune")),
             Map.entry("range", new Site("tune: {args.delay: {from: 1 ms, to: 1 min}}", "/tune/args.delay")),
+            Map.entry("init", new Site("init: {}", "/init")),
             Map.entry("memory", new Site("memory: {}", "/memory")),
             Map.entry("workload", new Site(MESSAGES, "/workload")),
             Map.entry(

@@ -24,7 +24,8 @@ final class YamlReferenceTest {
     @Test
     void theExperimentPageHasEveryKey() throws IOException {
         for (KeyTable table : ExperimentKeys.all()) {
-            GeneratedSection.check("reference/experiment.md", table.name(), markdown(table));
+            String page = table.name().equals("init") ? "reference/init.md" : "reference/experiment.md";
+            GeneratedSection.check(page, table.name(), markdown(table));
         }
     }
 

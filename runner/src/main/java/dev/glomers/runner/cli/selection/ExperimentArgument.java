@@ -18,7 +18,7 @@ import dev.glomers.runner.experiment.ExperimentFiles;
 import dev.glomers.runner.experiment.ExperimentReader;
 import dev.glomers.runner.experiment.OwnNodes;
 import dev.glomers.runner.experiment.WeakWorkloads;
-import dev.glomers.runner.experiment.openapi.ExperimentText;
+import dev.glomers.runner.experiment.init.ExperimentText;
 import dev.glomers.runner.run.Timing;
 import dev.glomers.runner.support.UserError;
 import java.io.IOException;
@@ -28,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -94,12 +95,12 @@ public final class ExperimentArgument {
     }
 
     private static List<String> workloadWarnings(Experiment experiment) {
-        if (ExperimentText.of(experiment.source(), ExperimentText.PLACEHOLDER_REQUEST)
-                .isPresent()) {
+        Optional<ExperimentText> text = ExperimentText.of(experiment.name(), experiment.source());
+        if (text.filter(ExperimentText::isPending).isPresent()) {
             return List.of(ONLY_PLACEHOLDER.text());
         }
         List<String> warnings = new ArrayList<>(WeakWorkloads.warnings(experiment));
-        if (experiment.source().lines().anyMatch(ExperimentText.PLACEHOLDER_EXPECTATIONS::equals)) {
+        if (text.filter(ExperimentText::expectsOnlyResponses).isPresent()) {
             warnings.add(LEFTOVER_EXPECTATIONS.text());
         }
         return warnings;

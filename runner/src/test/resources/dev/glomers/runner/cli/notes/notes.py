@@ -13,8 +13,6 @@ PAGE = 20
 FIELDS = ("title", "body", "done")
 
 lock = threading.Lock()
-counting = threading.Lock()
-cache = {}
 db = sqlite3.connect(os.path.join(os.environ["GLOMERS_STORAGE"], "notes.db"), check_same_thread=False)
 db.row_factory = sqlite3.Row
 db.executescript("""
@@ -51,11 +49,6 @@ def create_note(folder, fields):
     title = fields["title"]
     is_free = not query("SELECT id FROM notes WHERE folder = ? AND title = ?", folder, title)
     work()
-    if BUG == "server-error":
-        if not counting.acquire(blocking=False):
-            return 500, {"message": "deadlock detected"}
-        work()
-        counting.release()
     taken = "0" if BUG == "double-creation" else "EXISTS (SELECT 1 FROM notes WHERE folder = ?1 AND title = ?2)"
     rows = is_free and query(f"INSERT INTO notes SELECT NULL, ?1, ?2, '', 0 WHERE NOT {taken} RETURNING *", folder, title)
     return (201, shown(rows[0])) if rows else (409, {"message": "the title is taken"})
@@ -63,16 +56,11 @@ def create_note(folder, fields):
 
 def on_note(method, number, fields):
     rows = query("SELECT * FROM notes WHERE id = ?", number)
-    if method == "GET" and not rows and cache.get(number):
-        rows = [cache[number]]
     if not rows:
         return 404, {"message": "no such note"}
     note = rows[0]
     if method == "DELETE":
         query("DELETE FROM notes WHERE id = ?", number)
-        if BUG == "read-after-delete":
-            # The invalidation misses the note if another request is under way.
-            cache[number] = note if Handler.active > 1 else None
         return 204, None
     if method == "PATCH":
         work()
@@ -96,18 +84,15 @@ def route(method, url, fields):
     if match := re.fullmatch(r"/api/notes/(\d+)", url.path):
         return on_note(method, int(match[1]), fields)
     if url.path.startswith(("/api/admin", "/api/users")):
-        # No generated request may come here.
         os._exit(1)
     return 404, {"message": "no such path"}
 
 
 class Handler(BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
-    active = 0
 
     def respond(self):
         fields = json.loads(self.rfile.read(int(self.headers.get("Content-Length", 0))) or "{}")
-        Handler.active += 1
         if self.path == "/openapi.json":
             with open(os.path.join(os.path.dirname(__file__), "description.json")) as file:
                 status, value = 200, json.load(file)
@@ -117,7 +102,6 @@ class Handler(BaseHTTPRequestHandler):
             status, value = 401, {"message": "please log in"}
         else:
             status, value = route(self.command, urlparse(self.path), fields)
-        Handler.active -= 1
         data = b"" if value is None else json.dumps(value).encode()
         self.send_response(status)
         self.send_header("Content-Type", "application/json")

@@ -1,0 +1,205 @@
+package dev.glomers.runner.experiment.init;
+
+import dev.glomers.runner.experiment.api.Operation;
+import dev.glomers.runner.experiment.api.Schema;
+import dev.glomers.runner.experiment.api.Source;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the values that a request takes from the responses to other requests. */
+record References(Target target, Writes writes) {
+    /** A field with such a word refers to a second resource of its kind, as the receiver of a transfer does. */
+    private static final String SECOND = "to|target|dest|dst|destination|recipient|receiver|payee|other|second";
+
+    private static final String FIRST = "from|source|src|sender|payer|owner";
+
+    /** The value that the user has given for this name. */
+    Optional<Object> given(String name, Operation consumer) {
+        return target.selection().hints().parameter(name).map(value -> withProducers(value, consumer));
+    }
+
+    /** Gets the requests to work whose results a template of the user's has. */
+    Object withProducers(Object template, Operation consumer) {
+        return Templates.renamed(template, name -> {
+            if (target.draft().ownerOf(name).isPresent()
+                    || target.probe().captured().containsKey(name)) {
+                return name;
+            }
+            return producer(name.replaceFirst("^other-", ""), consumer)
+                    .map(found -> name.startsWith("other-") ? target.draft().twin(found, 1) : found)
+                    .map(Request::name)
+                    .orElse(name);
+        });
+    }
+
+    /** The value that a recording, or a link of the description, leads to. */
+    Optional<Object> sourced(String name, Schema schema) {
+        Source source = schema.source().orElse(null);
+        if (source instanceof Source.Session session) {
+            return Optional.of(Templates.variable(session.variable(), List.of()));
+        }
+        if (source instanceof Source.Response response) {
+            Optional<Request> request = requestOf(response.operation());
+            Optional<Request> producer = response.after().flatMap(this::requestOf);
+            return request.flatMap(each ->
+                            producer.flatMap(write -> newest(write, each, name, Optional.of(response.capture()))))
+                    .or(() -> request.map(each -> target.draft().capture(each, name, response.capture())));
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Request> requestOf(String operation) {
+        return target.catalog()
+                .named(operation)
+                .flatMap(each -> each.isWriting() ? writes.working(each) : writes.read(each));
+    }
+
+    /**
+     * The id of a new item at the beginning or the end of its list, for a producer that does not return it.
+     *
+     * @param recorded the capture that has found the id in a recording
+     */
+    Optional<Object> newest(Request producer, Request list, String name, Optional<Object> recorded) {
+        Draft draft = target.draft();
+        Request read = draft.add(list.following(List.of(producer.name())));
+        Object regex = recorded.flatMap(capture -> Trees.at(capture, List.of("regex")))
+                .orElse("\"(?:id|" + name.replaceAll("\\W", ".") + ")\": *\"?([^\",}]+)");
+        List<Round> rounds = List.of(draft.newRound(), draft.newRound());
+        return Stream.concat(recorded.stream(), Stream.of(Map.of("regex", regex), Map.of("regex", "(?s)^.*" + regex)))
+                .<Object>map(capture -> draft.capture(read, name, capture))
+                .filter(id -> rounds.stream()
+                                .flatMap(round -> round.valueOf(id).stream())
+                                .distinct()
+                                .count()
+                        > 1)
+                .findFirst();
+    }
+
+    private Optional<Request> producer(String noun, Operation consumer) {
+        return target.catalog().producers(noun, consumer).stream()
+                .map(writes::working)
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    /** The ids of the resource that a field's name suggests: those of an account for {@code from_account_id}. */
+    List<Object> named(Field field, Operation consumer) {
+        String stem = Ids.stem(field.name());
+        if (stem.isEmpty() && field.place().size() > 2) {
+            stem = Words.singular(
+                    Trees.field(field.place().subList(1, field.place().size() - 1)));
+        }
+        boolean isQuantity = Words.endsWith(field.name(), Numbers.QUANTITIES) && Words.isPlural(field.name());
+        if (!field.isScalar() || field.schema().is("boolean") || Texts.isLabel(field) || isQuantity) {
+            return List.of();
+        }
+        boolean mayHaveRole = looksLikeId(field) || Words.has(stem, FIRST + "|" + SECOND);
+        for (String noun = stem; !noun.isEmpty(); noun = mayHaveRole ? noun.replaceFirst("^[^-]*-?", "") : "") {
+            boolean isOwn = target.catalog().isCreation(consumer) && noun.equals(Words.noun(consumer.path()));
+            if (isOwn) {
+                break;
+            }
+            Optional<Request> producer = producer(noun, consumer);
+            List<Object> ids = producer.isPresent()
+                    ? ids(producer.get(), field)
+                    : existing(noun, field.name(), field.schema(), consumer);
+            if (!ids.isEmpty()) {
+                return ids;
+            }
+        }
+        return List.of();
+    }
+
+    /** The ids of this producer's resource, if a field whose name tells no resource could take them. */
+    List<Object> borrowed(Field field, Request producer) {
+        String word = Words.of(field.name()).replaceFirst(".*-", "");
+        boolean isShared = word.matches("code|sku|slug|key|number|token|username|email|isbn")
+                && fieldOf(producer, word).isPresent();
+        return isShared || mayRefer(field) ? ids(producer, field) : List.of();
+    }
+
+    static boolean mayRefer(Field field) {
+        return looksLikeId(field) || Words.endsWith(field.name(), FIRST + "|" + SECOND);
+    }
+
+    static boolean looksLikeId(Field field) {
+        return Words.endsWith(field.name(), "id|uuid");
+    }
+
+    private List<Object> ids(Request producer, Field field) {
+        List<String> own = Ids.of(producer, field.name(), field.schema(), target.draft());
+        Map<String, Request> twin = Map.of(producer.name(), target.draft().twin(producer, 1));
+        List<Object> others = own.stream()
+                .map(id -> Templates.renamed(id, name -> target.draft().redirected(name, twin)))
+                .toList();
+        return Words.has(field.name(), SECOND)
+                ? others
+                : Stream.<Object>concat(own.stream().limit(2), others.stream().limit(1))
+                        .toList();
+    }
+
+    /** The ids of an item that the system has from its start. */
+    List<Object> existing(String noun, String name, Schema schema, Operation consumer) {
+        for (Operation operation : target.catalog().lists(noun, consumer)) {
+            Optional<Request> list = writes.read(operation);
+            Object body = list.map(target.draft()::sample)
+                    .filter(Response::isOk)
+                    .map(Response::body)
+                    .orElse("");
+            List<String> place = Ids.listIn(body).orElse(List.of());
+            for (Map.Entry<String, Object> item : Trees.children(
+                            Trees.at(body, place).filter(List.class::isInstance).orElse(""))
+                    .entrySet()) {
+                boolean isFresh = target.isConsumer(list.orElseThrow())
+                        || target.account().exists();
+                List<Object> ids = new ArrayList<>();
+                for (List<String> inner : Ids.places(item.getValue(), name, noun, schema)) {
+                    Object id = Trees.at(item.getValue(), inner).orElseThrow();
+                    List<String> whole = Stream.concat(Trees.below(place, item.getKey()).stream(), inner.stream())
+                            .toList();
+                    // An id with both letters and digits may be random, and differ in the next test.
+                    boolean isConstant = !isFresh && id.toString().matches("\\d{1,6}|\\D+");
+                    ids.add(
+                            isConstant
+                                    ? Templates.literal(id)
+                                    : Templates.variable(list.get().name(), whole));
+                }
+                if (!ids.isEmpty() && (isFresh || !target.probe().hasMadeUp(item.getValue()))) {
+                    return ids;
+                }
+            }
+        }
+        return List.of();
+    }
+
+    /** The fields with this name of the resources that a request is about, the innermost resource first. */
+    List<Object> echoed(String name, Request request) {
+        List<Object> values = new ArrayList<>();
+        target.resourcesOf(request)
+                .forEach(resource -> fieldOf(resource, name).ifPresent(value -> values.add(0, value)));
+        return values;
+    }
+
+    private Optional<String> fieldOf(Request producer, String name) {
+        return Trees.scalars(target.draft().sample(producer).body()).keySet().stream()
+                .filter(place -> !place.isEmpty() && place.size() <= 2 && Templates.canName(place))
+                .filter(place -> Words.key(Trees.field(place))
+                        .replaceFirst("^default", "")
+                        .equals(Words.key(name)))
+                .findFirst()
+                .map(place -> Templates.variable(producer.name(), place));
+    }
+
+    /** The entity tag of the item that an operation is about. */
+    Optional<Object> entityTag(Operation operation) {
+        return target.catalog()
+                .find("GET", operation.pattern())
+                .or(() -> target.catalog().find("GET", operation.pattern().replaceFirst("/[^/]*$", "")))
+                .flatMap(writes::read)
+                .filter(read -> target.draft().sample(read).header("etag").isPresent())
+                .map(read -> target.draft().capture(read, "etag", "${headers.ETag}"));
+    }
+}

@@ -1,0 +1,151 @@
+package dev.glomers.runner.experiment.init;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Adds the forms of a working write that reach other rules of the application. */
+record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
+    private static final int MAX_TRIED_FIELDS = 5;
+    private static final int MAX_KEPT_FIELDS = 2;
+
+    /** Has the draft test the write and its variants, as far as reads show them. Returns the response to the write. */
+    Response test(Request write) {
+        if (target.account().requests().indexOf(write) == 0) {
+            addRegistration();
+        }
+        Round round = draft().newRound();
+        Reads.Effect effect = reads.observe(write, round);
+        lockOuts.check(write, effect.response());
+        if (!effect.response().isOk() || target.account().requests().contains(write)) {
+            return effect.response();
+        }
+        if (write.isUpdate()) {
+            addUpdateOfExisting(write);
+            addOtherFields(write);
+        } else if (write.is("POST") && effect.isSeen()) {
+            Limits limits = new Limits(target, reads, writes.inputsOf(write));
+            limits.approach(write, round, effect.numbers());
+            addReversal(write);
+            addOptionalReferences(write, limits);
+        }
+        if (!draft().tests(write.operation())) {
+            // Switching something off shows only after it has been switched on.
+            keepFirst(
+                    1,
+                    writes.afterOthers(write).stream()
+                            .map(each -> Map.entry(
+                                    "after-" + each.after().get(each.after().size() - 1), each)));
+        }
+        return effect.response();
+    }
+
+    /** A login reads what a registration has written. */
+    private void addRegistration() {
+        Request user = target.account().requests().get(0);
+        Request signUp = draft().addVariant(user, "sign-up");
+        Request login = draft().redirected(target.account().requests().get(1), Map.of(user.name(), signUp));
+        draft().test(signUp);
+        draft().test(draft().add(
+                        login.handled("read-only", true).handled("result", "${status}"), List.of("can-log-in")));
+    }
+
+    /** A PUT that creates an item also replaces one. */
+    private void addUpdateOfExisting(Request write) {
+        if (Templates.isUnique(write.path())) {
+            keepFirst(
+                    1,
+                    writes.pathOf(write.operation()).stream()
+                            .filter(path -> !path.equals(write.path()))
+                            .map(path -> Map.entry("again", write.withPath(path))));
+        }
+    }
+
+    /** Concurrent updates of different fields show whether one is lost. */
+    private void addOtherFields(Request write) {
+        Inputs inputs = writes.inputsOf(write);
+        Request rest = write;
+        for (Field field : inputs.editable(optionalFields(write))) {
+            rest = Texts.isLabel(field) ? rest.with(field.place(), null) : rest;
+        }
+        Request base = rest;
+        if (Trees.children(base.body().orElse("")).values().stream().anyMatch(List.class::isInstance)
+                && draft().isTested(write)) {
+            // A list of changes would show in each variant, even if the service ignored the other field.
+            return;
+        }
+        keepFirst(
+                MAX_KEPT_FIELDS,
+                inputs.editable(optionalFields(write)).stream()
+                        .filter(field -> field.valueIn(write).isEmpty())
+                        // A state or a quantity is subject to more rules than a second text.
+                        .sorted(Comparator.comparing(
+                                field -> !Words.endsWith(field.name(), "state|status|quantity|stock")))
+                        .limit(MAX_TRIED_FIELDS)
+                        .map(field -> Map.entry(
+                                field.name(),
+                                base.with(
+                                        field.place(), inputs.candidates(field).get(0)))));
+    }
+
+    /** An order with a coupon can use that coupon twice. */
+    private void addOptionalReferences(Request write, Limits limits) {
+        Inputs inputs = writes.inputsOf(write);
+        List<Request> kept = keepFirst(
+                MAX_KEPT_FIELDS,
+                optionalFields(write).stream()
+                        .filter(field -> field.valueIn(write).isEmpty() && !inputs.isGiven(field))
+                        .flatMap(field -> writes.withReference(write, field).stream()
+                                .map(each -> Map.entry("with-" + field.name(), each)))
+                        .limit(MAX_TRIED_FIELDS));
+        for (Request variant : kept) {
+            Round round = draft().newRound();
+            round.send(variant);
+            limits.approach(variant, round, List.of());
+        }
+    }
+
+    /** Transfers in opposite directions take their locks in opposite orders. */
+    private void addReversal(Request write) {
+        List<Request> used = draft().ownersOf(write.variables());
+        for (Request twin : used) {
+            draft().originalOf(twin).filter(used::contains).ifPresent(original -> {
+                Map<String, Request> swap = new TreeMap<>(Map.of(original.name(), twin, twin.name(), original));
+                for (Request funding : draft().ownersOf(write.after())) {
+                    swap.put(funding.name(), draft().twin(draft().redirected(funding, swap), 1));
+                }
+                keepFirst(1, Stream.of(Map.entry("back", draft().redirected(write, swap))));
+            });
+        }
+    }
+
+    private static List<Field> optionalFields(Request write) {
+        return Field.in(write).stream()
+                .filter(field -> field.isIn(Request.BODY) && !field.isRequired())
+                .toList();
+    }
+
+    /** @param variants each with the words that its name gets */
+    private List<Request> keepFirst(int count, Stream<Map.Entry<String, Request>> variants) {
+        List<Request> kept = new ArrayList<>();
+        for (Iterator<Map.Entry<String, Request>> rest = variants.iterator(); kept.size() < count && rest.hasNext(); ) {
+            Map.Entry<String, Request> next = rest.next();
+            Request variant =
+                    draft().addVariant(next.getValue(), next.getValue().name() + "-" + next.getKey());
+            Reads.Effect effect = reads.observe(variant, draft().newRound());
+            lockOuts.check(variant, effect.response());
+            if (effect.isSeen()) {
+                kept.add(variant);
+            }
+        }
+        return kept;
+    }
+
+    private Draft draft() {
+        return target.draft();
+    }
+}

@@ -1,0 +1,71 @@
+"""Small services that each have one quirk, which the argument chooses."""
+import os
+import sys
+
+from base import NUMBER, TEXT, collection, content, serve
+
+NAME = {"name": TEXT}, ["name"]
+ACTION = {"post": {"responses": {"200": {"description": "Done."}}}}
+
+
+def conflict():
+    def rule(request, body, rows):
+        if request.command == "POST" and any(row["date"] == body["date"] for row in rows):
+            return 409, {"message": "That day is taken"}
+
+    serve(collection("/bookings", {"title": TEXT, "date": {**TEXT, "format": "date"}}, ["title", "date"]), rule)
+
+
+def key():
+    serve(collection("/notes", *NAME),
+          lambda request, body, rows: None if request.headers["X-API-Key"] == "test" else (401, {}))
+
+
+def optional():
+    serve(collection("/orders", {"quantity": NUMBER, "coupon_code": TEXT}, ["quantity"]),
+          lambda request, body, rows: (404, {"detail": "No such coupon"}) if body.get("coupon_code") else None)
+
+
+def parent():
+    serve({**collection("/servers/{server_id}/zones", *NAME), "/servers": {"get": {}}},
+          lambda request, body, rows: (200, [{"id": "main"}]) if request.path == "/servers" else None)
+
+
+def admin():
+    paths = collection("/api/admin/flags", *NAME)
+    paths["/api/admin/flags"]["post"]["tags"] = ["Flag Management"]
+    paths["/api/frontend"] = {"get": {}, "post": {"requestBody": content({"properties": {"appName": TEXT}})}}
+    serve(paths, lambda request, body, rows: (200, {"toggles": []}) if request.path == "/api/frontend" else None)
+
+
+def characters():
+    serve(collection("/notes", {"mood": {**TEXT, "example": "It\u0080s $5"}}, ["mood"]))
+
+
+def undescribed():
+    def rule(request, body, rows):
+        if request.command != "POST":
+            return None
+        if "kind" not in body:
+            return 422, {"error": "kind is required"}
+        if body["kind"] != "native":
+            return 422, {"error": "kind must be one of: native, replica"}
+        return None if body["ttl"] >= 300 else (422, {"errors": {"ttl": ["must be at least 300"]}})
+
+    serve(collection("/zones", {"ttl": NUMBER}, ["ttl"]), rule)
+
+
+def lockout():
+    seen = set()
+
+    def rule(request, body, rows):
+        if "/leave" in seen:
+            return 401, {}
+        if request.path == "/halt":
+            os._exit(1)
+        seen.add(request.path)
+
+    serve({"/leave": ACTION, "/halt": ACTION, **collection("/sessions", *NAME)}, rule)
+
+
+globals()[sys.argv[1]]()
