@@ -45,6 +45,8 @@ record Footprint(
     List<Moment> holds(Seed seed) {
         List<Points.Passage> statements = statements(before);
         List<Points.Passage> chosen = new ArrayList<>(statements);
+// Before its first query, a request has done nothing yet, and a rollback changes nothing.
+chosen.removeIf(each -> each.statement().isRollback() || each.equals(statements.get(0)) && !each.statement().mayWrite());
         chosen.sort(Comparator.comparing(
                         (Points.Passage each) -> !each.statement().mayWrite())
                 .thenComparing(each -> seed.fork(each.point().toString()).value()));
@@ -66,9 +68,9 @@ record Footprint(
         return moments;
     }
 
-    /** When else to start a second request: at once, and at times within this one if it has no round trips to hold. */
+    /** When else to start a second request: at times within this one, if it has no round trips to hold. */
     List<Moment> starts(Seed seed) {
-        List<Moment> moments = new ArrayList<>(List.of(new Moment.After(0)));
+        List<Moment> moments = new ArrayList<>();
         long stepNanos = Math.max(1, durationNanos / STAGGERED_STARTS);
         for (int i = 0; isLocal() && i < STAGGERED_STARTS; i++) {
             moments.add(new Moment.After(i * stepNanos + seed.below(stepNanos)));

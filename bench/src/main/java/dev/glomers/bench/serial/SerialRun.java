@@ -1,5 +1,6 @@
 package dev.glomers.bench.serial;
 
+import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.client.Clients;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.NodeControl;
@@ -81,7 +82,12 @@ public final class SerialRun {
         }
     }
 
-    /** Why a test with these faults cannot run. */
+    /** The pairs that a test without a scenario tries. */
+public static List<Pair> pairsOf(TestPlan plan) {
+return new SerialRun(plan, plan.workload().create(plan.forWorkload(new Seed(plan.seed()))), Optional.empty()).pairs;
+}
+
+/** Why a test with these faults cannot run. */
     public static Optional<Sentences> problemWith(FaultPlan faults) {
         return faults.kinds().stream()
                 .filter(fault -> !FAULTS.contains(fault))

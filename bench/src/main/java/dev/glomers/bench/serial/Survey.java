@@ -28,6 +28,8 @@ final class Survey {
     /** Further reads mostly show the same change again. */
     private static final int MAX_READS = 10;
 
+private static final int MAX_READS_OF_CREATED = 3;
+
     private static final List<Side> DONE = List.of(Side.A);
 
     private final Rounds test;
@@ -59,8 +61,7 @@ final class Survey {
         comparison.add(without.round());
         // The second sample tells which of the differences are only new ids.
         Sample second = sample(readsThatShow(first.round), LONGEST_SETTLE_NANOS);
-        List<String> reads =
-                readsThatShow(second.round).stream().limit(MAX_READS).toList();
+        List<String> reads = readsThatShow(second.round).stream().limit(MAX_READS).toList();
         List<Point> earlier = Stream.concat(first.footprint.before().stream(), first.footprint.after().stream())
                 .map(Points.Passage::point)
                 .toList();
@@ -76,7 +77,7 @@ final class Survey {
     private List<String> readsThatShow(Round done) throws UntriedException {
         List<String> reads = Stream.concat(
                         comparison.differences(done.first(), List.of()).stream().map(Field::read),
-                        done.first().readsOfCreated().stream())
+                        done.first().readsOfCreated().stream().limit(MAX_READS_OF_CREATED))
                 .distinct()
                 .toList();
         if (reads.isEmpty()) {

@@ -393,8 +393,7 @@ checks:
     summary: What was created can be read and listed, and what was deleted is gone.
     guarantee: >-
       An item can be read and is listed from its creation to its deletion, and not afterwards. No two items have the same
-      id or the same name at the same time. [`glomers init`](../guides/own-system.md#start-from-openapi) writes this check
-      for the collections of a REST API.
+      id or the same name at the same time.
     details:
       - >-
         Several creations may send the same name, to test a unique field or an idempotency key. The check then requires

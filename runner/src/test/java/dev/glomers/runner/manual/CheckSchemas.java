@@ -1,5 +1,6 @@
 package dev.glomers.runner.manual;
 
+import dev.glomers.checkers.serial.SerialChecker;
 import static dev.glomers.runner.manual.SchemaNotation.anyOf;
 import static dev.glomers.runner.manual.SchemaNotation.closedMap;
 import static dev.glomers.runner.manual.SchemaNotation.described;
@@ -51,7 +52,16 @@ final class CheckSchemas {
         return anyOf(List.of(enumOf(names), parse("java-class"), withDetails));
     }
 
-    private static ObjectNode detailsOf(CheckDefinition checker) {
+    /** This check stands alone. */
+static ObjectNode serial() {
+ObjectNode options = closedMap();
+options.putObject("properties").set("kills", SchemaNotation.ofType("boolean"));
+ObjectNode withOptions = closedMap().put("minProperties", 1);
+withOptions.putObject("properties").set(SerialChecker.NAME, options);
+return anyOf(List.of(enumOf(List.of(SerialChecker.NAME)), withOptions));
+}
+
+private static ObjectNode detailsOf(CheckDefinition checker) {
         Set<String> roles = new LinkedHashSet<>(checker.roles(Map.of()));
         if (checker.options().contains(CheckerOption.MODEL)) {
             MODELS.forEach(model -> roles.addAll(checker.roles(Map.of(CheckerOption.MODEL, model))));

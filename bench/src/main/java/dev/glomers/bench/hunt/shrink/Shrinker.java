@@ -1,5 +1,9 @@
 package dev.glomers.bench.hunt.shrink;
 
+import java.util.OptionalLong;
+import dev.glomers.checkers.serial.Pair;
+import dev.glomers.bench.serial.PairEvents;
+import dev.glomers.bench.serial.SerialRun;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.input.ScenarioFile;
 import dev.glomers.bench.input.UnshrunkTest;
@@ -34,9 +38,25 @@ public final class Shrinker {
      */
     public static ShrinkResult shrink(
             TestPlan plan, Optional<Scenario> scenario, ShrinkOptions options, ShrinkListener listener) {
-        FailureCriterion criterion = options.criterion().orElse(FailureCriterion.defaultFor(plan.clock()));
-        Effort effort = new Effort(options.budget());
-        Optional<UnshrunkTest> unshrunk = UnshrunkTest.of(plan, scenario);
+        return search(plan, scenario, UnshrunkTest.of(plan, scenario), Optional.empty(), options, listener);
+}
+
+/** The same for a test that is known to have this failure. If it names a pair of requests, the other pairs need not run again. */
+public static ShrinkResult shrink(TestPlan plan, Optional<Scenario> scenario, Signature failure, ShrinkOptions options, ShrinkListener listener) {
+List<Pair> all = plan.workload().sendsPairs() && scenario.isEmpty() ? SerialRun.pairsOf(plan) : List.of();
+List<Pair> named = all.stream().filter(pair -> pair.name().equals(failure.subject())).toList();
+if (!named.isEmpty()) {
+Scenario whole = new Scenario("run", List.of(), OptionalLong.of(plan.seed()), PairEvents.of(all), List.of()).withSequentialDelays(true);
+ShrinkResult result = search(plan, Optional.of(whole.withEvents(PairEvents.of(named))), UnshrunkTest.of(plan, scenario), Optional.of(new ScenarioRun(plan, whole)), options, listener);
+if (result instanceof ShrinkResult.Shrunk shrunk && shrunk.covers(failure)) { return result; }
+}
+return shrink(plan, scenario, options, listener);
+}
+
+/** @param whole the failing test, if the scenario is only a part of it */
+private static ShrinkResult search(TestPlan plan, Optional<Scenario> scenario, Optional<UnshrunkTest> unshrunk, Optional<ScenarioRun> whole, ShrinkOptions options, ShrinkListener listener) {
+FailureCriterion criterion = options.criterion().orElse(FailureCriterion.defaultFor(plan.clock()));
+Effort effort = new Effort(options.budget());
         Consumer<ScenarioRun> onSmaller = smaller -> {
             effort.smallestIs(smaller);
             save(smaller, unshrunk, options);
@@ -62,9 +82,7 @@ public final class Shrinker {
         FailureKind shown =
                 control.isStopped() ? search.kind() : criterion.judge().apply(search.result());
         return new ShrinkResult.Shrunk(
-                search.kind(),
-                original,
-                smallest,
+                search.kind(), whole.orElse(original), smallest,
                 shown.signatures(),
                 search.trials(),
                 search.isComplete(),
@@ -102,7 +120,7 @@ public final class Shrinker {
                     options.file().map(file -> fileOfOther(file, all.size() - 1)));
             own.file().ifPresent(listener::beginsOther);
             try {
-                if (shrink(plan, scenario, own, listener) instanceof ShrinkResult.Shrunk shrunk) {
+                if (shrink(plan, scenario, failure, own, listener) instanceof ShrinkResult.Shrunk shrunk) {
                     all.add(shrunk);
                 }
             } catch (UncheckedIOException e) {

@@ -211,14 +211,15 @@ public final class Shrinking {
     /** Pairs have resources of their own, so the one that has failed is nearly always enough. */
     private void reducePairs(ScenarioRun first) {
         Function<List<Pair>, ScenarioRun> with = pairs -> first.with(PairEvents.of(pairs));
-        // A trial has repeated the failing round already.
-        isConfirmed = smallest.takeAny(original.result().anomalies().stream()
+        smallest.takeAny(original.result().anomalies().stream()
                         .filter(anomaly -> FailureKind.signaturesOf(anomaly).contains(kind.signature()))
                         .flatMap(anomaly -> anomaly.subject(RoundPlan.class).stream())
                         .map(round -> with.apply(List.of(round.pair()))))
-                && first.plan().clock() == Clock.VIRTUAL;
+                ;
+// Each run repeats its failing round by itself.
+isConfirmed = first.plan().clock() == Clock.VIRTUAL;
         smallest.bisect(PairEvents.pairsIn(smallest().scenario()), with, Integer.MAX_VALUE);
-        isComplete = isConfirmed || smallest.continues();
+        isComplete = PairEvents.pairsIn(smallest().scenario()).size() == 1 || smallest.continues();
     }
 
     /** The steps that remove most for each trial come first, since the budget may end after any of them. */

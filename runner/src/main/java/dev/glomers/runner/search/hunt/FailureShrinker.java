@@ -105,7 +105,7 @@ public final class FailureShrinker {
                 });
         ShrinkOptions options =
                 ShrinkOptions.within(budget).withCriterion(criterion).savingTo(file);
-        ShrinkResult result = Shrinker.shrink(test.plan(), test.scenario(), options, new Progress(find));
+        ShrinkResult result = Shrinker.shrink(test.plan(), test.scenario(), Signature.parse(find.signature()), options, new Progress(find));
         if (!(result instanceof ShrinkResult.Shrunk shrunk)) {
             return blamesNoNode.get()
                     ? Optional.empty()
@@ -116,7 +116,8 @@ public final class FailureShrinker {
             Uncheck.run(() -> Files.deleteIfExists(file));
             return Optional.empty();
         }
-        List<Signature> unseen = shrunk.kind().signatures().stream()
+        // A test of pairs may not have run whole again.
+List<Signature> unseen = test.plan().workload().sendsPairs() ? find.signatures().stream().map(Signature::parse).toList() : shrunk.kind().signatures().stream()
                 .filter(each -> find.signatures().contains(each.toString()))
                 .toList();
         List<ShrinkResult.Shrunk> others =

@@ -1,0 +1,125 @@
+package dev.glomers.bench.serial;
+
+import dev.glomers.bench.cli.Bench;
+import dev.glomers.bench.BenchRun;
+import org.junit.jupiter.params.provider.CsvSource;
+import dev.glomers.checkers.edn.Edn;
+import java.nio.file.Files;
+import java.io.IOException;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.file.Path;
+import dev.glomers.checkers.ResultMap;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import dev.glomers.bench.process.tracer.TracerProgram;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+/** The check serial finds the bugs of a shop whose workload states no rule, and accuses no correct variant of it. */
+class SerialIT {
+    private static final Path SHOP = Path.of("src/test/resources/nodes/web_shop.py").toAbsolutePath();
+
+    private static final String WORKLOAD = """
+            workload:
+              login: {http: POST /login}
+              requests:
+                product: {http: POST /products, send: {name: p$unique}}
+                rename: {http: POST /products/$product.id, send: {name: p$unique}}
+                coupon: {http: POST /coupons, send: {code: c$unique}, capture: {code: c$unique}}
+                order: {http: POST /orders, send: {product: $product.id, quantity: 2}}
+                redeem: {http: POST /orders, send: {product: $product.id, quantity: 1, coupon: $code}}
+                pay: {http: POST /orders/$order.id/pay}
+                cancel: {http: POST /orders/$order.id/cancel}
+                get-product: {read-only: true, http: GET /products/$product.id}
+                get-coupon: {read-only: true, http: GET /coupons/$code}
+                get-order: {read-only: true, http: GET /orders/$order.id}
+                orders: {read-only: true, http: GET /orders}
+              check: serial
+            """;
+
+    @TempDir
+    Path directory;
+
+    private void install(String mode, String bug, String workload) throws IOException {
+        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
+        String db = "  db: {command: [/usr/bin/python3, '%s', db], ready: {port: 5432}}\n".formatted(SHOP);
+        String app = "  app: {command: [/usr/bin/python3, '%s', %s, %s], serves-clients: true%s}\n"
+                .formatted(SHOP, mode, bug, mode.equals("remote") ? ", after: [db]" : "");
+        Files.writeString(directory.resolve("shop.yaml"), "services:\n" + (mode.equals("remote") ? db : "") + app + workload);
+    }
+
+    /** @param pairs such as {@code pay + cancel} */
+    private BenchRun play(String... pairs) throws IOException {
+        StringBuilder scenario = new StringBuilder("test --system ./shop.yaml --date auto\nseed 1\n");
+        for (int time = 0; time < pairs.length; time++) {
+            String[] requests = pairs[time].split(" \\+ ", -1);
+            for (int client = 0; client < requests.length; client++) {
+                scenario.append("%d client %d %s\n".formatted(time, client, requests[client]));
+            }
+        }
+        Files.writeString(directory.resolve("pairs.txt"), scenario);
+        return BenchRun.of(directory, "test --scenario pairs.txt");
+    }
+
+    private static void assertShows(BenchRun run, String text) {
+        assertTrue(run.console().replaceAll("\\s+", " ").contains(text), run::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "remote, coupon-twice oversell, redeem + redeem, | get-product.stock | 2 | 2 | 1 |",
+        "remote, cancel-paid, pay + cancel, | get-order.status | paid | cancelled | cancelled |",
+        "remote, half-order, order, order looked neither done nor not done",
+        "remote, early-job, pay, | get-order.invoice | sent | queued |",
+        "remote, stale-cache, get-product + rename, | get-product.name | p<B> | p<B> | p<product> |",
+        "embedded, half-order, order, order looked neither done nor not done",
+        "embedded, lost-job, pay, although it had been acknowledged"
+    })
+    void aBugIsFoundAndExplained(String mode, String bugs, String pair, String explanation) throws IOException {
+        install(mode, bugs.replace(" ", ", "), WORKLOAD);
+        BenchRun run = play(pair);
+        assertEquals("false", run.result("workload", "valid?"), run::toString);
+        assertShows(run, explanation);
+    }
+
+    @Test
+    void aRaceShrinksToItsPairWhichPassesAfterTheFix() throws IOException {
+        install("embedded", "oversell", WORKLOAD);
+        String row = "| get-product.stock | 1 | 1 | -1 |";
+        assertShows(play("coupon + coupon {:equal true}", "order + order"), row);
+        assertShows(BenchRun.of(directory, "check store/latest"), row);
+        assertShows(BenchRun.of(directory, "shrink --scenario pairs.txt --trials 5"), "2 ops");
+        assertShows(BenchRun.of(directory, "test --scenario shrunk.txt"), row);
+
+        install("embedded", "none", WORKLOAD);
+        BenchRun fixed = play("order + order");
+        assertEquals(Bench.VALID, fixed.exitCode(), fixed::toString);
+    }
+
+    @Test
+    void conflictsLateJobsRandomFieldsAndAFullPageRaiseNoAlarm() throws IOException {
+        install("remote", "none", WORKLOAD);
+        BenchRun run = play("order + redeem", "pay + cancel", "rename + rename", "redeem + redeem {:own \"coupon\"}", "pay");
+        assertEquals(Bench.VALID, run.exitCode(), run::toString);
+        assertEquals(5, ResultMap.fields(Edn.at(run.results(), "workload", "tried-pairs")).size(), run::toString);
+        assertTrue(run.history().nemesisOps().size() > 0, "the job was not cut off");
+    }
+
+    @Test
+    void dataThatNoRestartKeepsIsAWarning() throws IOException {
+        install("memory", "none", WORKLOAD);
+        BenchRun run = play("pay", "order");
+        assertEquals(Bench.VALID, run.exitCode(), run::toString);
+        assertShows(run, "A restart changed the result of get-order");
+    }
+
+    @Test
+    void aWorkloadWithoutReadsHasNoEvidence() throws IOException {
+        install("embedded", "oversell", WORKLOAD.replaceAll(".*read-only.*\n", ""));
+        BenchRun run = play("order + order");
+        assertNotEquals(Bench.VALID, run.exitCode(), run::toString);
+        assertShows(run, "Did not try order + order, because no read shows what order does.");
+    }
+}
