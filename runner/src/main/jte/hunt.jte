@@ -41,6 +41,9 @@
 @if(!find.explanation().isEmpty())
 <p class="trouble">${find.explanation()}</p>
 @endif
+@if(!find.listing().isEmpty())
+<pre>${find.listing()}</pre>
+@endif
 @if(small != null)
 <p>The failure shrinks to ${small.size()}. <a href="${find.address(".html")}">Open the space-time diagram</a></p>
 @endif

@@ -33,6 +33,10 @@ Since ${page.news().since()}:
 
 ${find.met() + ". " + find.explanation()}
 
+@if(!find.listing().isEmpty())
+$unsafe{Markdown.block("", find.listing())}
+
+@endif
 @if(reason != null)
 Known: ${reason}
 

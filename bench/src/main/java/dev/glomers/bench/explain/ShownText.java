@@ -1,5 +1,6 @@
 package dev.glomers.bench.explain;
 
+import dev.glomers.checkers.text.Listing;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
@@ -17,7 +18,9 @@ public final class ShownText {
 
     /** Returns the lines of the text that are new, which then count as shown. Empty if there are none. */
     public String add(String text) {
-        String news = text.lines().filter(line -> !has(line)).collect(Collectors.joining("\n"));
+        // A listing with gaps would tell another story.
+boolean isListingNew = !Listing.in(text).stream().allMatch(this::has);
+String news = text.lines().filter(line -> Listing.isLine(line) ? isListingNew : !has(line)).collect(Collectors.joining("\n"));
         shown.append(text.toLowerCase(Locale.ROOT)).append('\n');
         return news;
     }

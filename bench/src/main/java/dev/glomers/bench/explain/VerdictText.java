@@ -1,5 +1,6 @@
 package dev.glomers.bench.explain;
 
+import dev.glomers.checkers.text.Listing;
 import dev.glomers.checkers.Checks;
 import dev.glomers.checkers.Explained;
 import dev.glomers.checkers.ResultMap;
@@ -56,7 +57,7 @@ public final class VerdictText {
                 .flatMap(List::stream)
                 .filter(sentence -> !sentence.isEmpty())
                 .distinct()
-                .map(sentence -> Cut.at(sentence, MAX_LENGTH, "..."))
+                .map(sentence -> Cut.at(sentence, Listing.in(sentence).isEmpty() ? MAX_LENGTH : 2 * MAX_LENGTH, "..."))
                 .toList();
         return all.isEmpty() ? List.of(text.withoutDetails()) : all;
     }

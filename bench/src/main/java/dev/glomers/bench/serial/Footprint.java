@@ -45,8 +45,9 @@ record Footprint(
     List<Moment> holds(Seed seed) {
         List<Points.Passage> statements = statements(before);
         List<Points.Passage> chosen = new ArrayList<>(statements);
-// Before its first query, a request has done nothing yet, and a rollback changes nothing.
-chosen.removeIf(each -> each.statement().isRollback() || each.equals(statements.get(0)) && !each.statement().mayWrite());
+        // Before its first query, a request has done nothing yet, and a rollback changes nothing.
+        chosen.removeIf(each -> each.statement().isRollback()
+                || each.equals(statements.get(0)) && !each.statement().mayWrite());
         chosen.sort(Comparator.comparing(
                         (Points.Passage each) -> !each.statement().mayWrite())
                 .thenComparing(each -> seed.fork(each.point().toString()).value()));

@@ -60,7 +60,8 @@ final class PairTrial {
     /** Returns whether it has found a violation. */
     boolean run(boolean mayKill) throws InterruptedException, UntriedException {
         if (!pair.isSingle()) {
-            for (List<Side> order : pair.orders()) { fill(order, 1);
+            for (List<Side> order : pair.orders()) {
+                fill(order, 1);
             }
         }
         List<PairRounds.Result> results = new ArrayList<>();
@@ -89,8 +90,9 @@ final class PairTrial {
         if (!isCovered) {
             moments.addAll(footprint.holds(seed));
             moments.addAll(pair.isSingle() ? List.of() : footprint.starts(seed));
-}
-if (!pair.isSingle() && first == Side.A) { moments.add(new Moment.After(0));
+        }
+        if (!pair.isSingle() && first == Side.A) {
+            moments.add(new Moment.After(0));
         }
         if (pair.isSingle()) {
             moments.addAll(footprint.momentsOfJobs());

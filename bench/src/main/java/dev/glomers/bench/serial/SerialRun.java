@@ -1,6 +1,5 @@
 package dev.glomers.bench.serial;
 
-import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.client.Clients;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.NodeControl;
@@ -12,6 +11,7 @@ import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.support.Enumeration;
+import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.RoundClient;
 import dev.glomers.bench.workload.Workload;
 import dev.glomers.bench.workload.generator.Interpreter;
@@ -83,11 +83,12 @@ public final class SerialRun {
     }
 
     /** The pairs that a test without a scenario tries. */
-public static List<Pair> pairsOf(TestPlan plan) {
-return new SerialRun(plan, plan.workload().create(plan.forWorkload(new Seed(plan.seed()))), Optional.empty()).pairs;
-}
+    public static List<Pair> pairsOf(TestPlan plan) {
+        return new SerialRun(plan, plan.workload().create(plan.forWorkload(new Seed(plan.seed()))), Optional.empty())
+                .pairs;
+    }
 
-/** Why a test with these faults cannot run. */
+    /** Why a test with these faults cannot run. */
     public static Optional<Sentences> problemWith(FaultPlan faults) {
         return faults.kinds().stream()
                 .filter(fault -> !FAULTS.contains(fault))

@@ -28,7 +28,7 @@ final class Survey {
     /** Further reads mostly show the same change again. */
     private static final int MAX_READS = 10;
 
-private static final int MAX_READS_OF_CREATED = 3;
+    private static final int MAX_READS_OF_CREATED = 3;
 
     private static final List<Side> DONE = List.of(Side.A);
 
@@ -61,7 +61,8 @@ private static final int MAX_READS_OF_CREATED = 3;
         comparison.add(without.round());
         // The second sample tells which of the differences are only new ids.
         Sample second = sample(readsThatShow(first.round), LONGEST_SETTLE_NANOS);
-        List<String> reads = readsThatShow(second.round).stream().limit(MAX_READS).toList();
+        List<String> reads =
+                readsThatShow(second.round).stream().limit(MAX_READS).toList();
         List<Point> earlier = Stream.concat(first.footprint.before().stream(), first.footprint.after().stream())
                 .map(Points.Passage::point)
                 .toList();

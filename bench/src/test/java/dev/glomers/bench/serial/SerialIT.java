@@ -1,25 +1,27 @@
 package dev.glomers.bench.serial;
 
-import dev.glomers.bench.cli.Bench;
-import dev.glomers.bench.BenchRun;
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.glomers.checkers.edn.Edn;
-import java.nio.file.Files;
-import java.io.IOException;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import dev.glomers.checkers.ResultMap;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import dev.glomers.bench.process.tracer.TracerProgram;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.BenchRun;
+import dev.glomers.bench.cli.Bench;
+import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.checkers.ResultMap;
+import dev.glomers.checkers.edn.Edn;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /** The check serial finds the bugs of a shop whose workload states no rule, and accuses no correct variant of it. */
 class SerialIT {
-    private static final Path SHOP = Path.of("src/test/resources/nodes/web_shop.py").toAbsolutePath();
+    private static final Path SHOP =
+            Path.of("src/test/resources/nodes/web_shop.py").toAbsolutePath();
 
     private static final String WORKLOAD = """
             workload:
@@ -47,7 +49,8 @@ class SerialIT {
         String db = "  db: {command: [/usr/bin/python3, '%s', db], ready: {port: 5432}}\n".formatted(SHOP);
         String app = "  app: {command: [/usr/bin/python3, '%s', %s, %s], serves-clients: true%s}\n"
                 .formatted(SHOP, mode, bug, mode.equals("remote") ? ", after: [db]" : "");
-        Files.writeString(directory.resolve("shop.yaml"), "services:\n" + (mode.equals("remote") ? db : "") + app + workload);
+        Files.writeString(
+                directory.resolve("shop.yaml"), "services:\n" + (mode.equals("remote") ? db : "") + app + workload);
     }
 
     /** @param pairs such as {@code pay + cancel} */
@@ -69,11 +72,11 @@ class SerialIT {
 
     @ParameterizedTest
     @CsvSource({
-        "remote, coupon-twice oversell, redeem + redeem, | get-product.stock | 2 | 2 | 1 |",
-        "remote, cancel-paid, pay + cancel, | get-order.status | paid | cancelled | cancelled |",
+        "remote, coupon-twice oversell, redeem + redeem, get-product.stock | 2 | 2 | 1",
+        "remote, cancel-paid, pay + cancel, get-order.status | paid | cancelled | cancelled",
         "remote, half-order, order, order looked neither done nor not done",
-        "remote, early-job, pay, | get-order.invoice | sent | queued |",
-        "remote, stale-cache, get-product + rename, | get-product.name | p<B> | p<B> | p<product> |",
+        "remote, early-job, pay, get-order.invoice | sent | queued",
+        "remote, stale-cache, get-product + rename, get-product.name | p<B> | p<B> | p<product>",
         "embedded, half-order, order, order looked neither done nor not done",
         "embedded, lost-job, pay, although it had been acknowledged"
     })
@@ -87,7 +90,7 @@ class SerialIT {
     @Test
     void aRaceShrinksToItsPairWhichPassesAfterTheFix() throws IOException {
         install("embedded", "oversell", WORKLOAD);
-        String row = "| get-product.stock | 1 | 1 | -1 |";
+        String row = "get-product.stock | 1 | 1 | -1";
         assertShows(play("coupon + coupon {:equal true}", "order + order"), row);
         assertShows(BenchRun.of(directory, "check store/latest"), row);
         assertShows(BenchRun.of(directory, "shrink --scenario pairs.txt --trials 5"), "2 ops");
@@ -101,9 +104,14 @@ class SerialIT {
     @Test
     void conflictsLateJobsRandomFieldsAndAFullPageRaiseNoAlarm() throws IOException {
         install("remote", "none", WORKLOAD);
-        BenchRun run = play("order + redeem", "pay + cancel", "rename + rename", "redeem + redeem {:own \"coupon\"}", "pay");
+        BenchRun run =
+                play("order + redeem", "pay + cancel", "rename + rename", "redeem + redeem {:own \"coupon\"}", "pay");
         assertEquals(Bench.VALID, run.exitCode(), run::toString);
-        assertEquals(5, ResultMap.fields(Edn.at(run.results(), "workload", "tried-pairs")).size(), run::toString);
+        assertEquals(
+                5,
+                ResultMap.fields(Edn.at(run.results(), "workload", "tried-pairs"))
+                        .size(),
+                run::toString);
         assertTrue(run.history().nemesisOps().size() > 0, "the job was not cut off");
     }
 
@@ -112,7 +120,7 @@ class SerialIT {
         install("memory", "none", WORKLOAD);
         BenchRun run = play("pay", "order");
         assertEquals(Bench.VALID, run.exitCode(), run::toString);
-        assertShows(run, "A restart changed the result of get-order");
+        assertShows(run, "A restart changed the result of get-product, get-order");
     }
 
     @Test

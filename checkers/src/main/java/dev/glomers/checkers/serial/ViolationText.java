@@ -1,5 +1,6 @@
 package dev.glomers.checkers.serial;
 
+import dev.glomers.checkers.text.Listing;
 import dev.glomers.checkers.OpText;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
@@ -35,12 +36,11 @@ record ViolationText(Comparison.Violation violation, History history) {
                     String.valueOf(history.invocation(request).orElse(request).value());
             lines.add(RoundOps.text(request, RoundOps.SIDE) + ": " + Cut.at(sent, MAX_REQUEST_LENGTH));
         }
-        lines.addAll(aligned(rows()));
-        if (!round.steps().isEmpty()) {
+        lines.add(""); lines.addAll(aligned(rows())); if (!round.steps().isEmpty()) { lines.add("");
             lines.add("What happened, from " + OpText.time(firstInvocation()) + " on:");
             round.steps().forEach(step -> lines.add("  " + step));
         }
-        return headline() + lines.stream().map(line -> "\n  " + oneLine(line)).collect(Collectors.joining());
+        return Listing.below(headline(), lines);
     }
 
     private Op firstInvocation() {
@@ -153,11 +153,9 @@ record ViolationText(Comparison.Violation violation, History history) {
                 .mapToObj(width -> "%-" + width + "s")
                 .collect(Collectors.joining(" | "));
         return rows.stream()
-                .map(row -> "| " + format.formatted(row.toArray()) + " |")
+                .map(row -> format.formatted(row.toArray()).stripTrailing())
                 .toList();
     }
 
-    private static String oneLine(String text) {
-        return text.replaceAll("\\p{Cc}", " ");
-    }
+    
 }

@@ -66,13 +66,14 @@ public record Sentences(String cause, String fix, String evidence, boolean isGue
         if (text.isEmpty() || sentences.isEmpty()) {
             return text + sentences;
         }
-        boolean endsWithFix = text.lines().count() == LINES - 1;
+        if (Listing.ends(text)) { return text + "\n" + onOneLine(sentences); }
+boolean endsWithFix = text.lines().count() == LINES - 1;
         return sentence(text) + (endsWithFix ? "\n" : " ") + onOneLine(sentences);
     }
 
     /** The same text for a table, a log or a page. */
     public static String onOneLine(String text) {
-        return text.replace('\n', ' ');
+        return Listing.without(text).replace('\n', ' ');
     }
 
     /** The same text for a terminal, with all lines after the first one indented. */
@@ -82,6 +83,6 @@ public record Sentences(String cause, String fix, String evidence, boolean isGue
 
     /** The text, with a full stop if it has none. */
     public static String sentence(String text) {
-        return text.isEmpty() || ".!?".indexOf(text.charAt(text.length() - 1)) >= 0 ? text : text + ".";
+        return text.isEmpty() || Listing.ends(text) || ".!?".indexOf(text.charAt(text.length() - 1)) >= 0 ? text : text + ".";
     }
 }

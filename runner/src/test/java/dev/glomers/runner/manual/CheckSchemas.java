@@ -1,6 +1,5 @@
 package dev.glomers.runner.manual;
 
-import dev.glomers.checkers.serial.SerialChecker;
 import static dev.glomers.runner.manual.SchemaNotation.anyOf;
 import static dev.glomers.runner.manual.SchemaNotation.closedMap;
 import static dev.glomers.runner.manual.SchemaNotation.described;
@@ -14,6 +13,7 @@ import dev.glomers.bench.check.Checkers;
 import dev.glomers.bench.check.LibraryChecker;
 import dev.glomers.bench.check.ObjectModel;
 import dev.glomers.bench.workload.Workloads;
+import dev.glomers.checkers.serial.SerialChecker;
 import dev.glomers.wire.Json;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -53,15 +53,15 @@ final class CheckSchemas {
     }
 
     /** This check stands alone. */
-static ObjectNode serial() {
-ObjectNode options = closedMap();
-options.putObject("properties").set("kills", SchemaNotation.ofType("boolean"));
-ObjectNode withOptions = closedMap().put("minProperties", 1);
-withOptions.putObject("properties").set(SerialChecker.NAME, options);
-return anyOf(List.of(enumOf(List.of(SerialChecker.NAME)), withOptions));
-}
+    static ObjectNode serial() {
+        ObjectNode options = closedMap();
+        options.putObject("properties").set("kills", SchemaNotation.ofType("boolean"));
+        ObjectNode withOptions = closedMap().put("minProperties", 1);
+        withOptions.putObject("properties").set(SerialChecker.NAME, options);
+        return anyOf(List.of(enumOf(List.of(SerialChecker.NAME)), withOptions));
+    }
 
-private static ObjectNode detailsOf(CheckDefinition checker) {
+    private static ObjectNode detailsOf(CheckDefinition checker) {
         Set<String> roles = new LinkedHashSet<>(checker.roles(Map.of()));
         if (checker.options().contains(CheckerOption.MODEL)) {
             MODELS.forEach(model -> roles.addAll(checker.roles(Map.of(CheckerOption.MODEL, model))));

@@ -100,8 +100,8 @@ final class YamlSchemas {
 
     private void defineCompounds() {
         definitions.put("workload-definition", workloadDefinition());
-definitions.put("serial-check", CheckSchemas.serial());
-definitions.put("serial-request", serialRequest());
+        definitions.put("serial-check", CheckSchemas.serial());
+        definitions.put("serial-request", serialRequest());
         definitions.put(
                 "names-a-protocol",
                 anyOf(ClientProtocols.OF_SERVERS.stream()
@@ -137,23 +137,33 @@ definitions.put("serial-request", serialRequest());
      * the keys of both kinds of workloads.
      */
     private ObjectNode workloadDefinition() {
-ObjectNode isSerial = having("check");
-isSerial.putObject("properties").set("check", parse("serial-check"));
-ObjectNode ofPairs = of(WorkloadKeys.table("http-workload"));
-ofPairs.withObjectProperty("properties").set("requests", parse("{serial-request}")).set("check", parse("serial-check")).remove("keys");
-return ofType("object").set("if", isSerial).set("then", ofPairs).set("else", workloadOfOps());
-}
+        ObjectNode isSerial = having("check");
+        isSerial.putObject("properties").set("check", parse("serial-check"));
+        ObjectNode ofPairs = of(WorkloadKeys.table("http-workload"));
+        ofPairs.withObjectProperty("properties")
+                .set("requests", parse("{serial-request}"))
+                .set("check", parse("serial-check"))
+                .remove("keys");
+        return ofType("object").set("if", isSerial).set("then", ofPairs).set("else", workloadOfOps());
+    }
 
-/** A request of any protocol, with the keys that the check serial changes. */
-private ObjectNode serialRequest() {
-return anyOf(ClientProtocols.OF_SERVERS.stream().map(protocol -> {
-ObjectNode request = of(protocol.keys());
-request.withObjectProperty("properties").set("capture", parse("{captured}")).set("weight", parse("0..100")).set("after", parse("string | [string]")).remove(List.of("with", "twice", "at-end"));
-return request;
-}).toList());
-}
+    /** A request of any protocol, with the keys that the check serial changes. */
+    private ObjectNode serialRequest() {
+        return anyOf(ClientProtocols.OF_SERVERS.stream()
+                .map(protocol -> {
+                    ObjectNode request = of(protocol.keys());
+                    request.withObjectProperty("properties")
+                            .set("capture", parse("{captured}"))
+                            .set("weight", parse("0..100"))
+                            .set("after", parse("string | [string]"))
+                            .remove(List.of("with", "twice", "at-end"));
+                    return request;
+                })
+                .toList());
+    }
 
-private static ObjectNode workloadOfOps() { ObjectNode schema = ofType("object");
+    private static ObjectNode workloadOfOps() {
+        ObjectNode schema = ofType("object");
         schema.set("if", havingRequest(parse("names-a-protocol")));
         schema.set("then", parse("http-workload"));
         schema.set("else", parse("workload | http-workload"));

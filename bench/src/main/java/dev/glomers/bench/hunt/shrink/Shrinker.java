@@ -1,9 +1,5 @@
 package dev.glomers.bench.hunt.shrink;
 
-import java.util.OptionalLong;
-import dev.glomers.checkers.serial.Pair;
-import dev.glomers.bench.serial.PairEvents;
-import dev.glomers.bench.serial.SerialRun;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.input.ScenarioFile;
 import dev.glomers.bench.input.UnshrunkTest;
@@ -11,12 +7,16 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.result.FailureKind;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.serial.PairEvents;
+import dev.glomers.bench.serial.SerialRun;
+import dev.glomers.checkers.serial.Pair;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** Shrinks a failing test within a budget. It prints nothing: callers follow the search with a listener. */
@@ -39,24 +39,46 @@ public final class Shrinker {
     public static ShrinkResult shrink(
             TestPlan plan, Optional<Scenario> scenario, ShrinkOptions options, ShrinkListener listener) {
         return search(plan, scenario, UnshrunkTest.of(plan, scenario), Optional.empty(), options, listener);
-}
+    }
 
-/** The same for a test that is known to have this failure. If it names a pair of requests, the other pairs need not run again. */
-public static ShrinkResult shrink(TestPlan plan, Optional<Scenario> scenario, Signature failure, ShrinkOptions options, ShrinkListener listener) {
-List<Pair> all = plan.workload().sendsPairs() && scenario.isEmpty() ? SerialRun.pairsOf(plan) : List.of();
-List<Pair> named = all.stream().filter(pair -> pair.name().equals(failure.subject())).toList();
-if (!named.isEmpty()) {
-Scenario whole = new Scenario("run", List.of(), OptionalLong.of(plan.seed()), PairEvents.of(all), List.of()).withSequentialDelays(true);
-ShrinkResult result = search(plan, Optional.of(whole.withEvents(PairEvents.of(named))), UnshrunkTest.of(plan, scenario), Optional.of(new ScenarioRun(plan, whole)), options, listener);
-if (result instanceof ShrinkResult.Shrunk shrunk && shrunk.covers(failure)) { return result; }
-}
-return shrink(plan, scenario, options, listener);
-}
+    /** The same for a test that is known to have this failure. If it names a pair of requests, the other pairs need not run again. */
+    public static ShrinkResult shrink(
+            TestPlan plan,
+            Optional<Scenario> scenario,
+            Signature failure,
+            ShrinkOptions options,
+            ShrinkListener listener) {
+        List<Pair> all = plan.workload().sendsPairs() && scenario.isEmpty() ? SerialRun.pairsOf(plan) : List.of();
+        List<Pair> named = all.stream()
+                .filter(pair -> pair.name().equals(failure.subject()))
+                .toList();
+        if (!named.isEmpty()) {
+            Scenario whole = new Scenario("run", List.of(), OptionalLong.of(plan.seed()), PairEvents.of(all), List.of())
+                    .withSequentialDelays(true);
+            ShrinkResult result = search(
+                    plan,
+                    Optional.of(whole.withEvents(PairEvents.of(named))),
+                    UnshrunkTest.of(plan, scenario),
+                    Optional.of(new ScenarioRun(plan, whole)),
+                    options,
+                    listener);
+            if (result instanceof ShrinkResult.Shrunk shrunk && shrunk.covers(failure)) {
+                return result;
+            }
+        }
+        return shrink(plan, scenario, options, listener);
+    }
 
-/** @param whole the failing test, if the scenario is only a part of it */
-private static ShrinkResult search(TestPlan plan, Optional<Scenario> scenario, Optional<UnshrunkTest> unshrunk, Optional<ScenarioRun> whole, ShrinkOptions options, ShrinkListener listener) {
-FailureCriterion criterion = options.criterion().orElse(FailureCriterion.defaultFor(plan.clock()));
-Effort effort = new Effort(options.budget());
+    /** @param whole the failing test, if the scenario is only a part of it */
+    private static ShrinkResult search(
+            TestPlan plan,
+            Optional<Scenario> scenario,
+            Optional<UnshrunkTest> unshrunk,
+            Optional<ScenarioRun> whole,
+            ShrinkOptions options,
+            ShrinkListener listener) {
+        FailureCriterion criterion = options.criterion().orElse(FailureCriterion.defaultFor(plan.clock()));
+        Effort effort = new Effort(options.budget());
         Consumer<ScenarioRun> onSmaller = smaller -> {
             effort.smallestIs(smaller);
             save(smaller, unshrunk, options);
@@ -82,7 +104,9 @@ Effort effort = new Effort(options.budget());
         FailureKind shown =
                 control.isStopped() ? search.kind() : criterion.judge().apply(search.result());
         return new ShrinkResult.Shrunk(
-                search.kind(), whole.orElse(original), smallest,
+                search.kind(),
+                whole.orElse(original),
+                smallest,
                 shown.signatures(),
                 search.trials(),
                 search.isComplete(),

@@ -212,12 +212,11 @@ public final class Shrinking {
     private void reducePairs(ScenarioRun first) {
         Function<List<Pair>, ScenarioRun> with = pairs -> first.with(PairEvents.of(pairs));
         smallest.takeAny(original.result().anomalies().stream()
-                        .filter(anomaly -> FailureKind.signaturesOf(anomaly).contains(kind.signature()))
-                        .flatMap(anomaly -> anomaly.subject(RoundPlan.class).stream())
-                        .map(round -> with.apply(List.of(round.pair()))))
-                ;
-// Each run repeats its failing round by itself.
-isConfirmed = first.plan().clock() == Clock.VIRTUAL;
+                .filter(anomaly -> FailureKind.signaturesOf(anomaly).contains(kind.signature()))
+                .flatMap(anomaly -> anomaly.subject(RoundPlan.class).stream())
+                .map(round -> with.apply(List.of(round.pair()))));
+        // Each run repeats its failing round by itself.
+        isConfirmed = first.plan().clock() == Clock.VIRTUAL;
         smallest.bisect(PairEvents.pairsIn(smallest().scenario()), with, Integer.MAX_VALUE);
         isComplete = PairEvents.pairsIn(smallest().scenario()).size() == 1 || smallest.continues();
     }

@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.common;
 
+import dev.glomers.checkers.text.Listing;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.support.WordWrap;
 import dev.glomers.checkers.text.ControlCharacters;
@@ -112,7 +113,7 @@ public record Terminal(PrintWriter out, boolean isInteractive, boolean hasColour
 
     /** The lines of {@link Sentences} stay lines. */
     public List<String> remarkLines(String heading, Style style, String text) {
-        String[] parts = text.split("\n", MAX_REMARK_LINES);
+        String[] parts = text.split("\n", MAX_REMARK_LINES + Listing.in(text).size());
         List<String> lines = new ArrayList<>(folded(heading + ": " + printable(parts[0]), INDENT));
         Arrays.stream(parts).skip(1).forEach(part -> lines.addAll(folded(printable(part), INDENT + INDENT)));
         String first = lines.get(0);
@@ -137,7 +138,7 @@ public record Terminal(PrintWriter out, boolean isInteractive, boolean hasColour
 
     /** @param text printable */
     public List<String> folded(String text, String indent) {
-        return width.isPresent() ? WordWrap.lines(text, indent, width.getAsInt()) : List.of(indent + text);
+        return width.isPresent() && !Listing.isLine(text) ? WordWrap.lines(text, indent, width.getAsInt()) : List.of(indent + text);
     }
 
     /** Removes control characters and secrets from a text, which a node may have written, and shortens a very long one. */

@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.summary;
 
+import dev.glomers.checkers.text.Listing;
 import static dev.glomers.runner.support.TextTable.figure;
 import static dev.glomers.runner.support.TextTable.text;
 
@@ -40,7 +41,8 @@ public record HuntSummary(Terminal terminal) {
     public void printNew(HuntFailure find) {
         String outcome = find.status() == CellStatus.VALID ? "" : find.status().label() + ". ";
         terminal.println(terminal.styled("✗ " + find.cell() + ", seed " + find.seed(), Style.BAD) + ": " + outcome
-                + Terminal.printable(find.explanation()));
+                + Terminal.printable(Listing.without(find.explanation())));
+find.explanation().lines().filter(Listing::isLine).forEach(terminal::detail);
         if (ReplayRecord.hasDiffered(find.replay())) {
             terminal.detail(find.repetition() + " See " + ComparisonText.GUIDE + ".");
         }

@@ -1,5 +1,6 @@
 package dev.glomers.runner.report.hunt;
 
+import dev.glomers.checkers.text.Listing;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.DirectoryName;
@@ -45,8 +46,10 @@ public record ReportedFailure(HuntRecord hunt, HuntFailure find) {
     }
 
     public String explanation() {
-        return SafeText.at(find.explanation(), MAX_EXPLANATION_LENGTH);
-    }
+        return SafeText.at(Listing.without(find.explanation()), MAX_EXPLANATION_LENGTH); }
+
+/** The part of the explanation that needs a fixed-width font. */
+public String listing() { return SafeText.visible(String.join("\n", Listing.in(find.explanation()))); }
 
     /** Whether or how often the failure reproduced. Empty for a test in virtual time that was never replayed. */
     public String again() {

@@ -105,7 +105,8 @@ public final class FailureShrinker {
                 });
         ShrinkOptions options =
                 ShrinkOptions.within(budget).withCriterion(criterion).savingTo(file);
-        ShrinkResult result = Shrinker.shrink(test.plan(), test.scenario(), Signature.parse(find.signature()), options, new Progress(find));
+        ShrinkResult result = Shrinker.shrink(
+                test.plan(), test.scenario(), Signature.parse(find.signature()), options, new Progress(find));
         if (!(result instanceof ShrinkResult.Shrunk shrunk)) {
             return blamesNoNode.get()
                     ? Optional.empty()
@@ -117,9 +118,11 @@ public final class FailureShrinker {
             return Optional.empty();
         }
         // A test of pairs may not have run whole again.
-List<Signature> unseen = test.plan().workload().sendsPairs() ? find.signatures().stream().map(Signature::parse).toList() : shrunk.kind().signatures().stream()
-                .filter(each -> find.signatures().contains(each.toString()))
-                .toList();
+        List<Signature> unseen = test.plan().workload().sendsPairs()
+                ? find.signatures().stream().map(Signature::parse).toList()
+                : shrunk.kind().signatures().stream()
+                        .filter(each -> find.signatures().contains(each.toString()))
+                        .toList();
         List<ShrinkResult.Shrunk> others =
                 Shrinker.shrinkOthers(test.plan(), test.scenario(), options, new Progress(find), shrunk, unseen);
         ScenarioRun smallest = shrunk.smallest();

@@ -1,0 +1,93 @@
+package dev.glomers.bench.serial;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.support.Seed;
+import dev.glomers.bench.workload.RoundClient;
+import dev.glomers.bench.workload.Workload;
+import dev.glomers.bench.workload.WorkloadOptions;
+import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.serial.Pair;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PairsTest {
+    private static final String SHOP = """
+            workload:
+              requests:
+                refund: {http: POST /orders/$order.id/refund, after: pay}
+                tag: {http: POST /tags, send: {name: $unique.to-letters}}
+                product: {http: POST /products, weight: 0, capture: {sku: $reply.sku}}
+                order: {http: POST /orders, send: {sku: $sku, quantity: $1..3}}
+                pay: {http: POST /orders/$order.id/pay}
+                get: {read-only: true, http: GET /orders/$order.id}
+              check: serial
+            """;
+
+    private static RequestGraph graph(String text) {
+        Workload workload = WorkloadLoader.ofText("shop", "shop.yaml", text, Path.of(""))
+                .create(WorkloadOptions.defaults(List.of("app"), new Seed(1)));
+        return new RequestGraph(((RoundClient) workload.client().get()).requests());
+    }
+
+    @Test
+    void theSetUpFollowsFromVariablesCapturesAndAfter() {
+        assertEquals(List.of("product", "order", "pay"), graph(SHOP).setUpOf(List.of("refund")));
+    }
+
+    @Test
+    void consecutiveSeedsTryEachRelatedPairOnceAndScenariosKeepThem() {
+        RequestGraph graph = graph(SHOP);
+        List<Pair> all = new Pairs(graph, 1, 1000).ofTest();
+        List<Pair> divided = LongStream.range(7, 7L + all.size())
+                .mapToObj(seed -> new Pairs(graph, seed, 1).ofTest())
+                .flatMap(List::stream)
+                .toList();
+        assertEquals(Set.copyOf(all), Set.copyOf(divided));
+        assertTrue(all.contains(new Pair(List.of("pay", "pay"), false, "order")));
+        assertTrue(all.contains(new Pair(List.of("tag", "tag"), true, "")));
+        assertFalse(all.stream()
+                .anyMatch(pair -> pair.name().equals("pay + tag") || pair.name().contains("product")));
+
+        String text = new Scenario("s", List.of(), OptionalLong.empty(), PairEvents.of(all), List.of()).text();
+        PairEvents.check(Scenario.read("s", text), graph);
+        assertEquals(all, PairEvents.pairsIn(Scenario.read("s", text)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "weight: 0, after: pay, a cycle: order needs product needs pay needs order",
+        "after: pay, after: pya, the name of another request",
+        "after: pay, twice: true, a key for random ops",
+        "check: serial, 'check: [serial, set]', serial as the only check"
+    })
+    void mistakesAreNamed(String right, String wrong, String message) {
+        Exception error = assertThrows(IllegalArgumentException.class, () -> graph(SHOP.replace(right, wrong)));
+        assertTrue(String.valueOf(error.getMessage()).contains(message), error::toString);
+    }
+
+    @Test
+    void ofSharedDataOnlyTheNewItemsAndTheGrowthCount() {
+        Object before = Edn.read("{:total 7 :items [{\"id\" 1 :n 1}]}");
+        Object now = Edn.read("{:total 8 :items [{\"id\" 2 :n 5} {\"id\" 1 :n 2}]}");
+        assertEquals(Edn.read("{:total 1 :items [{\"id\" 2 :n 5}]}"), ReadResults.since(before, now));
+    }
+
+    @Test
+    void aPageIsItsVisibleLines() {
+        Object lines =
+                ReadResults.withoutMarkup("<script>x</script><tr><td>pen</td>\n<td>2</td></tr><input value=7><p>end");
+        assertEquals(Edn.read("{:lines [\"pen 2\" \"end\"]}"), lines);
+    }
+}
