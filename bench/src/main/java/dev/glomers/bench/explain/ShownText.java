@@ -19,8 +19,10 @@ public final class ShownText {
     /** Returns the lines of the text that are new, which then count as shown. Empty if there are none. */
     public String add(String text) {
         // A listing with gaps would tell another story.
-boolean isListingNew = !Listing.in(text).stream().allMatch(this::has);
-String news = text.lines().filter(line -> Listing.isLine(line) ? isListingNew : !has(line)).collect(Collectors.joining("\n"));
+        boolean isListingNew = !Listing.in(text).stream().allMatch(this::has);
+        String news = text.lines()
+                .filter(line -> Listing.isLine(line) ? isListingNew : !has(line))
+                .collect(Collectors.joining("\n"));
         shown.append(text.toLowerCase(Locale.ROOT)).append('\n');
         return news;
     }

@@ -1,6 +1,5 @@
 package dev.glomers.bench.explain;
 
-import dev.glomers.checkers.text.Listing;
 import dev.glomers.checkers.Checks;
 import dev.glomers.checkers.Explained;
 import dev.glomers.checkers.ResultMap;
@@ -11,6 +10,7 @@ import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.picture.Scene;
 import dev.glomers.checkers.text.Cut;
+import dev.glomers.checkers.text.Listing;
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.warning.HistoryWarnings;
 import dev.glomers.checkers.warning.UnsentValues;

@@ -33,10 +33,11 @@ final class Pairs {
     Pairs(RequestGraph graph, long seed, long timeLimitSeconds) {
         this.graph = graph;
         this.seed = seed;
-        // Plain creations come last, since rules are mostly about what exists already.
+        // Most rules are about actions on what exists already. Edits and plain creations have fewer.
         List<RoundClient.Outline> writes = graph.writes().stream()
                 .sorted(Comparator.comparing((RoundClient.Outline write) -> -write.weight())
-                        .thenComparing(write -> write.needs().isEmpty()))
+                        .thenComparing(write -> write.needs().isEmpty())
+                        .thenComparing(Pairs::addressesItem))
                 .toList();
         for (int i = 0; i < writes.size(); i++) {
             RoundClient.Outline write = writes.get(i);
@@ -46,7 +47,8 @@ final class Pairs {
                 Closeness closeness = closeness(writes.get(j), write).orElse(null);
                 if (closeness != null) {
                     // A resource can have dozens of writes, whose pairs must not hold up all other resources.
-                    boolean isNearest = closeness == Closeness.SAME_RESOURCE && rivals++ == 0;
+                    boolean isNearest =
+                            closeness == Closeness.SAME_RESOURCE && !areVariants(writes.get(j), write) && rivals++ == 0;
                     all.put(
                             Pair.of(writes.get(j).name(), write.name()),
                             isNearest ? Closeness.SAME_REQUEST : closeness);
@@ -62,7 +64,9 @@ final class Pairs {
         all.put(Pair.of(write.name()), Closeness.SAME_REQUEST);
         all.put(new Pair(twice, false, ""), Closeness.SAME_REQUEST);
         if (write.varies()) {
-            all.put(new Pair(twice, true, ""), Closeness.SAME_REQUEST);
+            all.put(
+                    new Pair(twice, true, ""),
+                    addressesItem(write) && !write.needs().isEmpty() ? Closeness.SAME_PARENT : Closeness.SAME_REQUEST);
         }
         for (String need : write.needs()) {
             if (!graph.get(need).isRead()
@@ -76,9 +80,13 @@ final class Pairs {
                     .filter(read -> resourceOf(read).equals(need))
                     .min(Comparator.comparing(
                                     (RoundClient.Outline read) -> !read.target().equals(write.target()))
-                            .thenComparing(read -> !read.target().matches(".*\\*/?")))
+                            .thenComparing(read -> !addressesItem(read)))
                     .ifPresent(read -> all.put(Pair.of(read.name(), write.name()), Closeness.SAME_PARENT));
         }
+    }
+
+    private static boolean addressesItem(RoundClient.Outline request) {
+        return request.target().matches(".*\\*/?");
     }
 
     private List<String> setUp(RoundClient.Outline request) {
@@ -88,6 +96,11 @@ final class Pairs {
     /** The last write of a request's set-up, or an empty string. */
     private String resourceOf(RoundClient.Outline request) {
         return setUp(request).stream().filter(name -> !graph.get(name).isRead()).reduce("", (earlier, later) -> later);
+    }
+
+    /** Two forms of one creation mostly race as each does with itself. Edits of two fields do not. */
+    private static boolean areVariants(RoundClient.Outline one, RoundClient.Outline other) {
+        return one.target().equals(other.target()) && !addressesItem(one);
     }
 
     private Optional<Closeness> closeness(RoundClient.Outline one, RoundClient.Outline other) {

@@ -156,7 +156,7 @@ public final class SerialRun {
         if (!footprints.containsKey(request)) {
             try {
                 Comparison alone = comparisons.computeIfAbsent(Pair.of(request), Comparison::new);
-                footprints.put(request, new Survey(test, request, alone, background).run());
+                footprints.put(request, new Survey(test, request, alone, background, settings.isFirstPass()).run());
             } catch (UntriedException e) {
                 unusable.put(request, e);
                 throw e;

@@ -36,6 +36,7 @@ final class Survey {
     private final String request;
     private final Comparison comparison;
     private final Set<Point> background;
+    private final boolean isFirstPass;
 
     private record Sample(Round round, Footprint footprint) {}
 
@@ -43,7 +44,8 @@ final class Survey {
      * @param comparison that of the single request, which gets the serial rounds
      * @param background the points that the nodes pass without any request
      */
-    Survey(Rounds test, String request, Comparison comparison, Set<Point> background) {
+    Survey(Rounds test, String request, Comparison comparison, Set<Point> background, boolean isFirstPass) {
+        this.isFirstPass = isFirstPass;
         this.test = test;
         this.request = request;
         this.comparison = comparison;
@@ -76,8 +78,14 @@ final class Survey {
     }
 
     private List<String> readsThatShow(Round done) throws UntriedException {
+        List<Field> changed = comparison.differences(done.first(), List.of());
+        // Lists are costly. One that only repeats another read matters if it has a cache of its own, which is left to
+        // later passes.
         List<String> reads = Stream.concat(
-                        comparison.differences(done.first(), List.of()).stream().map(Field::read),
+                        changed.stream()
+                                .filter(field ->
+                                        !isFirstPass || changed.stream().noneMatch(field::isListedFormOf))
+                                .map(Field::read),
                         done.first().readsOfCreated().stream().limit(MAX_READS_OF_CREATED))
                 .distinct()
                 .toList();

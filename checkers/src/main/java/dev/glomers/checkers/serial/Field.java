@@ -31,6 +31,14 @@ public record Field(String read, String of, String path, Aspect aspect) {
         return new Field(read, of, "", of.equals(CREATED) ? Aspect.SIZE : Aspect.STATUS);
     }
 
+    /** Whether this is a field in the items of a list, and the other one has its name outside of any list. */
+    public boolean isListedFormOf(Field other) {
+        return aspect == other.aspect
+                && !other.path.isEmpty()
+                && !other.path.contains("[]")
+                && path.endsWith("[]" + other.path);
+    }
+
     Field with(Aspect other) {
         return new Field(read, of, path, other);
     }

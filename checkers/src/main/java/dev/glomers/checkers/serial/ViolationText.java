@@ -1,10 +1,10 @@
 package dev.glomers.checkers.serial;
 
-import dev.glomers.checkers.text.Listing;
 import dev.glomers.checkers.OpText;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.text.Cut;
+import dev.glomers.checkers.text.Listing;
 import dev.glomers.checkers.text.Plural;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,7 +36,10 @@ record ViolationText(Comparison.Violation violation, History history) {
                     String.valueOf(history.invocation(request).orElse(request).value());
             lines.add(RoundOps.text(request, RoundOps.SIDE) + ": " + Cut.at(sent, MAX_REQUEST_LENGTH));
         }
-        lines.add(""); lines.addAll(aligned(rows())); if (!round.steps().isEmpty()) { lines.add("");
+        lines.add("");
+        lines.addAll(aligned(rows()));
+        if (!round.steps().isEmpty()) {
+            lines.add("");
             lines.add("What happened, from " + OpText.time(firstInvocation()) + " on:");
             round.steps().forEach(step -> lines.add("  " + step));
         }
@@ -156,6 +159,4 @@ record ViolationText(Comparison.Violation violation, History history) {
                 .map(row -> format.formatted(row.toArray()).stripTrailing())
                 .toList();
     }
-
-    
 }

@@ -66,8 +66,10 @@ public record Sentences(String cause, String fix, String evidence, boolean isGue
         if (text.isEmpty() || sentences.isEmpty()) {
             return text + sentences;
         }
-        if (Listing.ends(text)) { return text + "\n" + onOneLine(sentences); }
-boolean endsWithFix = text.lines().count() == LINES - 1;
+        if (Listing.ends(text)) {
+            return text + "\n" + onOneLine(sentences);
+        }
+        boolean endsWithFix = text.lines().count() == LINES - 1;
         return sentence(text) + (endsWithFix ? "\n" : " ") + onOneLine(sentences);
     }
 
@@ -83,6 +85,8 @@ boolean endsWithFix = text.lines().count() == LINES - 1;
 
     /** The text, with a full stop if it has none. */
     public static String sentence(String text) {
-        return text.isEmpty() || Listing.ends(text) || ".!?".indexOf(text.charAt(text.length() - 1)) >= 0 ? text : text + ".";
+        return text.isEmpty() || Listing.ends(text) || ".!?".indexOf(text.charAt(text.length() - 1)) >= 0
+                ? text
+                : text + ".";
     }
 }

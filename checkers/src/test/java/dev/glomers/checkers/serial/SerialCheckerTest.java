@@ -80,9 +80,7 @@ class SerialCheckerTest {
         Anomaly stored = SerialChecker.anomaliesIn(ResultMap.fields(Edn.read(verdict.explain())))
                 .get(0);
         assertEquals("buy + sell", stored.check());
-        assertTrue(
-                stored.explanation().endsWith("get.n         | 2        | 2        | 1"),
-                stored::explanation);
+        assertTrue(stored.explanation().endsWith("get.n         | 2        | 2        | 1"), stored::explanation);
     }
 
     @ParameterizedTest

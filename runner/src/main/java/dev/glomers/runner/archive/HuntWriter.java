@@ -1,17 +1,17 @@
 package dev.glomers.runner.archive;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.stream.Stream;
 import dev.glomers.runner.archive.HuntManifest.KnownFailure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Writes a hunt into the archive while it runs, so that an interruption loses nothing. */
 public final class HuntWriter {
-private static final int MAX_WARNINGS = 50;
+    private static final int MAX_WARNINGS = 50;
 
     private final Path directory;
     private final WriteLock lock;
@@ -76,16 +76,18 @@ private static final int MAX_WARNINGS = 50;
     }
 
     /** Adds the warnings whose first lines differ from those of the cell's earlier ones in more than their numbers. */
-public synchronized void addNewWarnings(String cell, List<String> warnings) {
-Map<String, String> distinct = new LinkedHashMap<>();
-Stream.concat(manifest.warnings().getOrDefault(cell, List.of()).stream(), warnings.stream()).forEach(text -> distinct.putIfAbsent(text.replaceAll("(?s)\\d+|\n.*", ""), text));
-if (!warnings.isEmpty()) {
-manifest = manifest.withWarnings(cell, distinct.values().stream().limit(MAX_WARNINGS).toList());
-writeManifest();
-}
-}
+    public synchronized void addNewWarnings(String cell, List<String> warnings) {
+        Map<String, String> distinct = new LinkedHashMap<>();
+        Stream.concat(manifest.warnings().getOrDefault(cell, List.of()).stream(), warnings.stream())
+                .forEach(text -> distinct.putIfAbsent(text.replaceAll("(?s)\\d+|\n.*", ""), text));
+        if (!warnings.isEmpty()) {
+            manifest = manifest.withWarnings(
+                    cell, distinct.values().stream().limit(MAX_WARNINGS).toList());
+            writeManifest();
+        }
+    }
 
-/** Removes a find. Its plays then no longer count, so that a resumed hunt repeats them. */
+    /** Removes a find. Its plays then no longer count, so that a resumed hunt repeats them. */
     public void remove(HuntFailure find) {
         Path file = finds().resolve(find.name() + ".json");
         ArchiveException.writing(file, () -> Files.deleteIfExists(file));

@@ -1,10 +1,10 @@
 package dev.glomers.runner.cli.common;
 
-import dev.glomers.checkers.text.Listing;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.support.WordWrap;
 import dev.glomers.checkers.text.ControlCharacters;
 import dev.glomers.checkers.text.Cut;
+import dev.glomers.checkers.text.Listing;
 import dev.glomers.checkers.text.Secrets;
 import dev.glomers.checkers.text.Sentences;
 import java.io.Console;
@@ -138,7 +138,9 @@ public record Terminal(PrintWriter out, boolean isInteractive, boolean hasColour
 
     /** @param text printable */
     public List<String> folded(String text, String indent) {
-        return width.isPresent() && !Listing.isLine(text) ? WordWrap.lines(text, indent, width.getAsInt()) : List.of(indent + text);
+        return width.isPresent() && !Listing.isLine(text)
+                ? WordWrap.lines(text, indent, width.getAsInt())
+                : List.of(indent + text);
     }
 
     /** Removes control characters and secrets from a text, which a node may have written, and shortens a very long one. */

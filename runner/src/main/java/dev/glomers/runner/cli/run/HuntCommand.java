@@ -349,7 +349,10 @@ public final class HuntCommand extends SearchCommand {
             writer.addWarnings(cell, warnings);
         }
 
-@Override public void triedPairs(String cell, List<String> warnings) { writer.addNewWarnings(cell, warnings); }
+        @Override
+        public void triedPairs(String cell, List<String> warnings) {
+            writer.addNewWarnings(cell, warnings);
+        }
 
         @Override
         public void waitsForFirstTest() {

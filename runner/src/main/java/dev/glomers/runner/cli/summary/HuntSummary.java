@@ -1,11 +1,11 @@
 package dev.glomers.runner.cli.summary;
 
-import dev.glomers.checkers.text.Listing;
 import static dev.glomers.runner.support.TextTable.figure;
 import static dev.glomers.runner.support.TextTable.text;
 
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.session.divergence.ComparisonText;
+import dev.glomers.checkers.text.Listing;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.BehaviourCurve;
 import dev.glomers.runner.archive.CellStatus;
@@ -42,7 +42,7 @@ public record HuntSummary(Terminal terminal) {
         String outcome = find.status() == CellStatus.VALID ? "" : find.status().label() + ". ";
         terminal.println(terminal.styled("✗ " + find.cell() + ", seed " + find.seed(), Style.BAD) + ": " + outcome
                 + Terminal.printable(Listing.without(find.explanation())));
-find.explanation().lines().filter(Listing::isLine).forEach(terminal::detail);
+        find.explanation().lines().filter(Listing::isLine).forEach(terminal::detail);
         if (ReplayRecord.hasDiffered(find.replay())) {
             terminal.detail(find.repetition() + " See " + ComparisonText.GUIDE + ".");
         }

@@ -46,10 +46,13 @@ public record ReportedFailure(HuntRecord hunt, HuntFailure find) {
     }
 
     public String explanation() {
-        return SafeText.at(Listing.without(find.explanation()), MAX_EXPLANATION_LENGTH); }
+        return SafeText.at(Listing.without(find.explanation()), MAX_EXPLANATION_LENGTH);
+    }
 
-/** The part of the explanation that needs a fixed-width font. */
-public String listing() { return SafeText.visible(String.join("\n", Listing.in(find.explanation()))); }
+    /** The part of the explanation that needs a fixed-width font. */
+    public String listing() {
+        return SafeText.visible(String.join("\n", Listing.in(find.explanation())));
+    }
 
     /** Whether or how often the failure reproduced. Empty for a test in virtual time that was never replayed. */
     public String again() {

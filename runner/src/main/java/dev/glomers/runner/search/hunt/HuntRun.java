@@ -114,9 +114,9 @@ public final class HuntRun {
         default void showed(BehaviourFile.Row behaviours) {}
 
         /** A test of pairs has ended. Its warnings are about other pairs than those of the tests before. */
-default void triedPairs(String cell, List<String> warnings) {}
+        default void triedPairs(String cell, List<String> warnings) {}
 
-/** A test has passed, perhaps with warnings. */
+        /** A test has passed, perhaps with warnings. */
         default void passed(String cell, List<String> warnings) {}
 
         /** The budget is spent, but the hunt goes on until its first test has ended. */
@@ -364,8 +364,10 @@ default void triedPairs(String cell, List<String> warnings) {}
         } else if (test.hasPassed()) {
             watcher.passed(cell.id(), test.reached().warnings());
         }
-        if (test.planned().test().plan().workload().sendsPairs()) { watcher.triedPairs(cell.id(), test.reached().warnings()); }
-List<Long> news =
+        if (test.planned().test().plan().workload().sendsPairs()) {
+            watcher.triedPairs(cell.id(), test.reached().warnings());
+        }
+        List<Long> news =
                 behaviours.add(cell.id(), seed, test.reached().assertions().behaviours());
         if (!news.isEmpty()) {
             watcher.showed(new BehaviourFile.Row(cell.id(), seed, news));
