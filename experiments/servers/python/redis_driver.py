@@ -1,11 +1,11 @@
 """Connects to Redis and Valkey with redis-py, which is Debian's package python3-redis."""
 
 from adapter import TIMEOUT
-from redis.backoff import NoBackoff
-from redis.client import Redis
-from redis.exceptions import ConnectionError as RedisConnectionError
+from redis.backoff import NoBackoff  # type: ignore[import]
+from redis.client import Redis  # type: ignore[import]
+from redis.exceptions import ConnectionError as RedisConnectionError  # type: ignore[import]
 from redis.exceptions import ResponseError
-from redis.retry import Retry
+from redis.retry import Retry  # type: ignore[import]
 
 __all__ = ["Redis", "ResponseError", "connect"]
 

@@ -2,10 +2,10 @@
 """The operations of redis-service.yaml."""
 
 import glomers
-from redis.backoff import NoBackoff
-from redis.client import Redis
-from redis.exceptions import ConnectionError as RedisConnectionError
-from redis.retry import Retry
+from redis.backoff import NoBackoff  # type: ignore[import]
+from redis.client import Redis  # type: ignore[import]
+from redis.exceptions import ConnectionError as RedisConnectionError  # type: ignore[import]
+from redis.retry import Retry  # type: ignore[import]
 
 
 def connect() -> Redis:
