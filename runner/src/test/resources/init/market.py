@@ -102,6 +102,9 @@ def pay(user, body, key):
 
 
 class Handler(BaseHTTPRequestHandler):
+    protocol_version = "HTTP/1.1"
+    wbufsize = -1
+
     def result(self):
         if self.path == "/openapi.json":
             schemes = {"token": {"type": "http", "scheme": "bearer"}}

@@ -59,13 +59,13 @@ def lockout():
     seen = set()
 
     def rule(request, body, rows):
-        if "/leave" in seen:
+        if seen & {"/leave", "/bye"}:
             return 401, {}
         if request.path == "/halt":
             os._exit(1)
         seen.add(request.path)
 
-    serve({"/leave": ACTION, "/halt": ACTION, **collection("/sessions", *NAME)}, rule)
+    serve({"/leave": ACTION, "/halt": ACTION, "/bye": {"get": {}}, **collection("/sessions", *NAME)}, rule)
 
 
 globals()[sys.argv[1]]()

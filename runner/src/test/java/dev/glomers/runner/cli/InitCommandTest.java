@@ -95,7 +95,7 @@ final class InitCommandTest {
         glomers("run", file.toString(), "--dry-run");
         assertFalse(output.toString().contains("remove the line"), output::toString);
 
-        Files.writeString(file, Files.readString(file).replace("placeholder:", "orders:"));
+        Files.writeString(file, Files.readString(file).replace("placeholder", "orders"));
         glomers("run", file.toString(), "--dry-run");
         assertTrue(output.toString().contains("remove the line with expectations"), output::toString);
     }

@@ -145,7 +145,14 @@ final class InitWorkloadIT {
 
         glomers(0, "init", "--replace", "--resource=transfers");
         edit("PORT: 8080", "BUG: transfer");
-        glomers(1, "hunt", "--seeds=4", "--failures=1", "--no-shrink", "--results=" + file.resolveSibling("results"));
+        glomers(
+                1,
+                "hunt",
+                "--seeds=4",
+                "--jobs=1",
+                "--failures=1",
+                "--no-shrink",
+                "--results=" + file.resolveSibling("results"));
         assertTrue(output.contains("transfer"), output);
     }
 }

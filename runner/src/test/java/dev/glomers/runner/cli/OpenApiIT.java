@@ -67,7 +67,7 @@ final class OpenApiIT {
     private static Run hunt(String bug, String... options) throws IOException {
         Path file = Files.writeString(directory.resolve(bug + ".yaml"), generated.replace("PORT: 8080", "BUG: " + bug));
         String common =
-                "hunt " + file + " --failures 1 --no-shrink --budget 1h --results " + directory.resolve("results");
+                "hunt " + file + " -j 1 --failures 1 --no-shrink --budget 1h --results " + directory.resolve("results");
         return glomers((common + " " + String.join(" ", options)).split(" ", -1));
     }
 

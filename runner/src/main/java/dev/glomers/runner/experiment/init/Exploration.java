@@ -16,6 +16,8 @@ final class Exploration {
     private final LockOuts lockOuts;
     private final Writes writes;
     private final List<Operation> chosen;
+    /** Some reads that need no id. */
+    private final List<Operation> plainReads;
     /** The responses to the writes whose reads and variants have been searched. */
     private final Map<Operation, Response> finished = new LinkedHashMap<>();
 
@@ -24,7 +26,7 @@ final class Exploration {
         Catalog catalog = selection.allowed();
         Draft draft = new Draft(probe);
 
-        List<Operation> plainReads = catalog.reads().stream()
+        plainReads = catalog.reads().stream()
                 .filter(each -> each.parameters(Parameter.In.PATH).isEmpty())
                 .sorted(Comparator.comparing(
                         each -> catalog.find("POST", each.pattern()).isEmpty()))
@@ -40,11 +42,6 @@ final class Exploration {
                 .toList();
         lockOuts = new LockOuts(target);
         writes = new Writes(target, lockOuts);
-        plainReads.stream()
-                .map(each -> account.signed(new Request(each, base + Templates.literal(each.path()), Map.of())))
-                .filter(read -> draft.newRound().send(read).isOk())
-                .findFirst()
-                .ifPresent(lockOuts::recordWorking);
     }
 
     private static String basePath(List<String> bases, List<Operation> reads, Probe probe) {
@@ -59,11 +56,18 @@ final class Exploration {
 
     /** @throws LockOuts.Found if the caller must restart the system, and call this again */
     void run() {
+        plainReads.stream()
+                .filter(each -> lockOuts.reason(each).isEmpty())
+                .map(each -> target.account()
+                        .signed(new Request(each, target.base() + Templates.literal(each.path()), Map.of())))
+                .filter(read -> lockOuts.tryRead(read).isOk())
+                .findFirst()
+                .ifPresent(lockOuts::recordWorking);
         writes.search(chosen);
         if (chosen.stream().allMatch(each -> writes.working(each).isEmpty())) {
             return;
         }
-        Reads reads = new Reads(target, writes);
+        Reads reads = new Reads(target, writes, lockOuts);
         Variants variants = new Variants(target, writes, reads, lockOuts);
         for (Operation operation : chosen) {
             if (!finished.containsKey(operation) && !target.draft().isFull()) {

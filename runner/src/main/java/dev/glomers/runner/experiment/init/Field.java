@@ -39,6 +39,9 @@ record Field(List<String> place, Schema schema, boolean isRequired) {
             Object value = field.valueIn(request).orElse("");
             if (value instanceof Map) {
                 fields.addAll(field.properties());
+                Set<String> undeclared = Trees.children(value).keySet();
+                undeclared.removeAll(field.schema.properties().keySet());
+                undeclared.forEach(name -> fields.add(new Field(Trees.below(field.place, name), Schema.ANY, true)));
             } else if (value instanceof List<?> list && !list.isEmpty()) {
                 fields.add(field.element());
             }

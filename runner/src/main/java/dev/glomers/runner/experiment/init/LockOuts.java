@@ -47,7 +47,11 @@ final class LockOuts {
         if (!isSuspect || lastAccepted.isEmpty()) {
             return;
         }
-        Operation suspect = lastAccepted.get();
+        checkAfter(lastAccepted.get());
+    }
+
+    /** @throws Found if a request that has worked fails now */
+    void checkAfter(Operation suspect) {
         lastAccepted = Optional.empty();
         // Reads may be open to anybody, so a write is the better witness.
         Optional<Request> canary = canaries.stream()
@@ -59,11 +63,27 @@ final class LockOuts {
             Response answer = target.draft().newRound().send(canary.get());
             // The repetitions themselves can use up a quota.
             if (!answer.isOk() && !List.of(400, 409, 422, 429).contains(answer.status())) {
-                throw new Found(exclude(
-                        suspect,
-                        "locks the clients out: after it, " + canary.get().operation() + " " + answer));
+                throw found(suspect, canary.get().operation() + " " + answer);
+            }
+        } else {
+            Response answer = target.probe().get("/");
+            if (answer.status() == Response.NONE) {
+                throw found(suspect, "GET / " + answer);
             }
         }
+    }
+
+    /** Sends a read that needs no resource. Even that can be a logout, or crash the service. */
+    Response tryRead(Request read) {
+        Response response = target.draft().newRound().send(read);
+        if (!response.isOk() || Ids.listIn(response.body()).isEmpty()) {
+            checkAfter(read.operation());
+        }
+        return response;
+    }
+
+    private Found found(Operation suspect, String evidence) {
+        return new Found(exclude(suspect, "locks the clients out: after it, " + evidence));
     }
 
     /** Returns the operation with the reason. */

@@ -174,8 +174,8 @@ final class Paths {
             known.put(item.path, existing);
         }
         options.addAll(existing);
-        if (options.isEmpty() && !isProducible(item)) {
-            return filled(item, each -> List.of(each.schema().is("integer") ? "1" : "default"));
+        if (existing.isEmpty() && !isProducible(item)) {
+            options.addAll(filled(item, each -> List.of(each.schema().is("integer") ? "1" : "default")));
         }
         return options;
     }

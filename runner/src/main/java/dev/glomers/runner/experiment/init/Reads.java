@@ -39,7 +39,7 @@ final class Reads {
      */
     record Effect(Response response, boolean isSeen, List<Long> numbers) {}
 
-    Reads(Target target, Writes writes) {
+    Reads(Target target, Writes writes, LockOuts lockOuts) {
         this.target = target;
         this.draft = target.draft();
         for (Operation operation : target.catalog().reads()) {
@@ -51,6 +51,10 @@ final class Reads {
             });
         }
         isSmall = all.stream().filter(read -> !target.isConsumer(read)).count() <= MAX_UNRELATED_LISTS;
+        if (isSmall) {
+            all.removeIf(
+                    read -> !target.isConsumer(read) && lockOuts.tryRead(read).status() == Response.NONE);
+        }
     }
 
     /** A list of only the items that belong to a fresh resource, for each parameter that can name one. */

@@ -31,6 +31,7 @@ final class Texts {
     static final String PASSWORD = "Example-password-1";
 
     private static final int MAX_LENGTH = 1000;
+    private static final String DAY = "2040-01-02";
     private static final String LETTERS = "${unique.to-letters}";
 
     /** A format, or the last word of a name, and values for it. */
@@ -71,7 +72,7 @@ final class Texts {
         String word = Words.of(field.name()).replaceAll(".*-|\\d", "");
         String name = (word.isEmpty() ? "text" : word) + Templates.UNIQUE;
         if (isLabel(field) || Words.endsWith(field.name(), Ids.WORDS + "|value|reference")) {
-            texts.add(name);
+            texts.add(fits(name, schema) ? name : LETTERS);
         }
         texts.addAll(examples);
         texts.addAll(Refusal.offeredValues(schema.description()));
@@ -122,8 +123,8 @@ final class Texts {
     private static List<String> times(Field field, String kind, boolean isConsumer) {
         boolean isEnd = Words.has(field.name(), ENDS);
         String hour = isEnd ? "11:00:00" : "10:00:00";
-        String fixed = isEnd ? "2040-01-03" : "2040-01-02";
-        String day = isConsumer ? "2040-01-02" : "${unique.to-date}";
+        String fixed = isEnd ? "2040-01-03" : DAY;
+        String day = isConsumer ? DAY : "${unique.to-date}";
         String moment = day + "T" + hour + "Z";
         String date = isConsumer ? fixed : day;
         if (field.schema().format().equals("time")) {
@@ -132,6 +133,15 @@ final class Texts {
         return Words.endsWith(kind, "date|day|on|check-?in|check-?out")
                 ? List.of(date, fixed, "${unique.to-date}", moment, "2000-01-02")
                 : List.of(moment, day + "T" + hour, date, hour, "2000-01-02T" + hour + "Z");
+    }
+
+    /** The input with a period that begins earlier, and so overlaps with the usual one without being equal. */
+    static Object withEarlierStart(Object input) {
+        boolean hasEnd = Trees.scalars(input).keySet().stream().anyMatch(place -> Words.has(Trees.field(place), ENDS));
+        return hasEnd
+                ? Trees.mapTexts(
+                        input, text -> text.equals(DAY) ? "2040-01-01" : text.replace(DAY + "T10", DAY + "T09"))
+                : input;
     }
 
     private static boolean fits(String template, Schema schema) {

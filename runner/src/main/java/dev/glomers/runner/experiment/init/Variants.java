@@ -31,6 +31,7 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
             Limits limits = new Limits(target, reads, writes.inputsOf(write));
             limits.approach(write, round, effect.numbers());
             addReversal(write);
+            addOverlap(write);
             addOptionalReferences(write, limits);
         }
         if (!draft().tests(write.operation())) {
@@ -106,6 +107,14 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
             Round round = draft().newRound();
             round.send(variant);
             limits.approach(variant, round, List.of());
+        }
+    }
+
+    /** A unique index keeps equal periods apart, but not those that only overlap. */
+    private void addOverlap(Request write) {
+        Request earlier = write.withInput(Texts.withEarlierStart(write.input()));
+        if (!earlier.equals(write)) {
+            keepFirst(1, Stream.of(Map.entry("earlier", earlier)));
         }
     }
 

@@ -31,6 +31,7 @@ final class Writes {
     /** The refused requests of each operation that may only have lacked a state. */
     private final Map<Operation, List<Request>> refused = new LinkedHashMap<>();
 
+    private final Set<Request> firstGuesses = new LinkedHashSet<>();
     private final Set<Request> triedSequences = new LinkedHashSet<>();
     /** Ends the cycles among operations that need each other. */
     private final Set<Operation> begun = new LinkedHashSet<>();
@@ -50,11 +51,26 @@ final class Writes {
         int before = -1;
         while (isSearching && working.size() > before) {
             before = working.size();
-            failures.values().removeIf(response -> response.status() == Response.NOT_SENT);
+            List.copyOf(failures.keySet()).stream().filter(this::hasBetterGuess).forEach(failures::remove);
             operations.forEach(this::working);
             List.copyOf(refused.keySet()).forEach(this::retryAfterOthers);
         }
+        operations.forEach(operation -> working(operation).ifPresent(this::tryOptionalReferences));
         isSearching = false;
+    }
+
+    /** Whether a producer that the operation needs has begun to work since it failed. */
+    private boolean hasBetterGuess(Operation operation) {
+        return pathOf(operation)
+                .filter(path -> !firstGuesses.contains(new Inputs(references, operation, path).minimal()))
+                .isPresent();
+    }
+
+    /** The variants of a write need these producers, even if the user has not chosen them. */
+    private void tryOptionalReferences(Request write) {
+        if (write.is("POST")) {
+            Field.in(write).forEach(inputsOf(write)::refers);
+        }
     }
 
     /** After the search, no further operation is tried. */
@@ -145,6 +161,7 @@ final class Writes {
 
     private Optional<Request> thoroughly(InputSearch search, Inputs inputs) {
         Request minimal = inputs.minimal();
+        firstGuesses.add(minimal);
         Field body = new Field(
                 List.of(Request.BODY),
                 minimal.operation().body().map(Body::schema).orElse(Schema.ANY),
@@ -203,7 +220,20 @@ final class Writes {
                 .findFirst();
     }
 
+    /** Tries the actions on a request's innermost resource, which may give it its state even if the user has not chosen them. */
+    private void tryActionsFor(Request request) {
+        target.resourcesOf(request).stream().reduce((outer, inner) -> inner).stream()
+                .flatMap(resource -> target.catalog().all().stream()
+                        .filter(each -> each.method().equals("POST")
+                                && each.pattern()
+                                        .startsWith(resource.operation().pattern() + "/{}/")))
+                .sorted(Words.nearestTo(request.operation()))
+                .limit(MAX_PREREQUISITES)
+                .forEach(this::working);
+    }
+
     private void retryAfterOthers(Operation operation) {
+        refused.getOrDefault(operation, List.of()).forEach(this::tryActionsFor);
         refused.getOrDefault(operation, List.of()).stream()
                 .flatMap(request -> afterOthers(request).stream())
                 .filter(triedSequences::add)
@@ -213,16 +243,24 @@ final class Writes {
                 .ifPresent(this::accept);
     }
 
-    /** The request after each of the nearest other writes on its resources, and at last after the first two together. */
+    /** The request after each of the nearest other writes on its resources, and at last after several together. */
     List<Request> afterOthers(Request request) {
         List<Request> setUp = target.draft().setUpOf(request);
+        String complaint = failure(request.operation())
+                .map(each -> Refusal.of(request, each).message())
+                .orElse("");
         List<String> others = working.values().stream()
                 .filter(each -> !each.is("DELETE")
                         && !setUp.contains(each)
                         && !each.operation().equals(request.operation()))
-                .filter(each -> lockOuts.reason(each.operation()).isEmpty())
+                .filter(each -> lockOuts.reason(each.operation()).isEmpty()
+                        && !target.draft().setUpOf(each).contains(request))
                 .filter(each -> !Collections.disjoint(target.draft().setUpOf(each), setUp))
                 .sorted(Comparator.comparing((Request each) -> -Words.closeness(request.operation(), each.operation()))
+                        .thenComparing(each -> Words.literals(each.operation().path()).stream()
+                                .noneMatch(word -> Words.has(complaint, Words.singular(word))))
+                        .thenComparing(
+                                each -> target.catalog().isCreation(each.operation()) && !target.isConsumer(each))
                         // The newest link of a chain of states is the one that has not been tried yet.
                         .thenComparing(each -> -each.after().size())
                         .thenComparing(Request::isUpdate)
@@ -232,7 +270,7 @@ final class Writes {
                 .toList();
         return Stream.concat(
                         others.stream().map(List::of),
-                        Stream.of(others.stream().limit(2).toList()))
+                        Stream.of(others.stream().limit(2).toList(), others))
                 .filter(names -> !names.isEmpty())
                 .distinct()
                 .map(request::following)

@@ -83,7 +83,7 @@ def route(method, url, fields):
         return 200, {"items": [shown(row) for row in rows]}
     if match := re.fullmatch(r"/api/notes/(\d+)", url.path):
         return on_note(method, int(match[1]), fields)
-    if url.path.startswith(("/api/admin", "/api/users")):
+    if method == "POST" and url.path.startswith("/api/admin"):
         os._exit(1)
     return 404, {"message": "no such path"}
 
