@@ -77,8 +77,12 @@ record Reproduction(Answer answer, String explanation) {
             return new Reproduction(Answer.YES, "Reproduced: the history is identical to the stored one." + ended);
         }
         int index = difference.get().index();
+        String causes = now.plan().hasProcesses()
+                ? " A history also depends on the version of Glomers, on the programs, and on the environment"
+                        + " variables that they inherit, such as PATH."
+                : "";
         return new Reproduction(
-                Answer.NO, "Not reproduced: the history differs from the stored one at index " + index + "." + ended);
+                Answer.NO, "Not reproduced: the history differs from the stored one at index " + index + "." + ended + causes);
     }
 
     private static String describe(EarlierResult earlier) {
