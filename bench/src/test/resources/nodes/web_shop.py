@@ -22,12 +22,15 @@ FILE = os.path.join(os.environ["GLOMERS_STORAGE"], f"{uuid.uuid4() if MODE == 'm
 SCHEMA = """
 PRAGMA journal_mode = WAL;
 CREATE TABLE IF NOT EXISTS products (id PRIMARY KEY, name, stock, shard, version DEFAULT 0);
+CREATE TABLE IF NOT EXISTS keys (id PRIMARY KEY);
 CREATE TABLE IF NOT EXISTS coupons (id PRIMARY KEY, used DEFAULT 0);
 CREATE TABLE IF NOT EXISTS orders (id INTEGER PRIMARY KEY, product_id, status DEFAULT 'new', invoice DEFAULT 'none',
     at DEFAULT CURRENT_TIMESTAMP);
 """
 SESSION = f"session={uuid.uuid4()}"
 cache: dict[str, Any] = {}
+notices: dict[str, str] = {}
+restocking = threading.Lock()
 
 
 class Local:
@@ -118,6 +121,17 @@ def cancel(db: Any, order: str) -> Any:
               + unless("cancel-paid", "status = 'new'") + " RETURNING *")
 
 
+def restock(db: Any, product: str, key: str) -> Any:
+    """Has one effect for each key."""
+    with restocking:
+        if not db(f"SELECT * FROM keys WHERE id = '{key}'"):
+            db("SELECT 1" if "late-key" in BUGS else "BEGIN IMMEDIATE")
+            db(f"UPDATE products SET stock = stock + 1 WHERE id = '{product}'")
+            db(f"INSERT INTO keys VALUES ('{key}')")
+            db("SELECT 1" if "late-key" in BUGS else "COMMIT")
+    return [{}]
+
+
 def route(db: Any, request: list[str], body: Any) -> Any:
     """Returns a list with the body of the response, or something false for a refusal."""
     match request:
@@ -127,7 +141,10 @@ def route(db: Any, request: list[str], body: Any) -> Any:
         case ["POST", "products", product]:
             renamed = db(f"UPDATE products SET name = '{body['name']}' WHERE id = '{product}' RETURNING *")
             cache.pop(product, None)
+            notices[product] = "Renamed."
             return renamed
+        case ["POST", "products", product, "restock"]:
+            return restock(db, product, body["key"])
         case ["POST", "coupons"]:
             return db(f"INSERT OR IGNORE INTO coupons (id) VALUES ('{body['code']}') RETURNING *")
         case ["POST", "orders"]:
@@ -140,7 +157,7 @@ def route(db: Any, request: list[str], body: Any) -> Any:
         case ["GET", table, key]:
             if key not in cache or "stale-cache" not in BUGS:
                 cache[key] = db(f"SELECT * FROM {table} WHERE id = '{key}'")
-            return cache[key]
+            return [{**row, "notice": notices.pop(key, "")} for row in cache[key]]
     return None
 
 

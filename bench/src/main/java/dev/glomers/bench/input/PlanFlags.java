@@ -248,7 +248,8 @@ public final class PlanFlags {
         List<String> words = new ArrayList<>(nodeIds(plan));
         Collections.addAll(words, "--concurrency", Integer.toString(plan.concurrency()));
         plan.values().forEach((option, value) -> {
-            if (hasOpsAndFaults || !option.isOfScenario()) {
+            // A scenario of pairs leaves its faults to the test.
+if (hasOpsAndFaults || !option.isOfScenario() || plan.workload().sendsPairs()) {
                 addOption(words, option, value);
             }
         });

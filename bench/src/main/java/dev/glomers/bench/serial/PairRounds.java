@@ -24,6 +24,12 @@ final class PairRounds {
 
     private static final long FIRST_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
 
+    /** In this time, a second worker that polls can take the same job. */
+    private static final long MAX_HOLD_OF_JOB_NANOS = Duration.ofMillis(1200).toNanos();
+
+    /** After a crash, each stale connection of a pool can fail one request. */
+    private static final int RETRIES_AFTER_CRASH = 40;
+
     private final Rounds test;
     private final Actors actors;
     private final Pair pair;
@@ -61,20 +67,38 @@ final class PairRounds {
                 footprints.stream().mapToLong(Footprint::durationNanos).max().orElseThrow();
     }
 
-    void serial(List<Side> order) throws InterruptedException, UntriedException {
-        RoundRun run = test.begin(RoundPlan.serial(pair, order), reads);
+    private void sendInOrder(RoundRun run, List<Side> order) throws InterruptedException {
         for (Side side : order) {
             run.send(side);
             actors.sleep(settleNanos);
         }
+    }
+
+    void serial(List<Side> order) throws InterruptedException, UntriedException {
+        RoundRun run = test.begin(RoundPlan.serial(pair, order), reads);
+        sendInOrder(run, order);
         run.read();
         comparison.add(run.round());
     }
 
-    /** Crashes the nodes only after a single request has had this much time. */
+    /** A serial round with further reads. It makes the fields vary that reading changes, such as a notice that is shown once. */
+    void serialWithMoreReads(List<Side> order) throws InterruptedException, UntriedException {
+        RoundRun run = test.begin(RoundPlan.serial(pair, order), reads);
+        if (pair.isSingle()) {
+            // The reads during a hold can fill a cache that is meant to lag behind.
+            run.readUnjudged(0);
+        }
+        sendInOrder(run, order);
+        run.readUnjudged(0);
+        run.read();
+        comparison.add(run.round());
+    }
+
+    /** Crashes the nodes only after the requests have had this much time. */
     void restart(Crash crash, long pauseNanos) throws InterruptedException, UntriedException {
-        RoundRun run = test.begin(new RoundPlan(pair, RoundPlan.Mode.RESTART, List.of(Side.A), ""), reads);
-        run.send(Side.A);
+        List<Side> order = pair.orders().get(0);
+        RoundRun run = test.begin(new RoundPlan(pair, RoundPlan.Mode.RESTART, order, ""), reads);
+        sendInOrder(run, order);
         actors.sleep(pauseNanos);
         actors.takeDown(crash);
         recover(run, crash);
@@ -85,7 +109,7 @@ final class PairRounds {
     private void recover(RoundRun run, Crash crash) throws InterruptedException {
         actors.sleep(FIRST_PAUSE_NANOS);
         actors.bringBack(crash);
-        run.awaitService();
+        run.readUnjudged(RETRIES_AFTER_CRASH);
         actors.sleep(Survey.LONGEST_SETTLE_NANOS);
     }
 
@@ -99,7 +123,7 @@ final class PairRounds {
         Steps steps = new Steps();
         test.points.watch(patienceNanos > 0 ? steps::add : passage -> {});
         Optional<Outcome> meanwhile =
-                interleave(run, attempt, steps, 3 * durationNanos + BLOCKED_NANOS + repetition * BLOCKED_NANOS / 4);
+                interleave(run, attempt, steps, 2 * durationNanos + BLOCKED_NANOS + repetition * BLOCKED_NANOS / 4);
         actors.sleep(BLOCKED_NANOS);
         test.points.stopWatching();
         if (patienceNanos > 0) {
@@ -107,6 +131,7 @@ final class PairRounds {
         }
         if (attempt.crash.isPresent()) {
             recover(run, attempt.crash.get());
+            sendInOrder(run, attempt.order.subList(1, attempt.order.size()));
         } else {
             actors.sleep(settleNanos);
         }
@@ -133,7 +158,9 @@ final class PairRounds {
             if (isHeld) {
                 steps.add("a message is held: " + attempt.moment.name());
                 // If the response comes all the same, the message belongs to a job.
-                actors.awaitUpTo(holdNanos, first::isDone);
+                if (actors.awaitUpTo(durationNanos + BLOCKED_NANOS, first::isDone) && pair.isSingle()) {
+                    actors.sleep(Math.min(settleNanos, MAX_HOLD_OF_JOB_NANOS));
+                }
             }
             if (pair.isSingle()) {
                 steps.add("the reads are sent");

@@ -4,6 +4,7 @@ import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.Point;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.support.Seed;
+import dev.glomers.bench.workload.RoundClient;
 import dev.glomers.checkers.serial.Comparison;
 import dev.glomers.checkers.serial.Field;
 import dev.glomers.checkers.serial.Pair;
@@ -39,6 +40,7 @@ final class PairTrial {
     private final Settings settings;
     private final Seed seed;
     private final boolean isOfRead;
+    private final boolean mayBeRetry;
 
     /**
      * What all trials of a test share.
@@ -54,7 +56,10 @@ final class PairTrial {
         this.rounds = new PairRounds(test, pair, comparison, footprints);
         this.settings = settings;
         this.seed = new Seed(settings.plan.seed()).fork("pair " + pair);
-        this.isOfRead = test.graph.get(pair.request(Side.A)).isRead();
+        RoundClient.Outline first = test.graph.get(pair.request(Side.A));
+        this.isOfRead = first.isRead();
+        // An edit is idempotent without any effort.
+        this.mayBeRetry = pair.hasEqualValues() && !Pairs.addressesItem(first);
     }
 
     /** Returns whether it has found a violation. */
@@ -79,7 +84,7 @@ final class PairTrial {
                 }
             }
         }
-        return mayKill && pair.isSingle() && tryKills(results);
+        return mayKill && tryKills(pair.isSingle() ? kills(results) : killsBeforeRetry());
     }
 
     private List<Moment> momentsOf(Side first) {
@@ -125,11 +130,14 @@ final class PairTrial {
     /** Serial rounds come before, between and after the repetitions, so that a field which depends on earlier rounds varies. */
     private boolean confirmHold(PairRounds.Result suspect) throws InterruptedException, UntriedException {
         overtakeJobs();
+        for (List<Side> order : comparison.allowedOrders(suspect.round())) {
+            rounds.serialWithMoreReads(order);
+        }
         int needed = Comparison.neededRepetitions(suspect.round().plan());
         int hits = 1;
         int misses = 0;
         while (hits < needed) {
-            if (misses > hits || !staysSuspect(suspect, 3)) {
+            if (misses > hits || !staysSuspect(suspect, hits == 1 ? 3 : 4)) {
                 return false;
             }
             long patienceNanos = hits == needed - 1 ? patience(PATIENCE) : 0;
@@ -158,10 +166,10 @@ final class PairTrial {
         return settings.recoveryLimit.orElse(byDefault).toNanos();
     }
 
-    private boolean tryKills(List<PairRounds.Result> holds) throws InterruptedException, UntriedException {
-        for (Moment moment : kills(holds)) {
+    private boolean tryKills(List<Moment> moments) throws InterruptedException, UntriedException {
+        for (Moment moment : moments) {
             Crash crash = crashAt(moment);
-            PairRounds.Attempt attempt = new PairRounds.Attempt(DONE, moment, Optional.of(crash));
+            PairRounds.Attempt attempt = new PairRounds.Attempt(pair.orders().get(0), moment, Optional.of(crash));
             PairRounds.Result result = rounds.disturb(attempt, 0, patience(PATIENCE_AFTER_CRASH));
             if (staysSuspect(result, Comparison.SERIAL_ROUNDS)) {
                 rounds.restart(crash, patience(PATIENCE));
@@ -209,6 +217,21 @@ final class PairTrial {
             footprint.likeliestKill().ifPresent(kills::add);
         }
         return kills.stream().distinct().limit(MAX_KILLS).toList();
+    }
+
+    /** A request that has one effect when it is sent twice, as with an idempotency key, must have one after a crash too. */
+    private List<Moment> killsBeforeRetry() throws InterruptedException, UntriedException {
+        if (!mayBeRetry) {
+            return List.of();
+        }
+        fill(List.of(Side.B), 2);
+        if (!comparison.isIdempotent()) {
+            return List.of();
+        }
+        Footprint footprint = footprints.get(0);
+        return settings.isFirstPass
+                ? footprint.likeliestKill().stream().toList()
+                : List.of(seed.fork("kill").oneOf(footprint.kills()));
     }
 
     private boolean showsPartialState(PairRounds.Result hold) {

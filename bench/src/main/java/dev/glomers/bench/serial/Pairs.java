@@ -85,7 +85,7 @@ final class Pairs {
         }
     }
 
-    private static boolean addressesItem(RoundClient.Outline request) {
+    static boolean addressesItem(RoundClient.Outline request) {
         return request.target().matches(".*\\*/?");
     }
 
@@ -116,14 +116,14 @@ final class Pairs {
         return Optional.of(isNested ? Closeness.SAME_PARENT : Closeness.DISTANT);
     }
 
-    /** Those of this seed. The single requests come last, since an application may not survive their kills. */
+    /** Those of this seed. The ones with kills come last, since an application may lose its setup in a crash. */
     List<Pair> ofTest() {
         List<Pair> ranked = all.keySet().stream()
                 .sorted(Comparator.comparing(pair -> all.getOrDefault(pair, Closeness.DISTANT)))
                 .toList();
         long part = Math.floorMod(seed - 1, tests);
         return ranked.subList((int) (part * all.size() / tests), (int) ((part + 1) * all.size() / tests)).stream()
-                .sorted(Comparator.comparing(Pair::isSingle))
+                .sorted(Comparator.comparing(Pair::isSingle).thenComparing(Pair::hasEqualValues))
                 .toList();
     }
 

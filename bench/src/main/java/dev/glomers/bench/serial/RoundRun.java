@@ -34,9 +34,6 @@ final class RoundRun {
 
     private static final long RETRY_PAUSE_NANOS = Duration.ofMillis(500).toNanos();
 
-    /** After a crash, each stale connection of a pool can fail one request. */
-    private static final int RETRIES_AFTER_CRASH = 40;
-
     /** With these, servers answer a client whose session has ended. */
     private static final List<Integer> LOGGED_OUT = List.of(302, 303, 401, 403, 419);
 
@@ -179,9 +176,9 @@ final class RoundRun {
         }
     }
 
-    /** Repeats each read until the system serves it again. These reads are no outcome. */
-    void awaitService() throws InterruptedException {
-        int retries = RETRIES_AFTER_CRASH;
+    /** Sends reads that are no outcome, and repeats those that the system does not serve. */
+    void readUnjudged(int maxRetries) throws InterruptedException {
+        int retries = maxRetries;
         for (Supplier<Actors.Pending> read : reads(Side.A, Map.of())) {
             while (isUnserved(inSession(read)) && retries-- > 0) {
                 actors.sleep(RETRY_PAUSE_NANOS);

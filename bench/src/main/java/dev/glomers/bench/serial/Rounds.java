@@ -2,6 +2,7 @@ package dev.glomers.bench.serial;
 
 import dev.glomers.bench.nemesis.Points;
 import dev.glomers.bench.workload.RoundClient;
+import dev.glomers.checkers.serial.RoundOps;
 import dev.glomers.checkers.serial.RoundPlan;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** What all rounds of a test share. */
 final class Rounds {
-    /** Numbers from here on are unlikely to occur in a response for another reason. */
-    private static final long FIRST_UNIQUE = 7_340_000;
 
     final Actors actors;
     final RequestGraph graph;
@@ -25,7 +24,7 @@ final class Rounds {
     /** The whole results of the last round's reads of shared data, which save the next round a request for each. */
     final Map<String, @Nullable Object> lastShared = new TreeMap<>();
 
-    private long nextUnique = FIRST_UNIQUE;
+    private long nextUnique = RoundOps.FIRST_UNIQUE;
     private long nextRound = 1;
 
     Rounds(Actors actors, RequestGraph graph, Points points) {

@@ -130,6 +130,9 @@ public final class SerialRun {
                         .add(pair.toString());
             }
         }
+        if (actors.isSystemDown()) {
+            remarks.add("The test ended early, because a node crashed, or did not become ready after a kill.");
+        }
         return actors.history();
     }
 

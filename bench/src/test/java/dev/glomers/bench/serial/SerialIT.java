@@ -32,6 +32,7 @@ class SerialIT {
                 coupon: {http: POST /coupons, send: {code: c$unique}, capture: {code: c$unique}}
                 order: {http: POST /orders, send: {product: $product.id, quantity: 2}}
                 redeem: {http: POST /orders, send: {product: $product.id, quantity: 1, coupon: $code}}
+                restock: {http: POST /products/$product.id/restock, send: {key: k$unique}}
                 pay: {http: POST /orders/$order.id/pay}
                 cancel: {http: POST /orders/$order.id/cancel}
                 get-product: {read-only: true, http: GET /products/$product.id}
@@ -77,6 +78,7 @@ class SerialIT {
         "remote, half-order, order, order looked neither done nor not done",
         "remote, early-job, pay, get-order.invoice | sent | queued",
         "remote, stale-cache, get-product + rename, get-product.name | p<B> | p<B> | p<product>",
+        "remote, late-key, restock + restock {:equal true}, get-product.stock | 4 | 4 | 4 | 5",
         "embedded, half-order, order, order looked neither done nor not done",
         "embedded, lost-job, pay, although it had been acknowledged"
     })
@@ -92,7 +94,7 @@ class SerialIT {
         install("embedded", "oversell", WORKLOAD);
         String row = "get-product.stock | 1 | 1 | -1";
         assertShows(play("coupon + coupon {:equal true}", "order + order"), row);
-        assertShows(BenchRun.of(directory, "check store/latest"), row);
+        assertShows(BenchRun.of(directory, "check " + directory.resolve("store/latest")), row);
         assertShows(BenchRun.of(directory, "shrink --scenario pairs.txt --trials 5"), "2 ops");
         assertShows(BenchRun.of(directory, "test --scenario shrunk.txt"), row);
 
@@ -102,13 +104,18 @@ class SerialIT {
     }
 
     @Test
-    void conflictsLateJobsRandomFieldsAndAFullPageRaiseNoAlarm() throws IOException {
+    void conflictsLateJobsRandomFieldsNoticesAndAFullPageRaiseNoAlarm() throws IOException {
         install("remote", "none", WORKLOAD);
-        BenchRun run =
-                play("order + redeem", "pay + cancel", "rename + rename", "redeem + redeem {:own \"coupon\"}", "pay");
+        BenchRun run = play(
+                "order + redeem",
+                "pay + cancel",
+                "rename",
+                "restock + restock {:equal true}",
+                "redeem + redeem {:own \"coupon\"}",
+                "pay");
         assertEquals(Bench.VALID, run.exitCode(), run::toString);
         assertEquals(
-                5,
+                6,
                 ResultMap.fields(Edn.at(run.results(), "workload", "tried-pairs"))
                         .size(),
                 run::toString);

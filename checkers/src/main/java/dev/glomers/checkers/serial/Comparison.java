@@ -71,7 +71,7 @@ public final class Comparison {
     }
 
     private boolean isPrompt(Round round) {
-        return round.plan().isDisturbed() && !pair.isSingle() && !round.hasOverlap();
+        return round.plan().mode() == RoundPlan.Mode.HOLD && !pair.isSingle() && !round.hasOverlap();
     }
 
     public List<Round> serialRounds(List<Side> order) {
@@ -172,6 +172,12 @@ public final class Comparison {
 
     private List<Field> differencesBetweenOrders() {
         return differences(outcomeOf(pair.orders().get(0)), pair.orders().get(1));
+    }
+
+    /** Whether B succeeds after A, and leaves the same data as alone. Requires serial rounds of both kinds. */
+    public boolean isIdempotent() {
+        return wholeSerialRounds().allMatch(Round::areAllAcknowledged)
+                && differences(outcomeOf(List.of(Side.B)), pair.orders().get(0)).isEmpty();
     }
 
     /** How many rounds with this plan must end alike. */

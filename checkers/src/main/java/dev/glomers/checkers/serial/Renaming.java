@@ -90,6 +90,8 @@ final class Renaming {
         for (Map.Entry<String, String> each : distinctive.entrySet()) {
             text = text.replace(each.getKey(), each.getValue());
         }
+        // After a lost update, a setting that all rounds share has the value of an earlier round.
+        text = RoundOps.ANY_UNIQUE.matcher(text).replaceAll("<earlier>");
         return text.indexOf(':') < 0 ? text : TIME_OF_DAY.matcher(text).replaceAll(TIME);
     }
 

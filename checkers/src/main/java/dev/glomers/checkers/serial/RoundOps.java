@@ -5,6 +5,7 @@ import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The entries by which the ops of a history say what they are in their rounds. */
@@ -44,6 +45,11 @@ public final class RoundOps {
 
     /** The only key of a result that is a page of text. Its value is the list of the lines. */
     public static final Keyword LINES = Keyword.of("lines");
+
+    /** The first value of {@code $unique}. Such numbers are unlikely to occur in a response for another reason. */
+    public static final long FIRST_UNIQUE = 7_340_000;
+
+    static final Pattern ANY_UNIQUE = Pattern.compile("(?<![\\d.])73[4-9]\\d{4}(?!\\d)");
 
     /** The status of a request without a response. */
     public static final int NO_RESPONSE = 0;

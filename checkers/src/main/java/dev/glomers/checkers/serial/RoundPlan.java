@@ -25,7 +25,7 @@ public record RoundPlan(Pair pair, Mode mode, List<Side> order, String point) {
         RESTART,
         /** The first request is held while the second one runs, or else the reads. */
         HOLD,
-        /** A node is killed during the request. */
+        /** A node is killed during the first request. A second one is its retry after the restart. */
         KILL
     }
 

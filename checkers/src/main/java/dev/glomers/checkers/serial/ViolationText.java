@@ -59,7 +59,9 @@ record ViolationText(Comparison.Violation violation, History history) {
         Pair pair = round.plan().pair();
         String first = pair.request(Side.A);
         String claim;
-        if (isKill()) {
+        if (isKill() && !pair.isSingle()) {
+            claim = "After a crash, " + first + " (A) and its retry (B) ended as no serial order does";
+        } else if (isKill()) {
             claim = round.isAcknowledged(Side.A)
                     ? "After a crash, " + first + " was not done, although it had been acknowledged"
                     : "After a crash, " + first + " looked neither done nor not done";
