@@ -249,7 +249,7 @@ public final class PlanFlags {
         Collections.addAll(words, "--concurrency", Integer.toString(plan.concurrency()));
         plan.values().forEach((option, value) -> {
             // A scenario of pairs leaves its faults to the test.
-if (hasOpsAndFaults || !option.isOfScenario() || plan.workload().sendsPairs()) {
+            if (hasOpsAndFaults || !option.isOfScenario() || plan.workload().sendsPairs()) {
                 addOption(words, option, value);
             }
         });

@@ -102,7 +102,8 @@ public record SavedPlan(
     static SavedPlan forScenario(TestPlan plan) {
         Predicate<TestOption> isNeeded = option -> plan.values().containsKey(option)
                 // A client program is told the time limit, also in a scenario.
-                && (!option.isOfScenario() || plan.workload().sendsPairs()
+                && (!option.isOfScenario()
+                        || plan.workload().sendsPairs()
                         || option == TestOption.TIME_LIMIT
                                 && plan.workload().clientProgram().isPresent());
         return new SavedPlan(

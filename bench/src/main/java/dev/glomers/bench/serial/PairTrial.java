@@ -221,10 +221,15 @@ final class PairTrial {
 
     /** A request that has one effect when it is sent twice, as with an idempotency key, must have one after a crash too. */
     private List<Moment> killsBeforeRetry() throws InterruptedException, UntriedException {
-        if (!mayBeRetry) {
+        if (!mayBeRetry || !comparison.acceptsBoth()) {
             return List.of();
         }
-        fill(List.of(Side.B), 2);
+        fill(List.of(Side.B), 1);
+        // A difference may still be a field that varies.
+        for (int count = 2; count <= 3 && !comparison.isIdempotent(); count++) {
+            fill(List.of(Side.B), count);
+            fill(pair.orders().get(0), count);
+        }
         if (!comparison.isIdempotent()) {
             return List.of();
         }

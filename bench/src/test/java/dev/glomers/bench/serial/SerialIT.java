@@ -127,7 +127,7 @@ class SerialIT {
         install("memory", "none", WORKLOAD);
         BenchRun run = play("pay", "order");
         assertEquals(Bench.VALID, run.exitCode(), run::toString);
-        assertShows(run, "A restart changed the result of get-product, get-order");
+        assertShows(run, "A restart changed the result of get-product and get-order");
     }
 
     @Test

@@ -174,10 +174,14 @@ public final class Comparison {
         return differences(outcomeOf(pair.orders().get(0)), pair.orders().get(1));
     }
 
-    /** Whether B succeeds after A, and leaves the same data as alone. Requires serial rounds of both kinds. */
+    /** Whether both requests succeed in each serial order. */
+    public boolean acceptsBoth() {
+        return wholeSerialRounds().allMatch(Round::areAllAcknowledged);
+    }
+
+    /** Whether A and B leave the same data as B alone. Requires serial rounds of both kinds. */
     public boolean isIdempotent() {
-        return wholeSerialRounds().allMatch(Round::areAllAcknowledged)
-                && differences(outcomeOf(List.of(Side.B)), pair.orders().get(0)).isEmpty();
+        return differences(outcomeOf(List.of(Side.B)), pair.orders().get(0)).isEmpty();
     }
 
     /** How many rounds with this plan must end alike. */
