@@ -55,6 +55,16 @@ def undescribed():
     serve(collection("/zones", {"ttl": NUMBER}, ["ttl"]), rule)
 
 
+def attachment():
+    def rule(request, body, rows):
+        if request.command == "POST" and request.path.count("/") == 3:
+            is_song = any(row["id"] == body["song_id"] and "title" in row for row in rows)
+            return None if is_song else (404, {})
+
+    serve({**collection("/playlists", *NAME), **collection("/songs", {"title": TEXT}, ["title"]),
+           **collection("/playlists/{playlist}/songs", {"song_id": NUMBER}, ["song_id"])}, rule)
+
+
 def lockout():
     seen = set()
 

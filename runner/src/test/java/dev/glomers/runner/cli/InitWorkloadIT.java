@@ -81,6 +81,7 @@ final class InitWorkloadIT {
         parent      | http: POST /servers/main/zones
         admin       | http: POST /api/admin/flags
         characters  | It\\U00000080s $$5
+        attachment  | /playlists/$playlist.id/songs, send: {song_id: $song.id}
         undescribed | {ttl: 300, kind: native}
         """)
     void aQuirkDoesNotHideACollection(String quirk, String sign) throws IOException {

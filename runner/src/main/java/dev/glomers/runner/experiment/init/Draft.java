@@ -39,7 +39,7 @@ final class Draft {
     private final Map<String, Request> requests = new LinkedHashMap<>();
     private final Map<String, Set<String>> variablesByName = new LinkedHashMap<>();
     private final Map<String, Capture> captures = new LinkedHashMap<>();
-    private final Map<String, Response> samples = new LinkedHashMap<>();
+    private final Map<Operation, Response> samples = new LinkedHashMap<>();
     /** The name of the request from which each twin or variant was made. */
     private final Map<String, String> originals = new LinkedHashMap<>();
 
@@ -183,12 +183,12 @@ final class Draft {
     }
 
     void recordSample(Request request, Response response) {
-        samples.put(request.name(), response);
+        samples.put(request.operation(), response);
     }
 
     /** A response to a request of the draft, which shows the fields that it has. */
     Response sample(Request request) {
-        Response known = samples.get(request.name());
+        Response known = samples.get(request.operation());
         return known == null ? newRound().setUp(request) : known;
     }
 

@@ -5,17 +5,22 @@ import dev.glomers.runner.experiment.api.Parameter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /** Fills a draft with the requests that work. If the system has to start again, it goes on where it was. */
 final class Exploration {
     private static final int MAX_FIRST_READS = 5;
+    private static final int OPERATIONS_PER_REPORT = 10;
 
     private final Target target;
     private final LockOuts lockOuts;
     private final Writes writes;
     private final List<Operation> chosen;
+    private final Set<Operation> tried = new LinkedHashSet<>();
     /** Some reads that need no id. */
     private final List<Operation> plainReads;
     /** The responses to the writes whose reads and variants have been searched. */
@@ -55,7 +60,7 @@ final class Exploration {
     }
 
     /** @throws LockOuts.Found if the caller must restart the system, and call this again */
-    void run() {
+    void run(Consumer<String> progress) {
         plainReads.stream()
                 .filter(each -> lockOuts.reason(each).isEmpty())
                 .map(each -> target.account()
@@ -63,7 +68,11 @@ final class Exploration {
                 .filter(read -> lockOuts.tryRead(read).isOk())
                 .findFirst()
                 .ifPresent(lockOuts::recordWorking);
-        writes.search(chosen);
+        writes.search(chosen, operation -> {
+            if (tried.add(operation)) {
+                report("Tried", tried.size(), progress);
+            }
+        });
         if (chosen.stream().allMatch(each -> writes.working(each).isEmpty())) {
             return;
         }
@@ -72,9 +81,16 @@ final class Exploration {
         for (Operation operation : chosen) {
             if (!finished.containsKey(operation) && !target.draft().isFull()) {
                 writes.working(operation).ifPresent(write -> finished.put(operation, variants.test(write)));
+                report("Searched the reads and variants for", chosen.indexOf(operation) + 1, progress);
             }
         }
         reads.completeLists();
+    }
+
+    private void report(String step, int count, Consumer<String> progress) {
+        if (count % OPERATIONS_PER_REPORT == 0 && count < chosen.size()) {
+            progress.accept(step + " " + count + " of " + chosen.size() + " writing operations.");
+        }
     }
 
     /** Leaves out an operation during which the system has crashed, and returns a sentence that says so. */

@@ -81,6 +81,8 @@ final class Ids {
             int flaws = (whole >= 0 ? 0 : 2 * place.size()) + (hasOtherType ? 1 : 0) + (position < exactNames ? 0 : 1);
             if (position >= 0) {
                 ranks.put(place, flaws * wanted.size() + position);
+            } else if (place.size() == 1 && Words.endsWith(place.get(0), own)) {
+                ranks.put(place, Integer.MAX_VALUE);
             }
         });
         return ranks.entrySet().stream()

@@ -60,6 +60,9 @@ final class InputSearch {
     /** Changes one field at a time, for a service that does not say what is wrong. */
     Optional<Request> blindly() {
         Request start = furthest().request;
+        if (List.of(Response.NOT_SENT, 403).contains(furthest().response.status())) {
+            return Optional.empty();
+        }
         List<List<Request>> changes = Field.in(start).stream()
                 .filter(field -> !inputs.isGiven(field) && field.valueIn(start).isPresent())
                 .map(field -> changes(start, field, List.of()))
@@ -110,12 +113,20 @@ final class InputSearch {
         List<Field> all = Field.in(request);
         List<Field> fields =
                 new ArrayList<>(all.stream().filter(refusal::mentions).toList());
-        refusal.missingFields().stream()
-                .filter(name ->
-                        all.stream().noneMatch(field -> Words.key(field.name()).equals(Words.key(name))))
-                .filter(name -> request.body().orElse(Map.of()) instanceof Map
-                        && fields.stream().allMatch(each -> each.schema().is("")))
-                .forEach(name -> fields.add(new Field(List.of(Request.BODY, name), Schema.ANY, true)));
+        // A missing field belongs to the free-form object that the refusal mentions, or else to the body.
+        Optional<Field> freeForm = fields.stream()
+                .filter(each -> each.valueIn(request).orElse("") instanceof Map
+                        && each.properties().isEmpty())
+                .findFirst();
+        if (freeForm.isPresent()
+                || request.body().orElse(Map.of()) instanceof Map
+                        && fields.stream().allMatch(each -> each.schema().is(""))) {
+            List<String> parent = freeForm.map(Field::place).orElse(List.of(Request.BODY));
+            refusal.missingFields().stream()
+                    .filter(name -> all.stream()
+                            .noneMatch(field -> Words.key(field.name()).equals(Words.key(name))))
+                    .forEach(name -> fields.add(new Field(Trees.below(parent, name), Schema.ANY, true)));
+        }
         if (refusal.status() == 428 || refusal.status() == 412) {
             fields.add(0, new Field(List.of(Request.HEADERS, Inputs.IF_MATCH), Schema.ANY, true));
         }

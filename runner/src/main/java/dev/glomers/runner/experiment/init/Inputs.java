@@ -102,7 +102,7 @@ final class Inputs {
         field.schema().alternatives().stream()
                 .limit(4)
                 .forEach(each -> candidates.add(first(new Field(field.place(), each, true))));
-        if (!field.isScalar()) {
+        if (!field.isScalar() && field.schema().required().isEmpty()) {
             candidates.add(field.schema().is("array") ? List.of() : Map.of());
         }
         return candidates.stream().distinct().toList();
@@ -233,10 +233,11 @@ final class Inputs {
                 || Words.endsWith(field.name(), VERSIONS)
                 || bare.isUpdate() && Words.of(field.name()).equals("id")) {
             guesses.addAll(echoed(field));
+            references.current(field.name(), operation).ifPresent(guesses::add);
         }
-        boolean shouldBeUnique =
-                Texts.isLabel(field) || schema.is("string") && Words.endsWith(field.name(), Ids.WORDS + "|email");
+        boolean shouldBeUnique = schema.is("string") && Texts.shouldBeUnique(field);
         if (references.target().selection().isRecorded()) {
+            references.retyped(field, operation).ifPresent(guesses::add);
             schema.examples().stream()
                     .filter(example -> !shouldBeUnique || example.equals("") || !operation.isWriting())
                     .forEach(example -> guesses.add(Templates.literal(example)));
@@ -276,7 +277,7 @@ final class Inputs {
             texts.add(0, schema.is("string") ? numbers.get(0).toString() : numbers.get(0));
         }
         if (schema.is("")) {
-            texts.addAll(1, List.of(1L, true, List.of()));
+            texts.addAll(Math.min(2, texts.size()), List.of(1L, true, List.of()));
         }
         return texts;
     }

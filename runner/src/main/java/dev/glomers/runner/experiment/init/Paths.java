@@ -5,6 +5,7 @@ import dev.glomers.runner.experiment.api.Parameter;
 import dev.glomers.runner.experiment.api.Source;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,9 +50,16 @@ final class Paths {
             return pattern().equals(operation.pattern());
         }
 
+        boolean mayBeCreated() {
+            return isWholePath() && List.of("PUT", "POST").contains(operation.method());
+        }
+
         List<String> nouns() {
             return Stream.concat(
                             Stream.of(Words.noun(path)), parameters().stream().map(each -> Ids.stem(each.name())))
+                    .flatMap(noun -> noun.matches("collaborator|member|assignee|follower")
+                            ? Stream.of(noun, "user")
+                            : Stream.of(noun))
                     .distinct()
                     .toList();
         }
@@ -76,6 +84,13 @@ final class Paths {
         return options.stream().map(option -> option + rest).toList();
     }
 
+    /** Prefers the guess with which a request has worked. */
+    void recordWorking(Request request) {
+        known.replaceAll((path, guesses) -> guesses.stream()
+                .sorted(Comparator.comparing(guess -> !request.path().startsWith(guess)))
+                .toList());
+    }
+
     private List<String> options(Item item) {
         List<String> found = known.getOrDefault(item.path, List.of());
         if (found.isEmpty()) {
@@ -92,7 +107,15 @@ final class Paths {
         }
         if (!found.isEmpty()) {
             known.put(item.path, found);
-            return found;
+            // A POST to an item may insist on a new name.
+            boolean isPostToItem =
+                    item.mayBeCreated() && item.operation.method().equals("POST");
+            return Stream.concat(
+                            found.stream(),
+                            filled(item, each -> isPostToItem ? invented(each) : List.of()).stream()
+                                    .limit(1))
+                    .distinct()
+                    .toList();
         }
         return item.operation.isWriting() || writes.isSearching() || !isProducible(item) ? guessed(item) : List.of();
     }
@@ -125,11 +148,16 @@ final class Paths {
                     continue;
                 }
                 if (operation.pattern().equals(item.pattern()) && !Templates.isUnique(producer.path())) {
-                    // This PUT does not choose a name.
-                    continue;
+                    // This PUT does not choose a name, and so its own path leads to the item.
+                    return List.of(producer.path().replaceFirst("/$", ""));
                 }
-                List<String> found = confirmed(
-                        item, filled(item, each -> Ids.of(producer, each.name(), each.schema(), target.draft())));
+                List<String> guesses =
+                        filled(item, each -> Ids.of(producer, each.name(), each.schema(), target.draft()));
+                List<String> found = confirmed(item, guesses);
+                if (found.isEmpty() && item.mayBeCreated() && !item.pattern().startsWith(operation.pattern())) {
+                    // A user can be read as a member only after this very request.
+                    found = guesses.stream().limit(MAX_UNCONFIRMED).toList();
+                }
                 found = found.isEmpty() ? confirmed(item, filled(item, each -> listed(producer, each))) : found;
                 if (!found.isEmpty()) {
                     return found;
@@ -152,7 +180,7 @@ final class Paths {
     private List<String> guessed(Item item) {
         Request parent = new Request(item.operation, item.before, Map.of());
         List<String> options = new ArrayList<>();
-        boolean mayCreate = item.isWholePath() && (parent.is("PUT") || parent.is("POST"));
+        boolean mayCreate = item.mayBeCreated();
         if (mayCreate) {
             filled(item, Paths::invented).stream().limit(1).forEach(options::add);
         }

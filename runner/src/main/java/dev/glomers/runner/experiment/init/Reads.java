@@ -27,7 +27,7 @@ final class Reads {
     private final Target target;
     private final Draft draft;
     private final List<Request> all = new ArrayList<>();
-    /** The reads that fail, or that return no data. */
+    /** The reads that fail, return no data, or change by themselves. */
     private final Set<Operation> useless = new LinkedHashSet<>();
 
     private final boolean isSmall;
@@ -136,8 +136,16 @@ final class Reads {
         if (changes.isEmpty()) {
             return false;
         }
+        boolean isUnrelated = draft.setUpOf(read).isEmpty() && !isRelated(read, write) && !after.isPage();
+        if (isUnrelated && !draft.isTested(read)) {
+            // An uptime has whole seconds.
+            target.probe().sleep(Duration.ofSeconds(1));
+        }
         Set<List<String>> noise = differences(after, round.send(read));
-        if (draft.setUpOf(read).isEmpty() && !isRelated(read, write) && !after.isPage()) {
+        if (isUnrelated) {
+            if (!noise.isEmpty()) {
+                useless.add(read.operation());
+            }
             // A ledger gets an entry or a setting gets its value, whereas statistics only count.
             Map<List<String>, Object> now = content(after);
             return noise.isEmpty()

@@ -1,12 +1,16 @@
 package dev.glomers.runner.experiment.init;
 
 import dev.glomers.runner.experiment.api.Operation;
+import dev.glomers.runner.experiment.api.Parameter;
 import dev.glomers.runner.experiment.api.Schema;
 import dev.glomers.runner.experiment.api.Source;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the values that a request takes from the responses to other requests. */
@@ -14,6 +18,7 @@ record References(Target target, Writes writes) {
     /** A field with such a word refers to a second resource of its kind, as the receiver of a transfer does. */
     private static final String SECOND = "to|target|dest|dst|destination|recipient|receiver|payee|other|second";
 
+    private static final String CODES = "code|sku|slug|key|number|token|username|email|isbn";
     private static final String FIRST = "from|source|src|sender|payer|owner";
 
     /** The value that the user has given for this name. */
@@ -96,11 +101,19 @@ record References(Target target, Writes writes) {
         if (!field.isScalar() || field.schema().is("boolean") || Texts.isLabel(field) || isQuantity) {
             return List.of();
         }
+        if (stem.equals("email")
+                || Words.key(field.name()).equals("username")
+                        && consumer.parameters(Parameter.In.PATH).isEmpty()) {
+            // These more often name something new.
+            return List.of();
+        }
         boolean mayHaveRole = looksLikeId(field) || Words.has(stem, FIRST + "|" + SECOND);
         for (String noun = stem; !noun.isEmpty(); noun = mayHaveRole ? noun.replaceFirst("^[^-]*-?", "") : "") {
-            boolean isOwn = target.catalog().isCreation(consumer) && noun.equals(Words.noun(consumer.path()));
+            boolean isOwn = noun.equals(Words.noun(consumer.path()))
+                    && (target.catalog().isCreation(consumer)
+                            || Words.singular(field.name()).equals(noun));
             if (isOwn) {
-                break;
+                return attached(noun, field, consumer);
             }
             Optional<Request> producer = producer(noun, consumer);
             List<Object> ids = producer.isPresent()
@@ -113,12 +126,27 @@ record References(Target target, Writes writes) {
         return List.of();
     }
 
+    /** A request to {@code /playlists/{id}/songs} attaches a song that a request with a shorter path has created. */
+    private List<Object> attached(String noun, Field field, Operation consumer) {
+        String collection = consumer.pattern().replaceFirst("/\\{}$", "");
+        return target.catalog().producers(noun, consumer).stream()
+                .filter(each -> each.method().equals("POST") && each.pattern().length() < collection.length())
+                .map(writes::working)
+                .flatMap(Optional::stream)
+                .findFirst()
+                .map(producer -> ids(producer, field))
+                .orElse(List.of());
+    }
+
     /** The ids of this producer's resource, if a field whose name tells no resource could take them. */
     List<Object> borrowed(Field field, Request producer) {
         String word = Words.of(field.name()).replaceFirst(".*-", "");
-        boolean isShared = word.matches("code|sku|slug|key|number|token|username|email|isbn")
-                && fieldOf(producer, word).isPresent();
+        boolean isShared = word.matches(CODES) && fieldOf(producer, word).isPresent();
         return isShared || mayRefer(field) ? ids(producer, field) : List.of();
+    }
+
+    static boolean mayBorrow(Field field) {
+        return mayRefer(field) || Words.endsWith(field.name(), CODES);
     }
 
     static boolean mayRefer(Field field) {
@@ -193,12 +221,38 @@ record References(Target target, Writes writes) {
                 .map(place -> Templates.variable(producer.name(), place));
     }
 
-    /** The entity tag of the item that an operation is about. */
-    Optional<Object> entityTag(Operation operation) {
+    /** What an earlier write has sent in place of the text that the user has typed again for this field of a recording. */
+    Optional<Object> retyped(Field field, Operation consumer) {
+        Predicate<Field> hasSameText = other ->
+                !Collections.disjoint(other.schema().examples(), field.schema().examples());
+        return target.catalog().all().stream()
+                .takeWhile(each -> !each.equals(consumer))
+                .filter(Operation::isWriting)
+                .flatMap(each -> writes.working(each).stream())
+                .flatMap(write -> Field.in(write).stream()
+                        .filter(other -> other.isScalar() && hasSameText.test(other))
+                        .flatMap(other -> other.valueIn(write).stream())
+                        .filter(sent -> Templates.variables(sent).equals(Set.of("unique")))
+                        .<Object>map(sent -> target.draft().capture(write, field.name(), sent)))
+                .findFirst();
+    }
+
+    /** The field with this name in a read of the item that a write is about. */
+    Optional<String> current(String name, Operation write) {
+        return readOfItem(write).filter(target::isConsumer).flatMap(read -> fieldOf(read, name));
+    }
+
+    private Optional<Request> readOfItem(Operation operation) {
         return target.catalog()
                 .find("GET", operation.pattern())
                 .or(() -> target.catalog().find("GET", operation.pattern().replaceFirst("/[^/]*$", "")))
-                .flatMap(writes::read)
+                .filter(read -> operation.isWriting())
+                .flatMap(writes::read);
+    }
+
+    /** The entity tag of the item that a write is about. */
+    Optional<Object> entityTag(Operation write) {
+        return readOfItem(write)
                 .filter(read -> target.draft().sample(read).header("etag").isPresent())
                 .map(read -> target.draft().capture(read, "etag", "${headers.ETag}"));
     }

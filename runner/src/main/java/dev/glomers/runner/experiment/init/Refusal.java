@@ -21,7 +21,7 @@ record Refusal(int status, String message) {
     private static final Pattern OFFER = Pattern.compile(
             "(?i)(?:one of|(?:allowed|valid|possible|supported) (?:values|\\w+s(?= are|:))|(?:either|e\\.g\\.,?|such as)(?= ['\"`“‘])|(?:must|should) be(?= ['\"`“]|\\s\\w+ or ))(?: are| the following)?([^.;\\n]+)");
     private static final Pattern MISSING = Pattern.compile(
-            "(?i)(?:missing|required)(?: required)?(?: field| property| parameter| key)?:? ['\"`]?(\\w+)"
+            "(?i)(?:missing|required)(?: required)?(?: \\w+ \\w+(?=:)| field| property| parameter| key)?:? ['\"`]?(\\w+)"
                     + "|(\\w+)['\"`\\]:]* (?:this field |field )?(?:is required|required|is missing|not present|can't be blank)");
 
     static Refusal of(Request request, Response response) {

@@ -99,7 +99,9 @@ record Selection(Api api, boolean isRecorded, Hints hints, List<String> resource
         return 2 * flaws
                 + Words.literals(pattern).size()
                 - (int) Math.log(1 + catalog.pathsBelow(root)) / 2
-                - (int) Math.log(1 + catalog.pathsBelow(item));
+                - (catalog.find("GET", pattern).isPresent() && !item.equals(root)
+                        ? (int) Math.log(1 + catalog.pathsBelow(item))
+                        : 0);
     }
 
     private boolean isNamed(Operation operation) {

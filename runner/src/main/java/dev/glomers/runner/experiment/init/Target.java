@@ -16,6 +16,13 @@ record Target(Selection selection, Catalog catalog, String base, Account account
                 .toList();
     }
 
+    /** The pages from which the input of a request takes values, such as a CSRF token. */
+    List<Request> formsOf(Request request) {
+        return draft.ownersOf(Templates.variables(request.input())).stream()
+                .filter(each -> each.is("GET") && draft.sample(each).isPage())
+                .toList();
+    }
+
     /** Whether a request is about a resource that its round has created. */
     boolean isConsumer(Request request) {
         return !resourcesOf(request).isEmpty();

@@ -32,6 +32,10 @@ final class Texts {
 
     private static final int MAX_LENGTH = 1000;
     private static final String DAY = "2040-01-02";
+    /** One pixel, in Base64. */
+    private static final String PNG =
+            "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGNgAAAAAgABSK+kcQAAAABJRU5ErkJggg==";
+
     private static final String LETTERS = "${unique.to-letters}";
 
     /** A format, or the last word of a name, and values for it. */
@@ -55,8 +59,9 @@ final class Texts {
             new Form("language|locale|lang", "en", "en-US"),
             new Form("timezone|time-zone", "UTC"),
             new Form("phone|telephone|phone-number", "+1202${unique}", "202${unique}"),
+            new Form("content-type", "application/json", "json"),
             new Form("duration", "PT1H", "1h"),
-            new Form("byte|base64", "${unique.to-base64}"));
+            new Form("byte|base64", "${unique.to-base64}", PNG));
 
     private Texts() {}
 
@@ -71,7 +76,7 @@ final class Texts {
         List<String> texts = new ArrayList<>(formed(field, isConsumer));
         String word = Words.of(field.name()).replaceAll(".*-|\\d", "");
         String name = (word.isEmpty() ? "text" : word) + Templates.UNIQUE;
-        if (isLabel(field) || Words.endsWith(field.name(), Ids.WORDS + "|value|reference")) {
+        if (shouldBeUnique(field)) {
             texts.add(fits(name, schema) ? name : LETTERS);
         }
         texts.addAll(examples);
@@ -94,6 +99,11 @@ final class Texts {
         List<String> fitting =
                 texts.stream().distinct().filter(text -> fits(text, schema)).toList();
         return List.copyOf(fitting.isEmpty() ? texts : fitting);
+    }
+
+    static boolean shouldBeUnique(Field field) {
+        return Words.endsWith(
+                field.name(), String.join("|", LABELS) + "|" + Ids.WORDS + "|value|reference|email|\\w*tag");
     }
 
     static boolean isLabel(Field field) {

@@ -23,13 +23,15 @@ final class Trial {
         }
         Response response = round.send(request);
         lockOuts.check(request, response);
-        if (!response.isOk()) {
-            return response;
+        // The token of a form may be valid only once.
+        if (response.isOk() || !target.formsOf(request).isEmpty()) {
+            round = target.draft().newRound();
         }
-        round = target.draft().newRound();
         // A name or a date may be free only once.
-        return target.catalog().isCreation(request.operation()) || !isOwn
-                ? target.draft().newRound().send(request)
-                : response;
+        boolean mayCollide = !isOwn
+                || target.catalog().isCreation(request.operation())
+                        && Trees.scalars(request.input()).values().stream()
+                                .anyMatch(value -> Templates.variables(value).isEmpty());
+        return response.isOk() && mayCollide ? target.draft().newRound().send(request) : response;
     }
 }

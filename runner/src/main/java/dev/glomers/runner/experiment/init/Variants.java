@@ -3,6 +3,7 @@ package dev.glomers.runner.experiment.init;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -32,6 +33,7 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
             limits.approach(write, round, effect.numbers());
             addReversal(write);
             addOverlap(write);
+            addSecondTab(write, round);
             addOptionalReferences(write, limits);
         }
         if (!draft().tests(write.operation())) {
@@ -107,6 +109,15 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
             Round round = draft().newRound();
             round.send(variant);
             limits.approach(variant, round, List.of());
+        }
+    }
+
+    /** If the token of a form is valid only once, only requests from two copies of that form can race. */
+    private void addSecondTab(Request write, Round used) {
+        Map<String, Request> copies = new LinkedHashMap<>();
+        target.formsOf(write).forEach(form -> copies.put(form.name(), draft().twin(form, 1)));
+        if (!copies.isEmpty() && !used.send(write).isOk()) {
+            keepFirst(1, Stream.of(Map.entry("in-other-tab", draft().redirected(write, copies))));
         }
     }
 

@@ -75,7 +75,7 @@ final class Words {
                 .filter(word -> !List.of("new", "create", "add").contains(word))
                 .findFirst()
                 .map(word -> word.matches("register|sign-?up") ? "user" : singular(word))
-                .orElse("item");
+                .orElse("home");
     }
 
     /** How many leading segments the paths of two operations share. */

@@ -147,7 +147,7 @@ public final class WorkloadGeneration {
             exploration = new Exploration(selection, system.probe(), !hasLogin);
         }
         if (exploration != null) {
-            exploration.run();
+            exploration.run(progress);
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -47,12 +48,15 @@ final class Writes {
     }
 
     /** Tries these operations. Each that begins to work can give another its state, as paying does for a refund. */
-    void search(List<Operation> operations) {
+    void search(List<Operation> operations, Consumer<Operation> done) {
         int before = -1;
         while (isSearching && working.size() > before) {
             before = working.size();
             List.copyOf(failures.keySet()).stream().filter(this::hasBetterGuess).forEach(failures::remove);
-            operations.forEach(this::working);
+            for (Operation operation : operations) {
+                working(operation);
+                done.accept(operation);
+            }
             List.copyOf(refused.keySet()).forEach(this::retryAfterOthers);
         }
         operations.forEach(operation -> working(operation).ifPresent(this::tryOptionalReferences));
@@ -127,6 +131,7 @@ final class Writes {
         failures.remove(request.operation());
         refused.remove(request.operation());
         lockOuts.recordWorking(named);
+        paths.recordWorking(named);
     }
 
     private Optional<Request> discover(Operation operation) {
@@ -182,7 +187,11 @@ final class Writes {
         boolean hasMadeUpId = Field.in(minimal).stream()
                 .anyMatch(field ->
                         References.mayRefer(field) && field.valueIn(minimal).orElse("") instanceof Number);
-        starts.addAll(hasMadeUpId ? 0 : 1, borrowing);
+        if (Field.in(minimal).stream()
+                .anyMatch(field ->
+                        References.mayBorrow(field) && field.valueIn(minimal).isPresent())) {
+            starts.addAll(hasMadeUpId ? 0 : 1, borrowing);
+        }
         for (Supplier<Request> start : starts) {
             Optional<Request> found = search.isHopeless() ? Optional.empty() : search.from(start.get());
             if (found.isPresent()) {
@@ -261,15 +270,23 @@ final class Writes {
                                 .noneMatch(word -> Words.has(complaint, Words.singular(word))))
                         .thenComparing(
                                 each -> target.catalog().isCreation(each.operation()) && !target.isConsumer(each))
+                        .thenComparing(each -> !setUp.containsAll(target.draft().setUpOf(each))
+                                && each.after().isEmpty())
                         // The newest link of a chain of states is the one that has not been tried yet.
                         .thenComparing(each -> -each.after().size())
-                        .thenComparing(Request::isUpdate)
-                        .thenComparing(each -> !setUp.containsAll(target.draft().setUpOf(each))))
+                        .thenComparing(Request::isUpdate))
                 .limit(MAX_PREREQUISITES)
                 .map(Request::name)
                 .toList();
+        // What has given one write on these resources its state often does so for another.
+        Stream<List<String>> proven = working.values().stream()
+                .map(Request::after)
+                .filter(names -> target.draft().ownersOf(names).stream()
+                        .allMatch(each -> !setUp.contains(each)
+                                && !each.equals(request)
+                                && setUp.containsAll(target.draft().setUpOf(each))));
         return Stream.concat(
-                        others.stream().map(List::of),
+                        Stream.concat(proven, others.stream().map(List::of)),
                         Stream.of(others.stream().limit(2).toList(), others))
                 .filter(names -> !names.isEmpty())
                 .distinct()
