@@ -70,7 +70,7 @@ public final class SerialRun {
     /** @throws ScenarioException if the scenario's events are no pairs of the workload */
     public SerialRun(TestPlan plan, Workload workload, Optional<Scenario> scenario) {
         this.workload = workload;
-        this.graph = new RequestGraph(((RoundClient) workload.client().get()).requests());
+        this.graph = graphOf(workload);
         Pairs all = new Pairs(graph, plan.seed(), plan.timeLimitSeconds());
         this.settings = new PairTrial.Settings(plan, workload.tolerance().recoveryLimit(), all.isFirstPass());
         if (scenario.isPresent()) {
@@ -84,9 +84,16 @@ public final class SerialRun {
 
     /** The pairs that a test without a scenario tries. */
     public static List<Pair> pairsOf(TestPlan plan) {
-        return new SerialRun(plan, plan.workload().create(plan.forWorkload(new Seed(plan.seed()))), Optional.empty())
-                .pairs;
-    }
+        return allPairs(plan).ofTest(); }
+
+/** How many pairs the tests of all seeds have together. */
+public static int countPairs(TestPlan plan) { return allPairs(plan).count(); }
+
+private static Pairs allPairs(TestPlan plan) {
+Workload workload = plan.workload().create(plan.forWorkload(new Seed(plan.seed())));
+return new Pairs(graphOf(workload), plan.seed(), plan.timeLimitSeconds()); }
+
+private static RequestGraph graphOf(Workload workload) { return new RequestGraph(((RoundClient) workload.client().get()).requests()); }
 
     /** Why a test with these faults cannot run. */
     public static Optional<Sentences> problemWith(FaultPlan faults) {

@@ -1,5 +1,6 @@
 package dev.glomers.checkers.serial;
 
+import java.util.List;
 /**
  * A place in the results of a round's reads.
  *
@@ -49,6 +50,7 @@ public record Field(String read, String of, String path, Aspect aspect) {
 
     @Override
     public String toString() {
-        return read + path + aspect.suffix + (of.isEmpty() ? "" : " of " + of);
+        boolean isCreated = List.of(Side.A.name(), Side.B.name(), CREATED).contains(of);
+return read + path + aspect.suffix + (of.isEmpty() ? "" : (isCreated ? ", created by " : " of ") + of);
     }
 }

@@ -31,7 +31,10 @@ public final class SerialChecker implements Checker {
     public static final AnomalyKind INCOMPLETE_WRITE = new AnomalyKind(
             "incomplete-write", "After a crash, a request was partly done, or acknowledged and not done.");
 
-    /** The key of the results that lists the anomalies. */
+    /** The key of the results that has, for each pair, the number of its rounds with an overlap or a crash. */
+public static final String TRIED = "tried-pairs";
+
+/** The key of the results that lists the anomalies. */
     private static final String FAILED = "failed-pairs";
 
     @Override
@@ -52,7 +55,7 @@ public final class SerialChecker implements Checker {
             return MissingEvidence.verdict(
                     "No pair was tried. The check needs a write that succeeds, and a read that shows it.");
         }
-        Map<Keyword, @Nullable Object> results = Edn.map("tried-pairs", tried);
+        Map<Keyword, @Nullable Object> results = Edn.map(TRIED, tried);
         if (!anomalies.isEmpty()) {
             results.putAll(Edn.map(
                     Explained.KEY,

@@ -1,5 +1,7 @@
 package dev.glomers.checkers.serial;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
 import dev.glomers.checkers.OpText;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
@@ -17,7 +19,8 @@ import java.util.stream.IntStream;
 /** Explains a violation: a sentence, the requests, a table of the fields that differ, and the statements in their order. */
 record ViolationText(Comparison.Violation violation, History history) {
     private static final int MAX_FIELDS = 6;
-    private static final int MAX_NAME_LENGTH = 48;
+private static final int MAX_ELEMENTS = 2;
+    private static final int MAX_NAME_LENGTH = 60;
     private static final int MAX_VALUE_LENGTH = 24;
     private static final int MAX_REQUEST_LENGTH = 140;
 
@@ -90,9 +93,13 @@ record ViolationText(Comparison.Violation violation, History history) {
         for (Side side : violation.round().plan().pair().orders().get(0)) {
             rows.add(row("response to " + side, round -> status(round, side)));
         }
-        List<Field> fields = violation.fields().stream()
+        // Several reads often show the same thing.
+Set<List<String>> told = new LinkedHashSet<>();
+List<Field> fields = violation.fields().stream()
                 .filter(field -> violation.fields().stream().noneMatch(other -> implies(other, field)))
-                .sorted(Comparator.comparing(field -> !field.of().isEmpty()))
+                .sorted(Comparator.comparing(field -> field.of().length()))
+.map(this::plainest)
+.filter(field -> told.add(row(field.path().replaceAll(".*\\.", ""), round -> value(round.last(), field))))
                 .toList();
         for (Field field : fields.subList(0, Math.min(fields.size(), MAX_FIELDS))) {
             rows.add(row(Cut.at(field.toString(), MAX_NAME_LENGTH), round -> value(round.last(), field)));
@@ -103,7 +110,14 @@ record ViolationText(Comparison.Violation violation, History history) {
         return rows;
     }
 
-    /** Whether a field differs only where a more telling one does, as the fields of an item that is missing. */
+    /** The elements of a list of plain values say more than its length. */
+private Field plainest(Field field) {
+Field elements = field.below("[]").with(Field.Aspect.VALUES);
+boolean hasElements = violation.references().stream().anyMatch(round -> !round.last().get(elements).isEmpty());
+return field.aspect() == Field.Aspect.SIZE && hasElements && violation.round().last().get(elements).size() <= MAX_ELEMENTS ? elements : field;
+}
+
+/** Whether a field differs only where a more telling one does, as the fields of an item that is missing. */
     private boolean implies(Field outer, Field inner) {
         Outcome found = violation.round().last();
         return outer.root().equals(inner.root())

@@ -1,5 +1,7 @@
 package dev.glomers.runner.search.hunt;
 
+import dev.glomers.bench.hunt.PairCoverage;
+import java.util.TreeMap;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.process.os.ProcessCpu;
@@ -9,6 +11,7 @@ import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.HuntManifest.HuntStop;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.engine.Engine;
+import dev.glomers.runner.engine.HarnessOutcome;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.run.TestPool;
 import java.io.IOException;
@@ -50,7 +53,10 @@ public final class HuntRun {
     /** The seeds of earlier sessions, by cell. */
     private final Map<String, BitSet> before = new LinkedHashMap<>();
 
-    private final Triage triage;
+    /** By cell, without earlier sessions. */
+private final Map<String, PairCoverage> pairs = new TreeMap<>();
+
+private final Triage triage;
     private HuntStop stop = HuntStop.ALL_TRIED;
     private long startNanos;
     /** In earlier sessions. */
@@ -170,7 +176,13 @@ public final class HuntRun {
         return reached.never();
     }
 
-    /** The number of tests without any limits except for the seeds. */
+    /** A sentence for each cell that has the check {@code serial}. */
+public synchronized List<String> describePairs() {
+String since = spentMs == 0 ? "" : " since the hunt was resumed";
+return pairs.entrySet().stream().map(cell -> "The tests of " + cell.getKey() + since + " tried " + cell.getValue().describe() + ".").toList();
+}
+
+/** The number of tests without any limits except for the seeds. */
     public long plays() {
         return part.of(limits.seeds) * cells.size();
     }
@@ -366,6 +378,9 @@ public final class HuntRun {
         }
         if (test.planned().test().plan().workload().sendsPairs()) {
             watcher.triedPairs(cell.id(), test.reached().warnings());
+if (test.output().test().outcome() instanceof HarnessOutcome.Completed completed) {
+pairs.computeIfAbsent(cell.id(), first -> new PairCoverage(test.planned().test().plan())).add(completed.test().result());
+}
         }
         List<Long> news =
                 behaviours.add(cell.id(), seed, test.reached().assertions().behaviours());
