@@ -106,9 +106,10 @@ record Footprint(
     /** The kill that leaves out only the last of its transactions. */
     Optional<Moment> likeliestKill() {
         if (before.isEmpty() && fileChanges.isEmpty()) {
-// It has stored nothing by then.
-return Optional.of(new Moment.Responded()); }
-if (isLocal()) {
+            // It has stored nothing by then.
+            return Optional.of(new Moment.Responded());
+        }
+        if (isLocal()) {
             // The last few changes of a commit may only clean up.
             return fileChanges.stream()
                     .skip(fileChanges.size() * 3L / 4)

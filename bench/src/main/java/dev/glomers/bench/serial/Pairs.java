@@ -127,9 +127,11 @@ final class Pairs {
                 .toList();
     }
 
-    int count() { return all.size(); }
+    int count() {
+        return all.size();
+    }
 
-/** Whether a hunt from seed 1 meets this test's pairs for the first time. It then tries only the likeliest points. */
+    /** Whether a hunt from seed 1 meets this test's pairs for the first time. It then tries only the likeliest points. */
     boolean isFirstPass() {
         return seed >= 1 && seed <= tests;
     }

@@ -84,16 +84,22 @@ public final class SerialRun {
 
     /** The pairs that a test without a scenario tries. */
     public static List<Pair> pairsOf(TestPlan plan) {
-        return allPairs(plan).ofTest(); }
+        return allPairs(plan).ofTest();
+    }
 
-/** How many pairs the tests of all seeds have together. */
-public static int countPairs(TestPlan plan) { return allPairs(plan).count(); }
+    /** How many pairs the tests of all seeds have together. */
+    public static int countPairs(TestPlan plan) {
+        return allPairs(plan).count();
+    }
 
-private static Pairs allPairs(TestPlan plan) {
-Workload workload = plan.workload().create(plan.forWorkload(new Seed(plan.seed())));
-return new Pairs(graphOf(workload), plan.seed(), plan.timeLimitSeconds()); }
+    private static Pairs allPairs(TestPlan plan) {
+        Workload workload = plan.workload().create(plan.forWorkload(new Seed(plan.seed())));
+        return new Pairs(graphOf(workload), plan.seed(), plan.timeLimitSeconds());
+    }
 
-private static RequestGraph graphOf(Workload workload) { return new RequestGraph(((RoundClient) workload.client().get()).requests()); }
+    private static RequestGraph graphOf(Workload workload) {
+        return new RequestGraph(((RoundClient) workload.client().get()).requests());
+    }
 
     /** Why a test with these faults cannot run. */
     public static Optional<Sentences> problemWith(FaultPlan faults) {

@@ -1,6 +1,7 @@
 package dev.glomers.checkers.serial;
 
 import java.util.List;
+
 /**
  * A place in the results of a round's reads.
  *
@@ -51,6 +52,6 @@ public record Field(String read, String of, String path, Aspect aspect) {
     @Override
     public String toString() {
         boolean isCreated = List.of(Side.A.name(), Side.B.name(), CREATED).contains(of);
-return read + path + aspect.suffix + (of.isEmpty() ? "" : (isCreated ? ", created by " : " of ") + of);
+        return read + path + aspect.suffix + (of.isEmpty() ? "" : (isCreated ? ", created by " : " of ") + of);
     }
 }

@@ -32,9 +32,9 @@ public final class SerialChecker implements Checker {
             "incomplete-write", "After a crash, a request was partly done, or acknowledged and not done.");
 
     /** The key of the results that has, for each pair, the number of its rounds with an overlap or a crash. */
-public static final String TRIED = "tried-pairs";
+    public static final String TRIED = "tried-pairs";
 
-/** The key of the results that lists the anomalies. */
+    /** The key of the results that lists the anomalies. */
     private static final String FAILED = "failed-pairs";
 
     @Override

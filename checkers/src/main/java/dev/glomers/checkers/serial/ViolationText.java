@@ -1,7 +1,5 @@
 package dev.glomers.checkers.serial;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
 import dev.glomers.checkers.OpText;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
@@ -10,7 +8,9 @@ import dev.glomers.checkers.text.Listing;
 import dev.glomers.checkers.text.Plural;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 /** Explains a violation: a sentence, the requests, a table of the fields that differ, and the statements in their order. */
 record ViolationText(Comparison.Violation violation, History history) {
     private static final int MAX_FIELDS = 6;
-private static final int MAX_ELEMENTS = 2;
+    private static final int MAX_ELEMENTS = 2;
     private static final int MAX_NAME_LENGTH = 60;
     private static final int MAX_VALUE_LENGTH = 24;
     private static final int MAX_REQUEST_LENGTH = 140;
@@ -94,12 +94,13 @@ private static final int MAX_ELEMENTS = 2;
             rows.add(row("response to " + side, round -> status(round, side)));
         }
         // Several reads often show the same thing.
-Set<List<String>> told = new LinkedHashSet<>();
-List<Field> fields = violation.fields().stream()
+        Set<List<String>> told = new LinkedHashSet<>();
+        List<Field> fields = violation.fields().stream()
                 .filter(field -> violation.fields().stream().noneMatch(other -> implies(other, field)))
                 .sorted(Comparator.comparing(field -> field.of().length()))
-.map(this::plainest)
-.filter(field -> told.add(row(field.path().replaceAll(".*\\.", ""), round -> value(round.last(), field))))
+                .map(this::plainest)
+                .filter(field ->
+                        told.add(row(field.path().replaceAll(".*\\.", ""), round -> value(round.last(), field))))
                 .toList();
         for (Field field : fields.subList(0, Math.min(fields.size(), MAX_FIELDS))) {
             rows.add(row(Cut.at(field.toString(), MAX_NAME_LENGTH), round -> value(round.last(), field)));
@@ -111,13 +112,18 @@ List<Field> fields = violation.fields().stream()
     }
 
     /** The elements of a list of plain values say more than its length. */
-private Field plainest(Field field) {
-Field elements = field.below("[]").with(Field.Aspect.VALUES);
-boolean hasElements = violation.references().stream().anyMatch(round -> !round.last().get(elements).isEmpty());
-return field.aspect() == Field.Aspect.SIZE && hasElements && violation.round().last().get(elements).size() <= MAX_ELEMENTS ? elements : field;
-}
+    private Field plainest(Field field) {
+        Field elements = field.below("[]").with(Field.Aspect.VALUES);
+        boolean hasElements = violation.references().stream()
+                .anyMatch(round -> !round.last().get(elements).isEmpty());
+        return field.aspect() == Field.Aspect.SIZE
+                        && hasElements
+                        && violation.round().last().get(elements).size() <= MAX_ELEMENTS
+                ? elements
+                : field;
+    }
 
-/** Whether a field differs only where a more telling one does, as the fields of an item that is missing. */
+    /** Whether a field differs only where a more telling one does, as the fields of an item that is missing. */
     private boolean implies(Field outer, Field inner) {
         Outcome found = violation.round().last();
         return outer.root().equals(inner.root())

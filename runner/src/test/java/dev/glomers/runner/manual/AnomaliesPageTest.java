@@ -16,6 +16,7 @@ import dev.glomers.checkers.ClientExitChecker;
 import dev.glomers.checkers.StatsChecker;
 import dev.glomers.checkers.elle.ElleKinds;
 import dev.glomers.checkers.kafka.KafkaKinds;
+import dev.glomers.checkers.serial.SerialChecker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,11 +80,14 @@ final class AnomaliesPageTest {
         List<AnomalyKind> others = new ArrayList<>(KINDS);
         others.removeAll(ElleKinds.all());
         others.removeAll(ofKafka);
+        List<AnomalyKind> ofPairs = AnomalyKind.declaredBy(SerialChecker.class);
+        others.removeAll(ofPairs);
 
         GeneratedSection.check(PAGE, "objects", tableWithChecks(others));
         GeneratedSection.check(PAGE, "transactions", tableWithChecks(ofTransactions));
         GeneratedSection.check(PAGE, "cycles", table(cycles));
         GeneratedSection.check(PAGE, "kafka", table(ofKafka));
+        GeneratedSection.check(PAGE, "serial", table(ofPairs));
     }
 
     private static String table(List<AnomalyKind> kinds) {

@@ -263,7 +263,7 @@ public final class HuntCommand extends SearchCommand {
         writer.writeEnd(Instant.now(), hunt.outcome(stop), watcher.known().standing());
         HuntRecord ended = HuntRecord.read(writer.directory());
         huntRun.describePairs().forEach(terminal()::text);
-huntRun.neverReached()
+        huntRun.neverReached()
                 .forEach(event -> terminal().text("Never reached in any test: " + event, Terminal.Style.DOUBTFUL));
         watcher.known().warnings(ended).forEach(this::warn);
         summary.printResult(ended);

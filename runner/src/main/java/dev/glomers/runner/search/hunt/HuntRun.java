@@ -1,8 +1,7 @@
 package dev.glomers.runner.search.hunt;
 
-import dev.glomers.bench.hunt.PairCoverage;
-import java.util.TreeMap;
 import dev.glomers.bench.explain.Signature;
+import dev.glomers.bench.hunt.PairCoverage;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.process.os.ProcessCpu;
 import dev.glomers.runner.archive.BehaviourFile;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -54,9 +54,9 @@ public final class HuntRun {
     private final Map<String, BitSet> before = new LinkedHashMap<>();
 
     /** By cell, without earlier sessions. */
-private final Map<String, PairCoverage> pairs = new TreeMap<>();
+    private final Map<String, PairCoverage> pairs = new TreeMap<>();
 
-private final Triage triage;
+    private final Triage triage;
     private HuntStop stop = HuntStop.ALL_TRIED;
     private long startNanos;
     /** In earlier sessions. */
@@ -177,12 +177,15 @@ private final Triage triage;
     }
 
     /** A sentence for each cell that has the check {@code serial}. */
-public synchronized List<String> describePairs() {
-String since = spentMs == 0 ? "" : " since the hunt was resumed";
-return pairs.entrySet().stream().map(cell -> "The tests of " + cell.getKey() + since + " tried " + cell.getValue().describe() + ".").toList();
-}
+    public synchronized List<String> describePairs() {
+        String since = spentMs == 0 ? "" : " since the hunt was resumed";
+        return pairs.entrySet().stream()
+                .map(cell -> "The tests of " + cell.getKey() + since + " tried "
+                        + cell.getValue().describe() + ".")
+                .toList();
+    }
 
-/** The number of tests without any limits except for the seeds. */
+    /** The number of tests without any limits except for the seeds. */
     public long plays() {
         return part.of(limits.seeds) * cells.size();
     }
@@ -378,9 +381,12 @@ return pairs.entrySet().stream().map(cell -> "The tests of " + cell.getKey() + s
         }
         if (test.planned().test().plan().workload().sendsPairs()) {
             watcher.triedPairs(cell.id(), test.reached().warnings());
-if (test.output().test().outcome() instanceof HarnessOutcome.Completed completed) {
-pairs.computeIfAbsent(cell.id(), first -> new PairCoverage(test.planned().test().plan())).add(completed.test().result());
-}
+            if (test.output().test().outcome() instanceof HarnessOutcome.Completed completed) {
+                pairs.computeIfAbsent(
+                                cell.id(),
+                                first -> new PairCoverage(test.planned().test().plan()))
+                        .add(completed.test().result());
+            }
         }
         List<Long> news =
                 behaviours.add(cell.id(), seed, test.reached().assertions().behaviours());
