@@ -82,7 +82,8 @@ record Reproduction(Answer answer, String explanation) {
                         + " variables that they inherit, such as PATH."
                 : "";
         return new Reproduction(
-                Answer.NO, "Not reproduced: the history differs from the stored one at index " + index + "." + ended + causes);
+                Answer.NO,
+                "Not reproduced: the history differs from the stored one at index " + index + "." + ended + causes);
     }
 
     private static String describe(EarlierResult earlier) {
