@@ -107,7 +107,7 @@ def pay(db: Any, order: str) -> Any:
     paid = db(f"UPDATE orders SET status = 'paid', invoice = 'queued' WHERE id = {order} AND status = 'new'"
               " RETURNING *")
     if "early-job" in BUGS:
-        threading.Timer(0.03, send_invoices).start()
+        threading.Timer(0.001, send_invoices).start()
     db("COMMIT")
     if "early-job" not in BUGS:
         threading.Timer(1, send_invoices).start()

@@ -5,6 +5,7 @@ import dev.glomers.bench.input.workload.ClientProtocols;
 import dev.glomers.bench.nemesis.Faults;
 import dev.glomers.bench.nemesis.Points;
 import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.serial.QuickCommits;
 import dev.glomers.bench.serial.SerialRun;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.TestNode;
@@ -74,7 +75,7 @@ record WorkloadRun(
         Map<String, String> roles = new LinkedHashMap<>();
         plan.nodes().forEach(node -> roles.put(node, plan.roleOf(node).name()));
         Points points = new Points(cluster, roles, ClientProtocols::label);
-        network.connections().setGate(points);
+        network.connections().setGate(new QuickCommits(cluster.loop(), points));
         startSystem();
         return pairs.execute(new SerialRun.Controls(
                 plan,
