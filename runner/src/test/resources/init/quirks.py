@@ -65,6 +65,36 @@ def attachment():
            **collection("/playlists/{playlist}/songs", {"song_id": NUMBER}, ["song_id"])}, rule)
 
 
+def pages():
+    def rule(request, body, rows):
+        if request.command == "GET" and request.path.split("?")[0] == "/notes":
+            return (200, {"items": rows}) if request.path in ("/notes", "/notes?page=1") else (400, {})
+
+    paths = collection("/notes", *NAME)
+    paths["/notes"]["get"]["parameters"] = [{"name": "page", "in": "query", "schema": NUMBER}]
+    serve(paths, rule)
+
+
+def upsert():
+    stored = {}
+
+    def rule(request, body, rows):
+        if request.command == "PUT":
+            stored[request.path] = body
+        return (200, stored[request.path]) if request.path in stored else None
+
+    serve({"/files/{name}": {"get": {}, "put": {"requestBody": content({"properties": {"text": TEXT}})}}}, rule)
+
+
+def silent():
+    def rule(request, body, rows):
+        if request.command == "POST":
+            rows.append({**body, "id": len(rows) + 1})
+            return 201, {}
+
+    serve(collection("/notes", *NAME), rule)
+
+
 def lockout():
     seen = set()
 

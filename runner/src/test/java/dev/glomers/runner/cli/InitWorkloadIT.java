@@ -82,6 +82,9 @@ final class InitWorkloadIT {
         admin       | http: POST /api/admin/flags
         characters  | It\\U00000080s $$5
         attachment  | /playlists/$playlist.id/songs, send: {song_id: $song.id}
+        pages       | absent: 400
+        upsert      | http: PUT /files/$file-name
+        silent      | tests 2 of 2
         undescribed | {ttl: 300, kind: native}
         """)
     void aQuirkDoesNotHideACollection(String quirk, String sign) throws IOException {
