@@ -2,6 +2,7 @@ package dev.glomers.runner.experiment.init;
 
 import dev.glomers.bench.client.template.ValuePath;
 import dev.glomers.checkers.text.Cut;
+import dev.glomers.runner.experiment.api.Operation;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -51,6 +52,12 @@ record Refusal(int status, String message) {
         String text =
                 message.replaceAll("(?i)\\b(key|field|property) (?=['\"`])|request body|(?m)^(loc )?body$|/body/", "");
         return !name.isEmpty() && Words.has(text, name.replace("-", "-?") + "|" + Words.of(field.name()));
+    }
+
+    boolean mentionsPathOf(Operation operation) {
+        return Words.literals(operation.path()).stream()
+                .limit(2)
+                .anyMatch(word -> Words.has(message, Words.singular(word)));
     }
 
     /** The words that follow a phrase such as "must be one of". */

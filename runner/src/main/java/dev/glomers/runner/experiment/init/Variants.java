@@ -40,9 +40,13 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
             // Switching something off shows only after it has been switched on.
             keepFirst(
                     1,
-                    writes.afterOthers(write).stream()
-                            .map(each -> Map.entry(
-                                    "after-" + each.after().get(each.after().size() - 1), each)));
+                    new Prerequisites(target, writes)
+                            .afterOthers(write).stream()
+                                    .map(each -> Map.entry(
+                                            "after-"
+                                                    + each.after()
+                                                            .get(each.after().size() - 1),
+                                            each)));
         }
         return effect.response();
     }
@@ -102,8 +106,9 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
                 MAX_KEPT_FIELDS,
                 optionalFields(write).stream()
                         .filter(field -> field.valueIn(write).isEmpty() && !inputs.isGiven(field))
-                        .flatMap(field -> writes.withReference(write, field).stream()
-                                .map(each -> Map.entry("with-" + field.name(), each)))
+                        .flatMap(field -> new Lenders(target, writes)
+                                .withReference(write, field).stream()
+                                        .map(each -> Map.entry("with-" + field.name(), each)))
                         .limit(MAX_TRIED_FIELDS));
         for (Request variant : kept) {
             Round round = draft().newRound();

@@ -2,11 +2,8 @@ package dev.glomers.runner.experiment.init;
 
 import dev.glomers.runner.experiment.api.Body;
 import dev.glomers.runner.experiment.api.Operation;
-import dev.glomers.runner.experiment.api.Parameter;
 import dev.glomers.runner.experiment.api.Schema;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,8 +16,6 @@ import java.util.stream.Stream;
 
 /** Gets one request of each writing operation to work, and first those of the operations that it needs. */
 final class Writes {
-    private static final int MAX_PREREQUISITES = 4;
-    private static final int MAX_LENDERS = 5;
 
     private final Target target;
     private final LockOuts lockOuts;
@@ -97,6 +92,12 @@ final class Writes {
             }
         }
         return Optional.ofNullable(working.get(operation));
+    }
+
+    List<Request> allWorking() {
+        return working.values().stream()
+                .filter(each -> lockOuts.reason(each.operation()).isEmpty())
+                .toList();
     }
 
     Optional<Response> failure(Operation operation) {
@@ -180,18 +181,12 @@ final class Writes {
         for (Inputs.Extent extent : List.of(Inputs.Extent.RELATED, Inputs.Extent.COMPLETE, Inputs.Extent.REQUIRED)) {
             starts.add(() -> inputs.request(extent, Optional.empty()));
         }
-        List<Supplier<Request>> borrowing = lenders(minimal.operation()).stream()
-                .<Supplier<Request>>map(lender -> () -> inputs.request(Inputs.Extent.MINIMAL, working(lender)))
-                .toList();
+        List<Supplier<Request>> borrowing = new Lenders(target, this)
+                .of(minimal).stream()
+                        .<Supplier<Request>>map(lender -> () -> inputs.request(Inputs.Extent.MINIMAL, working(lender)))
+                        .toList();
         // A made-up number can be the id of another round's resource, so real ids come before it.
-        boolean hasMadeUpId = Field.in(minimal).stream()
-                .anyMatch(field ->
-                        References.mayRefer(field) && field.valueIn(minimal).orElse("") instanceof Number);
-        if (Field.in(minimal).stream()
-                .anyMatch(field ->
-                        References.mayBorrow(field) && field.valueIn(minimal).isPresent())) {
-            starts.addAll(hasMadeUpId ? 0 : 1, borrowing);
-        }
+        starts.addAll(Lenders.madeUpIds(minimal).isEmpty() ? 1 : 0, borrowing);
         for (Supplier<Request> start : starts) {
             Optional<Request> found = search.isHopeless() ? Optional.empty() : search.from(start.get());
             if (found.isPresent()) {
@@ -201,96 +196,15 @@ final class Writes {
         return search.blindly();
     }
 
-    /** The creations whose ids an operation may take under other names, with those that its path mentions first. */
-    private List<Operation> lenders(Operation operation) {
-        return target.catalog().all().stream()
-                .filter(each -> target.catalog().isCreation(each)
-                        && each.parameters(Parameter.In.PATH).isEmpty()
-                        && !each.equals(operation))
-                .sorted(Comparator.comparing((Operation each) -> !Words.has(operation.path(), Words.noun(each.path())))
-                        .thenComparing(each -> !working.containsKey(each)))
-                .limit(MAX_LENDERS)
-                .toList();
-    }
-
-    /** The write in which an optional field refers to a further resource, as {@code promo_code} does to a coupon. */
-    Optional<Request> withReference(Request write, Field field) {
-        Inputs inputs = inputsOf(write);
-        Stream<Object> ids = inputs.refers(field)
-                ? inputs.candidates(field).stream().limit(References.looksLikeId(field) ? 1 : 2)
-                : lenders(write.operation()).stream()
-                        .flatMap(lender -> working(lender).stream())
-                        .filter(lender -> !References.mayRefer(field))
-                        .flatMap(lender ->
-                                references.borrowed(field, lender).stream().limit(1));
-        return ids.map(id -> write.with(field.place(), id))
-                .filter(each -> !target.resourcesOf(each).equals(target.resourcesOf(write)))
-                .filter(each -> target.draft().newRound().send(each).isOk())
-                .findFirst();
-    }
-
-    /** Tries the actions on a request's innermost resource, which may give it its state even if the user has not chosen them. */
-    private void tryActionsFor(Request request) {
-        target.resourcesOf(request).stream().reduce((outer, inner) -> inner).stream()
-                .flatMap(resource -> target.catalog().all().stream()
-                        .filter(each -> each.method().equals("POST")
-                                && each.pattern()
-                                        .startsWith(resource.operation().pattern() + "/{}/")))
-                .sorted(Words.nearestTo(request.operation()))
-                .limit(MAX_PREREQUISITES)
-                .forEach(this::working);
-    }
-
     private void retryAfterOthers(Operation operation) {
-        refused.getOrDefault(operation, List.of()).forEach(this::tryActionsFor);
+        Prerequisites prerequisites = new Prerequisites(target, this);
+        refused.getOrDefault(operation, List.of()).forEach(prerequisites::tryActionsFor);
         refused.getOrDefault(operation, List.of()).stream()
-                .flatMap(request -> afterOthers(request).stream())
+                .flatMap(request -> prerequisites.afterOthers(request).stream())
                 .filter(triedSequences::add)
                 .filter(each -> lockOuts.reason(operation).isEmpty()
                         && new Trial(target, lockOuts).send(each).isOk())
                 .findFirst()
                 .ifPresent(this::accept);
-    }
-
-    /** The request after each of the nearest other writes on its resources, and at last after several together. */
-    List<Request> afterOthers(Request request) {
-        List<Request> setUp = target.draft().setUpOf(request);
-        String complaint = failure(request.operation())
-                .map(each -> Refusal.of(request, each).message())
-                .orElse("");
-        List<String> others = working.values().stream()
-                .filter(each -> !each.is("DELETE")
-                        && !setUp.contains(each)
-                        && !each.operation().equals(request.operation()))
-                .filter(each -> lockOuts.reason(each.operation()).isEmpty()
-                        && !target.draft().setUpOf(each).contains(request))
-                .filter(each -> !Collections.disjoint(target.draft().setUpOf(each), setUp))
-                .sorted(Comparator.comparing((Request each) -> -Words.closeness(request.operation(), each.operation()))
-                        .thenComparing(each -> Words.literals(each.operation().path()).stream()
-                                .noneMatch(word -> Words.has(complaint, Words.singular(word))))
-                        .thenComparing(
-                                each -> target.catalog().isCreation(each.operation()) && !target.isConsumer(each))
-                        .thenComparing(each -> !setUp.containsAll(target.draft().setUpOf(each))
-                                && each.after().isEmpty())
-                        // The newest link of a chain of states is the one that has not been tried yet.
-                        .thenComparing(each -> -each.after().size())
-                        .thenComparing(Request::isUpdate))
-                .limit(MAX_PREREQUISITES)
-                .map(Request::name)
-                .toList();
-        // What has given one write on these resources its state often does so for another.
-        Stream<List<String>> proven = working.values().stream()
-                .map(Request::after)
-                .filter(names -> target.draft().ownersOf(names).stream()
-                        .allMatch(each -> !setUp.contains(each)
-                                && !each.equals(request)
-                                && setUp.containsAll(target.draft().setUpOf(each))));
-        return Stream.concat(
-                        Stream.concat(proven, others.stream().map(List::of)),
-                        Stream.of(others.stream().limit(2).toList(), others))
-                .filter(names -> !names.isEmpty())
-                .distinct()
-                .map(request::following)
-                .toList();
     }
 }
