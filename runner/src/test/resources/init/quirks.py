@@ -95,6 +95,19 @@ def silent():
     serve(collection("/notes", *NAME), rule)
 
 
+def unnamed():
+    def rule(request, body, rows):
+        if "from_id" not in body:
+            return None
+        source = next((row for row in rows if row["id"] == body["from_id"]), None)
+        if not source:
+            return 404, {"error": "No such purse"}
+        return None if source.get("balance") else (409, {})
+
+    serve({**collection("/purses", {"name": TEXT, "balance": {**NUMBER, "default": 0}}, ["name"]),
+           **collection("/moves", {"from_id": NUMBER, "to_id": NUMBER}, ["from_id", "to_id"])}, rule)
+
+
 def lockout():
     seen = set()
 

@@ -85,6 +85,7 @@ final class InitWorkloadIT {
         pages       | absent: 400
         upsert      | http: PUT /files/$file-name
         silent      | tests 2 of 2
+        unnamed     | {from_id: $purse.id, to_id: $other-purse.id}
         undescribed | {ttl: 300, kind: native}
         """)
     void aQuirkDoesNotHideACollection(String quirk, String sign) throws IOException {

@@ -38,7 +38,9 @@ final class Catalog {
     }
 
     List<Operation> reads() {
-        return operations.stream().filter(each -> each.method().equals("GET")).toList();
+        return operations.stream()
+                .filter(each -> each.method().equals("GET") && !each.isWriting())
+                .toList();
     }
 
     Optional<Operation> named(String name) {
@@ -47,7 +49,7 @@ final class Catalog {
 
     Optional<Operation> find(String method, String pattern) {
         return byPattern.getOrDefault(pattern, List.of()).stream()
-                .filter(each -> each.method().equals(method))
+                .filter(each -> each.method().equals(method) && each.isWriting() != method.equals("GET"))
                 .findFirst();
     }
 
@@ -76,7 +78,10 @@ final class Catalog {
     /** The operations that may list the things of this name, the likeliest first. */
     List<Operation> lists(String noun, Operation consumer) {
         return about(noun, consumer)
-                .filter(each -> each.method().equals("GET") && !each.pattern().endsWith("{}") && isNamed(each, noun))
+                .filter(each -> each.method().equals("GET")
+                        && !each.isWriting()
+                        && !each.pattern().endsWith("{}")
+                        && isNamed(each, noun))
                 .limit(2)
                 .toList();
     }

@@ -36,7 +36,7 @@ final class Inputs {
     enum Extent {
         /** None. */
         REQUIRED,
-        /** One that tells this request's effect from that of others. */
+        /** One that tells this request's effect from that of others, and those without which a resource is of no use. */
         MINIMAL,
         /** Also those that refer to other resources. */
         RELATED,
@@ -162,6 +162,7 @@ final class Inputs {
             case REQUIRED -> false;
             case MINIMAL ->
                 isIdempotencyKey(field)
+                        || !bare.isUpdate() && Numbers.isEmptySupply(field)
                         || Words.endsWith(field.name(), VERSIONS)
                                 && !echoed(field).isEmpty();
             case RELATED -> refers(field);

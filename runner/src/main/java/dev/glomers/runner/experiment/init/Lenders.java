@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 
 /** Guesses the resource for a field whose name tells none, such as {@code source} or {@code promo_code}. */
 record Lenders(Target target, Writes writes) {
-    private static final int MAX_GUESSES = 5;
+    /** An operation that does not work yet costs a search of its own. */
+    private static final int MAX_UNTRIED = 5;
 
     /** The fields that look like ids, and have only a guessed number. */
     static List<Field> madeUpIds(Request request) {
@@ -31,7 +32,6 @@ record Lenders(Target target, Writes writes) {
         return creations(request.operation())
                 .sorted(Comparator.comparing(each ->
                         refusal.filter(text -> text.mentionsPathOf(each)).isEmpty()))
-                .limit(MAX_GUESSES)
                 .toList();
     }
 
@@ -50,14 +50,20 @@ record Lenders(Target target, Writes writes) {
     private Stream<Operation> creations(Operation consumer) {
         List<Operation> working =
                 writes.allWorking().stream().map(Request::operation).toList();
-        return target.catalog().all().stream()
+        List<Operation> all = target.catalog().all().stream()
                 .filter(each -> target.catalog().isCreation(each)
                         && each.parameters(Parameter.In.PATH).isEmpty()
                         && !each.equals(consumer))
                 .sorted(Comparator.comparing((Operation each) -> !Words.has(consumer.path(), Words.noun(each.path())))
                         // Most requests with a source and a target move money.
                         .thenComparing(each -> !Words.has(each.path(), "account|wallet"))
-                        .thenComparing(each -> !working.contains(each)));
+                        .thenComparing(each -> !working.contains(each)))
+                .toList();
+        List<Operation> untried = all.stream()
+                .filter(each -> !working.contains(each))
+                .limit(MAX_UNTRIED)
+                .toList();
+        return all.stream().filter(each -> working.contains(each) || untried.contains(each));
     }
 
     /** The write in which an optional field refers to a further resource, if the service accepts one. */
@@ -79,7 +85,6 @@ record Lenders(Target target, Writes writes) {
             return Stream.empty();
         }
         return creations(write.operation())
-                .limit(MAX_GUESSES)
                 .flatMap(lender -> writes.working(lender).stream())
                 .flatMap(lender -> new References(target, writes)
                         .borrowed(optional, lender).stream().limit(1));

@@ -31,8 +31,7 @@ final class LockOuts {
     }
 
     void recordWorking(Request request) {
-        if (!target.isConsumer(request)
-                && (request.is("GET") || target.catalog().isCreation(request.operation()))) {
+        if (!target.isConsumer(request) && (request.isRead() || target.catalog().isCreation(request.operation()))) {
             canaries.add(request);
         }
     }
@@ -57,7 +56,7 @@ final class LockOuts {
         Optional<Request> canary = canaries.stream()
                 .filter(each ->
                         reason(each.operation()).isEmpty() && !each.operation().equals(suspect))
-                .min(Comparator.comparing((Request each) -> each.is("GET"))
+                .min(Comparator.comparing((Request each) -> each.isRead())
                         .thenComparing(each -> -Words.closeness(suspect, each.operation())));
         if (canary.isPresent()) {
             Response answer = target.draft().newRound().send(canary.get());

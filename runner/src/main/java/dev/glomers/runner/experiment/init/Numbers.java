@@ -33,6 +33,17 @@ final class Numbers {
         return numbers;
     }
 
+    /** Whether a field is a stock or a balance that would be zero or unlimited by default. */
+    static boolean isEmptySupply(Field field) {
+        boolean isNumber = field.schema().is("integer") || field.schema().is("number");
+        List<Object> usual = field.schema().examples();
+        boolean isEmpty = usual.isEmpty()
+                || usual.stream().anyMatch(each -> each.toString().matches("[0.]+"));
+        return isNumber
+                && isEmpty
+                && Words.has(field.name(), SUPPLIES + "|" + FUNDS + "|quantity|qty|credit|point|seat");
+    }
+
     private static Optional<Integer> byMeaning(String name, Operation operation, boolean isConsumer) {
         if (Words.has(name, FUNDS) || Words.has(name, QUANTITIES) && Words.has(Words.noun(operation.path()), FUNDING)) {
             return Optional.of(100);

@@ -195,7 +195,7 @@ final class Reads {
         return all.stream()
                 .filter(read -> !useless.contains(read.operation()))
                 .flatMap(read -> Stream.of(read, draft.redirected(read, copies)).distinct())
-                .filter(read -> draft.setUpOf(read).stream().allMatch(each -> each.is("GET") || sent.contains(each)))
+                .filter(read -> draft.setUpOf(read).stream().allMatch(each -> each.isRead() || sent.contains(each)))
                 .filter(read -> target.isConsumer(read) || isSmall || isRelated(read, write))
                 .filter(read -> isItem(read) || !draft.setUpOf(read).contains(write))
                 .sorted(Comparator.comparing((Request read) -> !isItem(read) && !isRelated(read, write))
@@ -222,7 +222,7 @@ final class Reads {
         for (Request read : workload) {
             boolean isNeeded =
                     workload.stream().anyMatch(other -> draft.setUpOf(other).contains(read));
-            if (read.is("GET") && !target.isConsumer(read) && !isNeeded) {
+            if (read.isRead() && !target.isConsumer(read) && !isNeeded) {
                 draft.replace(Paging.whole(read, draft.newRound()));
             }
         }

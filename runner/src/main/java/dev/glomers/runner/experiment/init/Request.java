@@ -87,6 +87,10 @@ record Request(
         return operation.method().equals(method);
     }
 
+    boolean isRead() {
+        return !operation.isWriting();
+    }
+
     boolean isUpdate() {
         return is("PUT") || is("PATCH");
     }

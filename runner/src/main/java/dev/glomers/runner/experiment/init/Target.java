@@ -19,7 +19,7 @@ record Target(Selection selection, Catalog catalog, String base, Account account
     /** The pages from which the input of a request takes values, such as a CSRF token. */
     List<Request> formsOf(Request request) {
         return draft.ownersOf(Templates.variables(request.input())).stream()
-                .filter(each -> each.is("GET") && draft.sample(each).isPage())
+                .filter(each -> each.isRead() && draft.sample(each).isPage())
                 .toList();
     }
 

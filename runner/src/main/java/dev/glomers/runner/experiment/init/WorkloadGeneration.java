@@ -108,6 +108,7 @@ public final class WorkloadGeneration {
     private static String anyRead(Api api) {
         return api.operations().stream()
                 .filter(each -> each.method().equals("GET")
+                        && !each.isWriting()
                         && each.parameters(Parameter.In.PATH).isEmpty())
                 .findFirst()
                 .map(each -> api.basePaths().get(0) + each.path())

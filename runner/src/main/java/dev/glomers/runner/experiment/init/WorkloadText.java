@@ -28,7 +28,7 @@ final class WorkloadText {
         coverage.lines().forEach(line -> lines.add(YamlText.comment(line)));
         Map<String, List<Request>> paragraphs = new LinkedHashMap<>();
         requests.stream()
-                .sorted(Comparator.comparing(request -> request.is("GET")))
+                .sorted(Comparator.comparing(request -> request.isRead()))
                 .forEach(request -> paragraphs
                         .computeIfAbsent(resource(request), same -> new ArrayList<>())
                         .add(request));
