@@ -14,6 +14,7 @@ import dev.glomers.checkers.history.OpType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,9 +73,13 @@ class DatabaseRequestsIT {
     @Tag("long")
     @Test
     void serializableTransactionsPassUnderKills() throws IOException {
-        BenchRun run = test(COUNTER.formatted("user: salted, password: b", "serializable"), KILLS);
+        // A stock that tends to fall runs out whatever the timing is, so some updates find no row.
+        String falling = COUNTER.replace("$-3..4", "$-5..3");
+        BenchRun run = test(falling.formatted("user: salted, password: b", "serializable"), KILLS);
         assertEquals(Bench.VALID, run.exitCode(), run::toString);
-        assertTrue(run.text("history.edn").matches("(?s)(?=.*SQLSTATE 40001)(?=.*found no row)(?=.*:killed).*"));
+        for (String part : List.of("SQLSTATE 40001", "found no row", ":killed")) {
+            assertTrue(run.text("history.edn").contains(part), part);
+        }
     }
 
     @Tag("long")
