@@ -56,15 +56,15 @@ final class HarIT {
                     "init",
                     experiment,
                     "--service",
-                    "python3 " + copy("polls.py", host) ,
+                    "python3 " + copy("polls.py", host),
                     "--har",
                     copy("session.har", host));
             String written = Files.readString(experiment);
             assertFalse((screen + written).contains("private-") || written.contains(host), screen + written);
 
             String failure = glomers(1, "run", experiment, "--results", results);
-assertTrue(failure.matches("(?s).*votes[^\n]*\\| 2 +\\| 2 +\\| 1 .*"), failure);
-assertNull(recordedHost.accept());
+            assertTrue(failure.matches("(?s).*votes[^\n]*\\| 2 +\\| 2 +\\| 1\\b.*"), failure);
+            assertNull(recordedHost.accept());
         }
     }
 }

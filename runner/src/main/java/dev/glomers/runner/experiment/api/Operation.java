@@ -48,8 +48,12 @@ public record Operation(
         return text.equals(name()) || text.equals(name() + " " + id);
     }
 
+    /** Also true of a recorded link that acts and then redirects, such as /notes/7/delete. */
     public boolean isWriting() {
-        return !List.of("GET", "HEAD", "OPTIONS").contains(method) && !isGraphQlQuery();
+        if (method.equals("GET")) {
+            return statuses.stream().anyMatch(status -> status >= 300);
+        }
+        return !List.of("HEAD", "OPTIONS").contains(method) && !isGraphQlQuery();
     }
 
     private boolean isGraphQlQuery() {

@@ -67,6 +67,7 @@ final class Captures {
         return NAMED_TAG
                 .matcher(page)
                 .results()
+                .filter(tag -> !tag.group().matches("(?is).*type=.(submit|radio|checkbox).*"))
                 .filter(tag -> seen.add(tag.group(1)) && isWanted.test(tag.group(1)))
                 .filter(tag ->
                         tag.group().contains('"' + value + '"') || tag.group().contains("'" + value + "'"))
@@ -83,12 +84,14 @@ final class Captures {
                 .matcher(text)
                 .results()
                 .map(match -> match.group(1))
-                .distinct()
                 .toList();
         if (!found.contains(value)) {
             return Optional.empty();
         }
-        return Optional.of(Map.of("regex", found.indexOf(value) == found.size() - 1 ? "(?s)^.*" + regex : regex));
+        // A message above the list may link to the new item too, but the page shows it only once.
+        boolean isLast =
+                found.get(found.size() - 1).equals(value) && !found.stream().allMatch(value::equals);
+        return Optional.of(Map.of("regex", isLast ? "(?s)^.*" + regex : regex));
     }
 
     /** For an id in any link to an item with this {@link Names#noun}. */
@@ -101,12 +104,13 @@ final class Captures {
                 .results()
                 .filter(link -> Names.noun(link.group(1)).equals(noun))
                 .findFirst()
-                .flatMap(link -> firstOrLast(page, link.group(1) + "/" + idLike(id) + link.group(2), id));
+                .flatMap(link -> firstOrLast(page, linkLike(link.group(1), id, link.group(2)), id));
     }
 
-    /** A group that matches such ids in links, but not the word of a link such as /orders/new. */
-    static String idLike(String id) {
-        return id.matches("\\d+") ? "(\\d+)" : "(?!new\\b|add\\b)([^/\"'?#\\s<>]+)";
+    /** Finds the id in links of this kind, but not the word of a link such as /orders/new. */
+    static String linkLike(String collection, String id, String rest) {
+        String group = id.matches("\\d+") ? "(\\d+)" : "(?!new\\b|add\\b)([^/\"'?#\\s<>]+)";
+        return quoted(collection) + "/" + group + (rest.isEmpty() ? "(?![\\w-])" : quoted(rest));
     }
 
     /** Whether the page has a control of this name into which a user cannot type. */

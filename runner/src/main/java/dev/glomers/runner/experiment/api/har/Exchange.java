@@ -32,6 +32,9 @@ record Exchange(
     private static final List<String> SELECTORS =
             List.of("operationName", "action", "_action", "intent", "cmd", "op", "_method");
 
+    private static final Pattern VERB = Pattern.compile(
+            "(?i)/(delete|del|remove|toggle|complete|done|update|cancel|add|(up|down)?vote|(un)?(like|follow|pin|archive))(?![a-z])");
+    private static final Pattern ABOUT_SESSION = Pattern.compile("(?i)(log|sign)[_-]?in|callback|verify");
     private static final Pattern WORD = Pattern.compile("[A-Za-z][A-Za-z_./-]{0,60}");
     private static final Pattern GRAPHQL = Pattern.compile("\\s*+(?:(query|mutation)\\b[^{]*+)?\\{\\s*+(\\w++)");
 
@@ -50,7 +53,17 @@ record Exchange(
 
     boolean isRead() {
         Matcher graphQl = graphQl();
-        return method.equals("GET") || graphQl.lookingAt() && !"mutation".equals(graphQl.group(1));
+        return method.equals("GET") ? !isActingLink() : graphQl.lookingAt() && !"mutation".equals(graphQl.group(1));
+    }
+
+    /** Some applications change data with a link, which has a verb or a CSRF token, and leads back to a page. */
+    private boolean isActingLink() {
+        return (status == 302 || status == 303)
+                && !ABOUT_SESSION
+                        .matcher(path + " " + response.header("Location"))
+                        .find()
+                && (VERB.matcher(action()).find()
+                        || query.propertyNames().stream().anyMatch(Names::isCredential));
     }
 
     private Matcher graphQl() {

@@ -44,7 +44,7 @@ final class IdFlow {
         this.login = login;
         this.loginIndex = account.loginIndex();
         this.credentials = credentials;
-        account.login().ifPresent(exchange -> addOffers(new Call(exchange, "/user", List.of())));
+        account.login().ifPresent(exchange -> addOffers(new Call(exchange, "/user", "", List.of())));
     }
 
     /** Makes a response available, after the sources of its request have been asked for. */
@@ -79,8 +79,7 @@ final class IdFlow {
                 .substring(call.path().indexOf("{" + argument.name() + "}")
                         + argument.name().length()
                         + 2);
-        String id = Captures.idLike(argument.value());
-        return Captures.quoted(argument.collection()) + "/" + id + Captures.quoted(rest.split("\\{", 2)[0]);
+        return Captures.linkLike(argument.collection(), argument.value(), rest.split("\\{", 2)[0]);
     }
 
     /** For a value in the query, a header or the body. */
@@ -105,7 +104,8 @@ final class IdFlow {
                                     .thenComparing(Offer::index))
                     .or(() -> inForm(call, field));
         }
-        Optional<Source> source = login.userName(value).or(() -> reference(call, field));
+        Optional<Source> source =
+                login.userName(value).or(() -> reference(call, field)).or(() -> prefilled(call, field));
         if (source.isPresent() || credentials.shown(field).isPresent()) {
             return source;
         }
@@ -120,15 +120,32 @@ final class IdFlow {
                 .or(() -> login.token(call.exchange(), field));
     }
 
+    /** A value of an item that the user has left unchanged in the form that edits it. */
+    private Optional<Source> prefilled(Call call, Leaf field) {
+        if (field.text().contains("//" + call.exchange().host())) {
+            // The address to return to comes from the header Referer, which clients do not send.
+            return Optional.empty();
+        }
+        return lastPage(call)
+                .filter(page -> !call.exchange().isRead()
+                        && !(page.arguments().isEmpty()
+                                && page.exchange().query().isEmpty()))
+                .flatMap(page -> Captures.input(page.exchange().response().text(), field.name()::equals, field.text())
+                        .map(capture -> response(call, page, capture, Optional.empty())));
+    }
+
     private Optional<Source> reference(Call call, Leaf field) {
         String words = Names.words(field.name());
         String noun = Offer.noun(field, call.noun());
-        boolean isId = words.matches("(.*-)?(uu)?ids?") || ROLE.matcher(words).matches();
+        boolean isId = Names.isPlainId(field.name()) || ROLE.matcher(words).matches();
         // The user has typed the name of this very item, even if another one has the same.
         if (!isId && noun.equals(call.noun()) && !call.exchange().isRead()) {
             return Optional.empty();
         }
         Optional<Source> source = id(call, noun, field.text(), isId);
+        if (source.isEmpty() && isId) {
+            source = prefilled(call, field);
+        }
         if (source.isEmpty() && (isId || Names.looksGenerated(field.text()))) {
             // A link's query, a hidden input, or the first option of a menu.
             String regex = "(?:[?&;]%1$s=|name=\"%1$s\"(?s:.){0,300}?value=\")([\\w-]+)"
@@ -231,10 +248,11 @@ final class IdFlow {
 
     /** The page from which the request came, if the browser has dropped its body, as it may when the user leaves it. */
     private Optional<Call> lostPage(Call call) {
-        return pages(call).stream()
-                .filter(page -> page.exchange().isPage())
-                .reduce((earlier, later) -> later)
-                .filter(page -> page.exchange().response().text().isEmpty());
+        return lastPage(call).filter(page -> page.exchange().response().text().isEmpty());
+    }
+
+    private Optional<Call> lastPage(Call call) {
+        return pages(call).stream().filter(page -> page.exchange().isPage()).reduce((earlier, later) -> later);
     }
 
     /** Whether the form has the value in a hidden input, a button or a menu, so that the user has not typed it. */

@@ -75,6 +75,11 @@ final class Names {
         return ID.matcher(words(name)).find();
     }
 
+    /** Unlike a name or a code, a user does not type such a value. */
+    static boolean isPlainId(String name) {
+        return words(name).matches("(.*-)?(uu)?ids?");
+    }
+
     static boolean isVersion(String name) {
         return VERSION.matcher(words(name)).find();
     }

@@ -108,7 +108,7 @@ final class RecordedOperation {
         return new Operation(
                 first.exchange().method(),
                 first.path(),
-                first.exchange().variant(),
+                first.variant(),
                 List.of(),
                 false,
                 all,

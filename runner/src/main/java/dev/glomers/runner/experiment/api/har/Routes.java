@@ -27,6 +27,9 @@ final class Routes {
     /** The field of each name or id that a read has shown, by the noun of its list and the value. */
     private final Map<List<String>, String> listed = new LinkedHashMap<>();
 
+    /** The fields with ids in the first POST to each path. */
+    private final Map<String, List<String>> firstIds = new LinkedHashMap<>();
+
     Routes(Credentials credentials) {
         this.credentials = credentials;
     }
@@ -49,9 +52,28 @@ final class Routes {
                 previous = segment;
             }
         }
-        Call call = new Call(exchange, path.toString(), arguments);
+        Call call = new Call(exchange, path.toString(), variant(exchange, path.toString()), arguments);
         learn(call);
         return call;
+    }
+
+    /** One form often creates an item if it has no id, and otherwise edits it. */
+    private String variant(Exchange exchange, String path) {
+        if (!exchange.method().equals("POST") || exchange.isRead()) {
+            return exchange.variant();
+        }
+        boolean isJson = exchange.request().type().contains("json");
+        List<String> ids = exchange.fields().stream()
+                .filter(field ->
+                        field.steps().size() == 1 && !field.text().matches("0?") && !credentials.areIn(field.name()))
+                .map(Leaf::name)
+                .filter(name -> isJson ? name.equals("id") : Names.isPlainId(name))
+                .toList();
+        if (firstIds.computeIfAbsent(path + " " + exchange.variant(), key -> ids)
+                .equals(ids)) {
+            return exchange.variant();
+        }
+        return Names.words(exchange.variant() + (ids.isEmpty() ? " without id" : " with " + ids));
     }
 
     private Optional<String> idField(String previous, String value) {

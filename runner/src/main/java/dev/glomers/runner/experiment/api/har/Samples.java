@@ -99,6 +99,8 @@ final class Samples {
             }
             if (reading.isConstant.test(leaf) && !schema.has(Schema.SOURCE)) {
                 schema.set("enum", examples);
+            } else {
+                schema.remove("enum");
             }
         });
     }

@@ -80,7 +80,8 @@ final class OperationReader {
                 parameters(declared, parameters),
                 body(references.resolve(node.path("requestBody"))).or(() -> swaggerBody(node, parameters)),
                 responses(declared).propertyNames().stream()
-                        .filter(status -> status.matches("2\\d\\d|30[23]"))
+                        .filter(status ->
+                                status.matches(declared.method().equals("GET") ? "2\\d\\d" : "2\\d\\d|30[23]"))
                         .map(Integer::valueOf)
                         .sorted()
                         .toList(),

@@ -183,6 +183,31 @@ class HarReaderTest {
     }
 
     @Test
+    void oneFormCanCreateAndEditAndALinkCanDelete() throws IOException {
+        record("POST /notes", "text=a", 302, "");
+        record("GET /", "", 200, "<a href='/notes/3'>");
+        record("GET /notes/3", "", 200, "<input name='n_id' value='3'><input name='url' value='/n/Xy'>");
+        record("POST /notes", "n_id=3&url=/n/Xy&text=b", 302, "");
+        record("GET /notes/delete?id=3", "", 302, "");
+        Api api = read();
+
+        assertEquals("""
+                POST /notes
+                  text: [a]
+                GET /
+                GET /notes/{id}
+                  id: {regex=notes/(\\d+)(?![\\w-])} of GET / after POST /notes
+                POST /notes with-n-id
+                  n_id: $html.n_id of GET /notes/{id}
+                  url: $html.url of GET /notes/{id}
+                  text: [b]
+                GET /notes/delete
+                  id: {regex=notes/(\\d+)(?![\\w-])} of GET / after POST /notes
+                """, shown(api, false));
+        assertTrue(api.operations().get(4).isWriting());
+    }
+
+    @Test
     void assetsThirdPartiesFailuresAndTheLogoutAreLeftOut() throws IOException {
         String api = "https://api.recorded.test";
         record("GET /", "", 200, "<html>");
