@@ -12,6 +12,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads a browser's recording. It sends no request. */
 public final class HarReader {
@@ -46,11 +48,7 @@ public final class HarReader {
                 "a recording in which you create or change something, with \"Preserve log\" switched on");
 
         Set<String> notes = new LinkedHashSet<>();
-        notes.add("Took " + successful.size() + " of " + Plural.of(all.size(), "recorded request") + ". Left out "
-                + (all.size() - own.size())
-                + " to other hosts, " + (own.size() - data.size()) + " for assets, preflights or events, and "
-                + (data.size() - successful.size())
-                + " that failed or were redirected.");
+        notes.add(summary(all.size(), own.size(), data.size(), successful.size()));
         long bodiless = successful.stream().filter(HarReader::lacksBody).count();
         if (bodiless > 0) {
             notes.add("The recording lacks the body of " + Plural.of(bodiless, "request")
@@ -60,6 +58,19 @@ public final class HarReader {
         RecordedLogin login = new RecordedLogin(own, tested, account, credentials, notes);
         List<Operation> operations = operations(tested, new IdFlow(account, login, credentials), credentials);
         return new Api(List.of(""), operations, login.login(), List.copyOf(notes));
+    }
+
+    /** Each count includes the next. */
+    private static String summary(int all, int own, int data, int successful) {
+        String leftOut = Stream.of(
+                        Map.entry(all - own, " to other hosts"),
+                        Map.entry(own - data, " for assets, preflights or events"),
+                        Map.entry(data - successful, " with an error or a redirect"))
+                .filter(kind -> kind.getKey() > 0)
+                .map(kind -> kind.getKey() + kind.getValue())
+                .collect(Collectors.joining(", and "));
+        return "Took " + successful + " of " + Plural.of(all, "recorded request") + "."
+                + (leftOut.isEmpty() ? "" : " Left out " + leftOut + ".");
     }
 
     private static boolean lacksBody(Exchange exchange) {
