@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /** All pairs of a workload, the most promising first, divided among the tests of consecutive seeds. */
 final class Pairs {
     /** A test takes one pair for so many seconds of its time limit. */
-    private static final int SECONDS_PER_PAIR = 5;
+    private static final int SECONDS_PER_PAIR = 7;
 
     /** How closely two requests are related. Most races are between the closest. */
     private enum Closeness {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The requests of a workload, and which of them need which others. */
 record RequestGraph(Map<String, RoundClient.Outline> requests) {
@@ -24,6 +25,18 @@ record RequestGraph(Map<String, RoundClient.Outline> requests) {
         return requests.values().stream()
                 .filter(each -> each.isRead() && each.weight() > 0)
                 .map(RoundClient.Outline::name)
+                .toList();
+    }
+
+    /** The reads without those of shared data whose paths have nothing to do with this write or its set-up. */
+    List<String> readsNear(String write) {
+        List<String> targets = Stream.concat(Stream.of(write), setUpOf(List.of(write)).stream())
+                .map(name -> get(name).target())
+                .toList();
+        return reads().stream()
+                .filter(read -> !get(read).needs().isEmpty()
+                        || targets.stream()
+                                .anyMatch(target -> target.startsWith(get(read).target())))
                 .toList();
     }
 

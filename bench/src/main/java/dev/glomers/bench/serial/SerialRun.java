@@ -42,7 +42,11 @@ public final class SerialRun {
 
     private final Workload workload;
     private final RequestGraph graph;
-    private final List<Pair> pairs;
+    private List<Pair> pairs;
+
+    /** A failing test runs several times, so it should be short. Later passes go on, lest a known failure hide others. */
+    private final boolean endsAtFailure;
+
     private final PairTrial.Settings settings;
     private final List<String> remarks = new ArrayList<>();
     private final Map<Pair, Comparison> comparisons = new LinkedHashMap<>();
@@ -73,6 +77,7 @@ public final class SerialRun {
         this.graph = graphOf(workload);
         Pairs all = new Pairs(graph, plan.seed(), plan.timeLimitSeconds());
         this.settings = new PairTrial.Settings(plan, workload.tolerance().recoveryLimit(), all.isFirstPass());
+        this.endsAtFailure = scenario.isEmpty() && all.isFirstPass();
         if (scenario.isPresent()) {
             PairEvents.check(scenario.get(), graph);
             this.pairs = PairEvents.pairsIn(scenario.get());
@@ -128,6 +133,10 @@ public final class SerialRun {
         learnBackground(test);
         Set<String> failed = new TreeSet<>();
         for (Pair pair : pairs) {
+            if (endsAtFailure && !failed.isEmpty()) {
+                leaveOutFrom(pairs.indexOf(pair));
+                break;
+            }
             try {
                 // Another variant would have the same signature.
                 if (!failed.contains(pair.name())) {
@@ -147,6 +156,13 @@ public final class SerialRun {
             remarks.add("The test ended early, because a node crashed, or did not become ready after a kill.");
         }
         return actors.history();
+    }
+
+    private void leaveOutFrom(int index) {
+        untried.put(
+                "the test ended at its first failure",
+                pairs.stream().skip(index).map(Pair::toString).toList());
+        pairs = pairs.subList(0, index);
     }
 
     private void learnBackground(Rounds test) throws InterruptedException {

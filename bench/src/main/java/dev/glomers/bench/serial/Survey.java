@@ -13,6 +13,7 @@ import dev.glomers.checkers.serial.Side;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -29,6 +30,9 @@ final class Survey {
     private static final int MAX_READS = 10;
 
     private static final int MAX_READS_OF_CREATED = 3;
+
+    /** If a workload has more lists that seem unrelated to a write, the first pass tries to do without them. */
+    private static final int MAX_DISTANT_READS = 4;
 
     private static final List<Side> DONE = List.of(Side.A);
 
@@ -56,8 +60,18 @@ final class Survey {
         if (test.graph.get(request).isRead()) {
             return sample(List.of(), 0).footprint;
         }
-        Sample first = sample(test.graph.reads(), LONGEST_SETTLE_NANOS);
-        RoundRun without = test.begin(RoundPlan.serial(Pair.of(request), List.of()), test.graph.reads());
+        List<String> all = test.graph.reads();
+        List<String> near = test.graph.readsNear(request);
+        Optional<Footprint> found =
+                isFirstPass && all.size() - near.size() > MAX_DISTANT_READS ? survey(near) : Optional.empty();
+        return (found.isPresent() ? found : survey(all))
+                .orElseThrow(() -> new UntriedException("no read shows what " + request + " does"));
+    }
+
+    /** Empty if none of these reads shows the request. */
+    private Optional<Footprint> survey(List<String> candidates) throws InterruptedException, UntriedException {
+        Sample first = sample(candidates, LONGEST_SETTLE_NANOS);
+        RoundRun without = test.begin(RoundPlan.serial(Pair.of(request), List.of()), candidates);
         test.actors.sleep(LONGEST_SETTLE_NANOS);
         without.read();
         comparison.add(without.round());
@@ -65,6 +79,9 @@ final class Survey {
         Sample second = sample(readsThatShow(first.round), LONGEST_SETTLE_NANOS);
         List<String> reads =
                 readsThatShow(second.round).stream().limit(MAX_READS).toList();
+        if (reads.isEmpty()) {
+            return Optional.empty();
+        }
         List<Point> earlier = Stream.concat(first.footprint.before().stream(), first.footprint.after().stream())
                 .map(Points.Passage::point)
                 .toList();
@@ -73,15 +90,15 @@ final class Survey {
                 .filter(each -> earlier.contains(each.point())
                         && !background.contains(each.point().withOccurrence(1)))
                 .toList();
-        return new Footprint(
-                reads, warm.before(), ofJobs, warm.fileChanges(), warm.durationNanos(), settleNanos(reads));
+        return Optional.of(new Footprint(
+                reads, warm.before(), ofJobs, warm.fileChanges(), warm.durationNanos(), settleNanos(reads)));
     }
 
-    private List<String> readsThatShow(Round done) throws UntriedException {
+    private List<String> readsThatShow(Round done) {
         List<Field> changed = comparison.differences(done.first(), List.of());
         // Lists are costly. One that only repeats another read matters if it has a cache of its own, which is left to
         // later passes.
-        List<String> reads = Stream.concat(
+        return Stream.concat(
                         changed.stream()
                                 .filter(field ->
                                         !isFirstPass || changed.stream().noneMatch(field::isListedFormOf))
@@ -89,10 +106,6 @@ final class Survey {
                         done.first().readsOfCreated().stream().limit(MAX_READS_OF_CREATED))
                 .distinct()
                 .toList();
-        if (reads.isEmpty()) {
-            throw new UntriedException("no read shows what " + request + " does");
-        }
-        return reads;
     }
 
     private Sample sample(List<String> reads, long settleNanos) throws InterruptedException, UntriedException {

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -37,6 +38,9 @@ public final class Timing {
      * is wrong.
      */
     private static final Duration VIRTUAL_LIMIT_BASE = Duration.ofMinutes(10);
+
+    /** A test of pairs sends as many requests, and restarts as often, as its findings demand. */
+    private static final Duration PAIRS_LIMIT = Duration.ofHours(1);
 
     private Timing() {}
 
@@ -100,6 +104,9 @@ public final class Timing {
     public static Duration limit(Cell cell, Engine engine) {
         boolean isVirtual = CellTask.isRepeatable(cell, engine);
         return cell.timeout()
+                .or(() -> cell.node().hasProcesses() && WorkloadLoader.sendsPairs(cell.workload())
+                        ? Optional.of(PAIRS_LIMIT)
+                        : Optional.empty())
                 .orElseGet(() -> estimate(cell, engine)
                         .multipliedBy(LIMIT_FACTOR)
                         .plus(isVirtual ? VIRTUAL_LIMIT_BASE : LIMIT_BASE));

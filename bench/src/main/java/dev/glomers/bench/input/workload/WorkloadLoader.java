@@ -126,6 +126,16 @@ public final class WorkloadLoader {
                 || JarClass.of(workload.flag(), Path.of("")).isPresent();
     }
 
+    /** Whether the workload has the check {@code serial}. False for one that can't be used, which its test reports. */
+    public static boolean sendsPairs(String flag) {
+        try {
+            return (YAML_FILE.matcher(flag).matches() || CaseWorkload.of(flag).isPresent())
+                    && find(flag, Path.of("")).sendsPairs();
+        } catch (UnusableWorkloadException e) {
+            return false;
+        }
+    }
+
     /** Whether clients send ops after the time limit, as soon as the cluster has recovered. */
     public static boolean hasFinalOps(String flag) {
         WorkloadOptions options = WorkloadOptions.forChecker(ConsistencyModels.DEFAULT, false);
