@@ -240,7 +240,8 @@ final class Findings {
 
     /** The faults of the plan that affected no node. A script has its own faults, and ignores those of the plan. */
     private List<FaultEffects.Missed> missedFaults(History history) {
-        return schedule.isScripted()
+        // Whether a test of pairs has crashes depends on which pairs its seed takes.
+        return schedule.isScripted() || plan.workload().sendsPairs()
                 ? List.of()
                 : new FaultEffects(history)
                         .missed(plan.faults().labels(), plan.nodes().size());

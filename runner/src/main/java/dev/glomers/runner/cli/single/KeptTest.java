@@ -85,8 +85,10 @@ record KeptTest(TestPlan plan, Scenario scenario, String build) {
         options.putAll(plan.values());
         options.put(TestOption.CONCURRENCY, plan.value(TestOption.CONCURRENCY));
         options.put(TestOption.DATE, plan.value(TestOption.DATE));
-        // The scenario names the targets of its faults.
-        options.remove(TestOption.NEMESIS_TARGETS);
+        if (!plan.workload().sendsPairs()) {
+            // The scenario names the targets of its faults.
+            options.remove(TestOption.NEMESIS_TARGETS);
+        }
         PreparedTest kept = new TestDraft()
                 .workload(plan.workload().flag())
                 .node(new NodeChoice.Services(file))
