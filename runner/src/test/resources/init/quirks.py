@@ -108,6 +108,11 @@ def unnamed():
            **collection("/moves", {"from_id": NUMBER, "to_id": NUMBER}, ["from_id", "to_id"])}, rule)
 
 
+def large():
+    others = [f"/report{number}" for number in range(20)] + ["/notes/{id}/history", "/archive/notes"]
+    serve({**collection("/notes", *NAME), **{path: {"get": {}} for path in others}})
+
+
 def lockout():
     seen = set()
 

@@ -95,6 +95,18 @@ final class InitWorkloadIT {
     }
 
     @Test
+    void aLargeApiGetsOnlyTheNearestReads() throws IOException {
+        glomers(0, "init", service("quirks.py large"));
+
+        assertWritten("tests 2 of 2", "GET /notes}", "GET /notes/$note.id}");
+        assertEquals(
+                2,
+                Files.readAllLines(file).stream()
+                        .filter(line -> line.contains("read-only"))
+                        .count());
+    }
+
+    @Test
     void aWriteThatNoReadShowsMakesNoWorkload() throws IOException {
         glomers(2, "init", service("quirks.py admin"), "--resource=frontend");
 

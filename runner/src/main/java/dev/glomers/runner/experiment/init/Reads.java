@@ -97,10 +97,7 @@ final class Reads {
         List<Request> showing = new ArrayList<>();
         Set<List<Object>> answers = new LinkedHashSet<>();
         before.forEach((read, old) -> {
-            boolean hasFiltered = !target.isConsumer(read)
-                    && showing.stream()
-                            .anyMatch(other -> other.operation().equals(read.operation()) && target.isConsumer(other));
-            if (!hasFiltered) {
+            if (!isRedundant(read, write, showing)) {
                 Response now = round.send(read);
                 // Two users may see the same.
                 if (answers.add(List.of(read.target(), now.text())) && shows(read, old, now, write, round)) {
@@ -117,6 +114,43 @@ final class Reads {
                     .ifPresent(showing::add);
         }
         return showing;
+    }
+
+    /** A list that all rounds share grows, and so makes each round slower. */
+    private boolean isRedundant(Request read, Request write, List<Request> showing) {
+        if (target.isConsumer(read)) {
+            return false;
+        }
+        if (isSmall) {
+            return showing.stream()
+                    .anyMatch(other -> other.operation().equals(read.operation()) && target.isConsumer(other));
+        }
+        // A creation that a kill cuts off has no id, and so needs a list of its kind.
+        return showing.stream()
+                .anyMatch(other -> !target.catalog().isCreation(write.operation()) || isRelated(other, write));
+    }
+
+    /** A large API has too many reads to send them all, and its logs record the order of any two writes. */
+    private boolean isWorthSending(Request read, Request write) {
+        if (isSmall || isRelated(read, write)) {
+            return true;
+        }
+        boolean isLog = Words.has(Words.noun(read.operation().path()), "event|audit|log|history|activity|feed|timeline")
+                && !isItemOfItsProducer(read);
+        return target.isConsumer(read)
+                && !isLog
+                && (isItem(read) || draft.isTested(read) || isBesideAction(read, write));
+    }
+
+    /** Paying an order may show only in that order's invoice. */
+    private boolean isBesideAction(Request read, Request write) {
+        return write.is("POST")
+                && !target.catalog().isCreation(write.operation())
+                && target.resourcesOf(read).equals(target.resourcesOf(write));
+    }
+
+    private boolean isItemOfItsProducer(Request read) {
+        return target.resourcesOf(read).stream().anyMatch(resource -> isRelated(read, resource));
     }
 
     private boolean shows(Request read, Response before, Response after, Request write, Round round) {
@@ -196,7 +230,7 @@ final class Reads {
                 .filter(read -> !useless.contains(read.operation()))
                 .flatMap(read -> Stream.of(read, draft.redirected(read, copies)).distinct())
                 .filter(read -> draft.setUpOf(read).stream().allMatch(each -> each.isRead() || sent.contains(each)))
-                .filter(read -> target.isConsumer(read) || isSmall || isRelated(read, write))
+                .filter(read -> isWorthSending(read, write))
                 .filter(read -> isItem(read) || !draft.setUpOf(read).contains(write))
                 .sorted(Comparator.comparing((Request read) -> !isItem(read) && !isRelated(read, write))
                         .thenComparing(read -> !target.isConsumer(read))

@@ -94,7 +94,8 @@ final class SimulatedSystem {
                 hasEnded.set(true);
             }
         });
-        String why = outcome instanceof Outcome.Crashed crashed ? crashed.why() : outcome.toString();
+        // The text of any other outcome would run the whole session again.
+        String why = outcome instanceof Outcome.Crashed crashed ? crashed.why() : "the simulation has ended early";
         Response response = first.get();
         if (response == null || response.status() == Response.NONE) {
             String cause =

@@ -54,9 +54,14 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
     /** A login reads what a registration has written. */
     private void addRegistration() {
         Request user = target.account().requests().get(0);
-        Request signUp = draft().addVariant(user, "sign-up");
+        Request signUp = draft().addVariant(
+                        user.following(
+                                List.of(target.account().requests().get(1).name())),
+                        "sign-up");
         Request login = draft().redirected(target.account().requests().get(1), Map.of(user.name(), signUp));
         draft().test(signUp);
+        // Only a user who has logged in can read that a name now exists twice.
+        reads.observe(signUp, draft().newRound());
         draft().test(draft().add(
                         login.handled("read-only", true).handled("result", "${status}"), List.of("can-log-in")));
     }
