@@ -11,7 +11,6 @@ import socketserver
 import sqlite3
 import sys
 import threading
-import time
 import uuid
 from contextlib import closing
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer

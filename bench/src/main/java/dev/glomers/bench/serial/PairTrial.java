@@ -75,6 +75,9 @@ final class PairTrial {
                 results.add(rounds.disturb(new PairRounds.Attempt(order, moment, Optional.empty()), 0, 0));
             }
         }
+        if (comparison.comparedRounds() == 0) {
+            throw new UntriedException("no read had a result that could be compared");
+        }
         int suspects = 0;
         for (PairRounds.Result result : results) {
             if (suspects < MAX_SUSPECTS && staysSuspect(result, 2)) {
