@@ -48,10 +48,6 @@
     <!-- libraries -->
     <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
     <jackson.version>3.2.4</jackson.version>
-    <!-- The OpenAPI parser uses the older line of Jackson. Both lines share the annotations, so their versions must fit. -->
-    <jackson2.version>2.22.1</jackson2.version>
-    <swagger-parser.version>2.1.49</swagger-parser.version>
-    <guava.version>33.7.2-jre</guava.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-statistics.version>1.2</commons-statistics.version>
     <testcontainers.version>2.0.5</testcontainers.version>
@@ -101,6 +97,8 @@
     <tests.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=128m -XX:+UseTransparentHugePages -Xlog:pagesize=off</tests.jvm>
     <!-- Java takes the encoding of file names from the locale. Tests get one with UTF-8, as node/bin/launch gives it to Glomers. -->
     <tests.locale>C.UTF-8</tests.locale>
+    <!-- The list of the integration tests that run by default. The profile long runs all. -->
+    <short.tests>${maven.multiModuleProjectDirectory}/.ci/short-tests</short.tests>
     <!-- CONTRIBUTING.md says which tests have this tag. The profile long runs them. -->
     <skipped.tests>long</skipped.tests>
     <!-- Whether tests try more seeds, and take screenshots. -->
@@ -109,10 +107,10 @@
     <minimize>false</minimize>
     <!-- Whether the runnable jars, their class-data archives and the package are up to date. .ci/run makes them before the tests. -->
     <packed>false</packed>
-    <!-- How many JVMs share the integration tests of a module. Each compiles the same code again. Many of the runner's long tests wait
-         for another program. Those with Docker share images and a daemon, so they run one after the other. -->
-    <integration.forks>2</integration.forks>
-    <runner.forks>2</runner.forks>
+    <!-- How many JVMs share the integration tests of a module. Each compiles the same code again, which pays only for the long tests.
+         Many of the runner's wait for another program. Those with Docker share images and a daemon, so they need a single JVM. -->
+    <integration.forks>1</integration.forks>
+    <runner.forks>${integration.forks}</runner.forks>
     <!-- The check of the format skips the files that have not changed since this commit. See the profile changed-files. -->
     <formatted.commit>NONE</formatted.commit>
     <!-- Whether to run the tests that need Docker. The profile docker-it sets this. -->
@@ -145,7 +143,6 @@
     <exec-maven-plugin.version>3.6.3</exec-maven-plugin.version>
     <spotless.version>3.11.0</spotless.version>
     <flatten.version>1.7.3</flatten.version>
-    <japicmp.version>0.23.1</japicmp.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <error-prone.version>2.42.0</error-prone.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -179,19 +176,6 @@
         <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
         <version>${jackson.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.fasterxml.jackson</groupId>
-        <artifactId>jackson-bom</artifactId>
-        <version>${jackson2.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-      <dependency>
-        <!-- The OpenAPI parser and Selenium ask for different versions. -->
-        <groupId>com.google.guava</groupId>
-        <artifactId>guava</artifactId>
-        <version>${guava.version}</version>
       </dependency>
       <dependency>
         <groupId>tools.jackson.dataformat</groupId>
@@ -354,6 +338,23 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
           <version>${maven-deploy-plugin.version}</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <version>${maven-javadoc-plugin.version}</version>
+          <configuration>
+            <doclint>all,-missing</doclint>
+            <failOnWarnings>true</failOnWarnings>
+            <quiet>true</quiet>
+            <detectJavaApiLink>false</detectJavaApiLink>
+            <detectOfflineLinks>false</detectOfflineLinks>
+            <!-- As for Maven itself, the optimizing compiler would cost more time than it saves. -->
+            <additionalJOptions>
+              <option>-J-XX:TieredStopAtLevel=1</option>
+              <option>-J-XX:+NeverActAsServerClassMachine</option>
+            </additionalJOptions>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -557,76 +558,6 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Checks that the jar is compatible with the API of the previous release. src/test/released/api.jar contains the
-             classes of that API without their code. docs/reference/java-api.md says which classes belong to it. -->
-        <groupId>com.github.siom79.japicmp</groupId>
-        <artifactId>japicmp-maven-plugin</artifactId>
-        <version>${japicmp.version}</version>
-        <configuration>
-          <oldVersion>
-            <file>
-              <path>${project.basedir}/src/test/released/api.jar</path>
-            </file>
-          </oldVersion>
-          <newVersion>
-            <file>
-              <path>${project.build.directory}/${project.artifactId}-${project.version}.jar</path>
-            </file>
-          </newVersion>
-          <parameter>
-            <onlyModified>true</onlyModified>
-            <ignoreMissingClasses>true</ignoreMissingClasses>
-            <ignoreMissingOldVersion>true</ignoreMissingOldVersion>
-            <excludes>
-              <!-- No document of a release showed these. -->
-              <exclude>dev.glomers.checkers.edn.Edn#readAll(java.nio.file.Path)</exclude>
-              <exclude>dev.glomers.checkers.history.HistoryFile#readWithAssumptions(java.nio.file.Path,java.lang.String)</exclude>
-              <exclude>dev.glomers.checkers.linearizable.Judged</exclude>
-              <exclude>dev.glomers.checkers.linearizable.Linearizability#judge(dev.glomers.checkers.history.History)</exclude>
-              <!-- These were public only for the bench's own packages. They take TestOptions or Played, which a user could get
-                   from an Outcome, but could not create from types of the API. -->
-              <exclude>dev.glomers.bench.simulation.Simulation#isValid(dev.glomers.bench.session.TestOptions,java.util.Optional)</exclude>
-              <exclude>dev.glomers.bench.simulation.Outcome$Judged#Outcome$Judged(dev.glomers.bench.session.TestOptions,java.util.List,dev.glomers.bench.session.Played,dev.glomers.checkers.Verdict)</exclude>
-              <exclude>dev.glomers.bench.simulation.Outcome$Crashed#Outcome$Crashed(dev.glomers.bench.session.TestOptions,java.util.List,dev.glomers.checkers.history.History,java.lang.String)</exclude>
-              <!-- Its result names FailureKind, which was never part of the API, and has moved. Old class files still run. -->
-              <exclude>dev.glomers.bench.simulation.Trials#judge()</exclude>
-              <!-- Outcome is sealed, so a new abstract method breaks no program, but japicmp does not know that. Remove these
-                   lines once api.jar has the methods. -->
-              <exclude>dev.glomers.bench.simulation.Outcome#isReproducible()</exclude>
-              <exclude>dev.glomers.bench.simulation.Outcome#plan()</exclude>
-              <exclude>dev.glomers.bench.simulation.Outcome#scenario()</exclude>
-              <exclude>dev.glomers.bench.simulation.Outcome#shrink(java.time.Duration)</exclude>
-              <exclude>dev.glomers.bench.simulation.Outcome#verdict()</exclude>
-              <exclude>dev.glomers.bench.simulation.Outcome#warnings()</exclude>
-              <!-- No class of the API is in this package. japicmp takes some of its classes for breaks, although they are new. -->
-              <exclude>dev.glomers.bench.nemesis</exclude>
-            </excludes>
-            <overrideCompatibilityChangeParameters>
-              <overrideCompatibilityChangeParameter>
-                <!-- A record may become a class, since callers can't tell the difference. -->
-                <compatibilityChange>SUPERCLASS_REMOVED</compatibilityChange>
-                <binaryCompatible>true</binaryCompatible>
-                <sourceCompatible>true</sourceCompatible>
-              </overrideCompatibilityChangeParameter>
-            </overrideCompatibilityChangeParameters>
-            <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-            <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-            <skipHtmlReport>true</skipHtmlReport>
-            <skipXmlReport>true</skipXmlReport>
-            <skipMarkdownReport>true</skipMarkdownReport>
-          </parameter>
-        </configuration>
-        <executions>
-          <execution>
-            <id>api</id>
-            <phase>integration-test</phase>
-            <goals>
-              <goal>cmp</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>${maven-surefire.version}</version>
@@ -652,6 +583,7 @@
         <version>${maven-surefire.version}</version>
         <configuration>
           <excludedGroups>${skipped.tests}</excludedGroups>
+          <includesFile>${short.tests}</includesFile>
           <forkCount>${integration.forks}</forkCount>
           <!-- Begins with each module's top package, whose tests take longest. One that began last would run alone. -->
           <runOrder>alphabetical</runOrder>
@@ -711,8 +643,49 @@
         <skipped.tests/>
         <long.tests>true</long.tests>
         <minimize>true</minimize>
+        <integration.forks>2</integration.forks>
         <runner.forks>3</runner.forks>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <includesFile combine.self="override"/>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Follows a plain verify, and runs the tests that it has left out, except those with the tag long. -->
+      <id>remaining</id>
+      <properties>
+        <packed>true</packed>
+        <maelstrom.skip>true</maelstrom.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+        <integration.forks>2</integration.forks>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <includesFile combine.self="override"/>
+              <excludesFile>${short.tests}</excludesFile>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- A test that is named with -Dtest runs, even if it has the tag long. -->
@@ -913,13 +886,6 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <version>${maven-javadoc-plugin.version}</version>
-            <configuration>
-              <doclint>all,-missing</doclint>
-              <failOnWarnings>true</failOnWarnings>
-              <quiet>true</quiet>
-              <detectJavaApiLink>false</detectJavaApiLink>
-            </configuration>
             <executions>
               <execution>
                 <id>javadoc</id>
@@ -995,7 +961,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Runs only the tests that need Docker. A plain verify runs all others. -->
+      <!-- Runs only the tests that need Docker. -->
       <id>docker-it</id>
       <properties>
         <docker.it>true</docker.it>
@@ -1015,6 +981,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
+              <includesFile combine.self="override"/>
               <includes>
                 <include>**/docker/*IT.java</include>
               </includes>

@@ -17,8 +17,6 @@
     <main.class>dev.glomers.runner.cli.Main</main.class>
     <runnable.name>glomers</runnable.name>
     <training.class>dev.glomers.runner.cli.ArchiveTraining</training.class>
-    <!-- The runner has no API for other programs. -->
-    <japicmp.skip>true</japicmp.skip>
     <!-- For bin/summary. -->
     <maven.build.timestamp.format>yyyyMMddHHmm.ss</maven.build.timestamp.format>
   </properties>
@@ -77,25 +75,6 @@
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <!-- Reads OpenAPI 3.0 and 3.1 for glomers init. -->
-      <groupId>io.swagger.parser.v3</groupId>
-      <artifactId>swagger-parser-v3</artifactId>
-      <version>${swagger-parser.version}</version>
-    </dependency>
-    <dependency>
-      <!-- Converts Swagger 2 to OpenAPI 3. -->
-      <groupId>io.swagger.parser.v3</groupId>
-      <artifactId>swagger-parser-v2-converter</artifactId>
-      <version>${swagger-parser.version}</version>
-      <exclusions>
-        <exclusion>
-          <!-- For Swagger 1. It brings a JavaScript engine. -->
-          <groupId>io.swagger</groupId>
-          <artifactId>swagger-compat-spec-parser</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>me.tongfei</groupId>
@@ -184,19 +163,6 @@
               <filters combine.children="append">
                 <filter>
                   <artifact>dev.glomers:*</artifact>
-                  <includes>
-                    <include>**</include>
-                  </includes>
-                </filter>
-                <!-- The OpenAPI parser binds its models by reflection. -->
-                <filter>
-                  <artifact>io.swagger*:*</artifact>
-                  <includes>
-                    <include>**</include>
-                  </includes>
-                </filter>
-                <filter>
-                  <artifact>com.fasterxml.jackson.*:*</artifact>
                   <includes>
                     <include>**</include>
                   </includes>

@@ -1,6 +1,4 @@
-# Builds and tests Glomers with ./mvnw verify, on the oldest Java that it supports and on the newest LTS release.
-# That includes the matrix on the real Maelstrom.
-# The long tests, and the others that need Docker, Slurm or an emulated arm64 machine, are left to .ci/run --release.
+# Builds and tests Glomers. The checks that need root, Slurm or an emulated arm64 machine are left to .ci/run.
 name: verify
 on:
   push:
@@ -14,13 +12,33 @@ concurrency:
   cancel-in-progress: true
 jobs:
   verify:
-    name: Java ${{ matrix.java }}
+    name: ${{ matrix.name }}, Java ${{ matrix.java }}
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
-        java: [17, 25]
+        include:
+          # The README's command, which also runs the matrix on the real Maelstrom.
+          - name: verify
+            java: 17
+            command: .ci/keep-going ./mvnw verify
+          # On the oldest Java that Glomers supports, and on the newest LTS release.
+          - name: long
+            java: 17
+            command: .ci/keep-going ./mvnw -Plong verify -Dskipped.tests=release -Dmaelstrom.skip
+          - name: long
+            java: 25
+            command: .ci/keep-going ./mvnw -Plong verify -Dskipped.tests=release -Dmaelstrom.skip
+          # Tests never pull an image.
+          - name: docker
+            java: 17
+            command: |
+              for image in debian:trixie-slim node:22-slim redis:7 postgres:17; do docker pull --quiet "$image"; done
+              .ci/keep-going ./mvnw -Pdocker-it verify -Dskipped.tests=release
+          - name: tracer
+            java: 17
+            command: make -C tracer test
     steps:
       - uses: actions/checkout@v7
         with:
@@ -34,7 +52,8 @@ jobs:
       - name: Install the programs that the tests run
         run: |
           sudo apt-get update -qq
-          sudo apt-get install -y -qq --no-install-recommends busybox etcd-server postgresql python3-grpcio redis-server
+          sudo apt-get install -y -qq --no-install-recommends busybox-static etcd-server flake8 gdb mypy postgresql \
+            python3-grpcio python3-psycopg2 python3-redis redis-server
           # The packages start their servers, but the tests start their own.
           sudo systemctl stop etcd postgresql redis-server
       # The tracer gives each node a machine of its own, in a user namespace. Since 24.04, Ubuntu's AppArmor policy
@@ -47,16 +66,28 @@ jobs:
         run: |
           make -j -C tracer
           tracer/build/virtual-time -a 198.18.0.1 -w true
-      # Maelstrom runs on the Java of its image, so one of the jobs is enough for it.
       - name: Build and test
-        run: ./mvnw --batch-mode --no-transfer-progress verify -Dmaelstrom.skip=${{ matrix.java != 17 }}
+        run: ${{ matrix.command }}
       - name: Keep the test reports
         if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: test-reports-java-${{ matrix.java }}-attempt-${{ github.run_attempt }}
+          name: test-reports-${{ matrix.name }}-java-${{ matrix.java }}-attempt-${{ github.run_attempt }}
           path: |
             */target/surefire-reports
             */target/failsafe-reports
           if-no-files-found: ignore
           retention-days: 14
+  javadoc:
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: .ci/keep-going ./mvnw process-test-classes javadoc:javadoc-no-fork

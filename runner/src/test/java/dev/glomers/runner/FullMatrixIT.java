@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.AfterAll;
@@ -19,10 +18,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The full matrix: every experiment of this repository. Its reports are in {@code runner/target/full-matrix}. */
+/** Runs every experiment of this repository. The reports are in {@code runner/target/full-matrix}. */
 class FullMatrixIT {
+    private static final Path EXPERIMENTS = Path.of("..", "experiments");
     private static final Path RESULTS = Path.of("target", "full-matrix");
 
     /**
@@ -56,38 +57,44 @@ class FullMatrixIT {
         glomers.close();
     }
 
-    /** Those that run the same programs as the others, for figures: with more ops, or with more nodes. */
-    private static final Set<String> FOR_FIGURES = Set.of("records.yaml", "scale.yaml");
+    private static final List<String> CHALLENGES_AND_MATRIX = List.of("gossip-glomers.yaml", "matrix.yaml");
 
-    private static List<Path> experiments(boolean areForFigures) throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("..", "experiments"))) {
-            return files.filter(file -> file.toString().endsWith(".yaml"))
-                    .filter(file -> FOR_FIGURES.contains(file.getFileName().toString()) == areForFigures)
+    /** Those that run the same programs as the others, for figures: with more ops, or with more nodes. */
+    private static final List<String> FOR_FIGURES = List.of("records.yaml", "scale.yaml");
+
+    static List<String> otherExperiments() throws IOException {
+        try (Stream<Path> files = Files.list(EXPERIMENTS)) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith(".yaml"))
+                    .filter(name -> !CHALLENGES_AND_MATRIX.contains(name) && !FOR_FIGURES.contains(name))
                     .sorted()
                     .toList();
         }
     }
 
-    static List<Path> forVerdicts() throws IOException {
-        return experiments(false);
-    }
-
-    static List<Path> forFigures() throws IOException {
-        return experiments(true);
+    @ParameterizedTest
+    @FieldSource("CHALLENGES_AND_MATRIX")
+    void theChallengesAndTheMatrixMeetTheirExpectations(String experiment) throws Exception {
+        assertPasses(experiment);
     }
 
     @ParameterizedTest
-    @MethodSource("forFigures")
+    @FieldSource("FOR_FIGURES")
     @Tag("long")
     @Tag("release")
-    void everyExperimentForFiguresMeetsItsExpectations(Path experiment) throws Exception {
-        everyExperimentMeetsItsExpectations(experiment);
+    void everyExperimentForFiguresMeetsItsExpectations(String experiment) throws Exception {
+        assertPasses(experiment);
     }
 
     @ParameterizedTest
-    @MethodSource("forVerdicts")
-    void everyExperimentMeetsItsExpectations(Path experiment) throws Exception {
-        Printed run = glomers.run(List.of("run", experiment.toString(), "--results", RESULTS.toString()));
+    @MethodSource("otherExperiments")
+    void everyOtherExperimentMeetsItsExpectations(String experiment) throws Exception {
+        assertPasses(experiment);
+    }
+
+    private static void assertPasses(String experiment) throws Exception {
+        String file = EXPERIMENTS.resolve(experiment).toString();
+        Printed run = glomers.run(List.of("run", file, "--results", RESULTS.toString()));
         System.out.println(run.out());
         assertEquals(0, run.exitCode(), run::toString);
     }
