@@ -64,10 +64,9 @@ final class PairTrial {
 
     /** Returns whether it has found a violation. */
     boolean run(boolean mayKill) throws InterruptedException, UntriedException {
-        if (!pair.isSingle()) {
-            for (List<Side> order : pair.orders()) {
-                fill(order, 1);
-            }
+        // A single request has serial rounds already, but a kill since then may have ended the session.
+        for (List<Side> order : pair.orders()) {
+            fill(order, comparison.serialRounds(order).size() + 1);
         }
         List<PairRounds.Result> results = new ArrayList<>();
         for (List<Side> order : pair.orders()) {
