@@ -71,7 +71,7 @@ public final class SerialRun {
             Interpreter.OpLog log,
             long originNanos) {}
 
-    /** @throws ScenarioException if the scenario's events are no pairs of the workload */
+    /** @throws dev.glomers.bench.scenario.ScenarioException if the scenario's events are no pairs of the workload */
     public SerialRun(TestPlan plan, Workload workload, Optional<Scenario> scenario) {
         this.workload = workload;
         this.graph = graphOf(workload);
