@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -40,21 +41,31 @@ final class ReadResults {
 
     /** What has changed in data that all rounds share: the new items of each list, and the growth of each number. */
     static @Nullable Object since(@Nullable Object before, @Nullable Object now) {
+        return changes(before, now, ReadResults::identity);
+    }
+
+    /** The same for data that may belong to the round, so that an item which has changed counts too. */
+    static @Nullable Object withChangedItemsSince(@Nullable Object before, @Nullable Object now) {
+        return changes(before, now, item -> item);
+    }
+
+    private static @Nullable Object changes(
+            @Nullable Object before, @Nullable Object now, UnaryOperator<@Nullable Object> identity) {
         if (now instanceof Map<?, ?> fields && before instanceof Map<?, ?> earlier) {
             Map<Object, @Nullable Object> changes = new LinkedHashMap<>();
             fields.forEach((key, value) -> {
                 // In a map from names to items, each round would add a field to all later ones.
                 if (!(value instanceof Map && value.equals(earlier.get(key)))) {
-                    changes.put(key, since(earlier.get(key), value));
+                    changes.put(key, changes(earlier.get(key), value, identity));
                 }
             });
             return changes;
         }
         if (now instanceof List<?> items && before instanceof List<?> earlier) {
             Map<@Nullable Object, Integer> old = new LinkedHashMap<>();
-            earlier.forEach(item -> old.merge(identity(item), 1, Integer::sum));
+            earlier.forEach(item -> old.merge(identity.apply(item), 1, Integer::sum));
             return items.stream()
-                    .filter(item -> old.merge(identity(item), -1, Integer::sum) < 0)
+                    .filter(item -> old.merge(identity.apply(item), -1, Integer::sum) < 0)
                     .toList();
         }
         if (now instanceof Long number && before instanceof Long earlier) {

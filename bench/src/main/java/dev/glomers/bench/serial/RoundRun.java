@@ -79,6 +79,7 @@ final class RoundRun {
         List<String> setUp = test.graph.setUpOf(pair.requests());
         for (String request : setUp) {
             create(request, request, shared);
+            readBaselinesAfter(request);
         }
         if (!pair.own().isEmpty()) {
             ofB = new Scope(
@@ -107,6 +108,23 @@ final class RoundRun {
         }
         baselines.putAll(test.lastShared);
         test.lastShared.clear();
+    }
+
+    /** A list that needs only the round's user, in a header or a cookie, may well have the items of all rounds. */
+    private void readBaselinesAfter(String request) throws InterruptedException {
+        for (String read : reads) {
+            RoundClient.Outline outline = test.graph.get(read);
+            if (outline.hasFixedUrl() && outline.needs().contains(request) && applies(read, shared)) {
+                RoundClient.Call call =
+                        actors.sender(Side.A).prepare(read, new RoundClient.Values(number, 0), shared.variables);
+                actors.await(start(Side.A, read, call, Map.of(), result -> asBaseline(read, result), op -> {}));
+            }
+        }
+    }
+
+    private Completion asBaseline(String read, Completion result) {
+        baselines.put(read, withoutMarkup(result).value());
+        return new Completion(result.type(), null, result.extra());
     }
 
     private void create(String request, String resource, Scope scope) throws InterruptedException, UntriedException {
@@ -233,7 +251,13 @@ final class RoundRun {
 
     /** A list that all rounds add to would otherwise fill the history. */
     private Completion ofThisRound(String read, Completion result) {
-        if (!readsSharedData(read) || result.type() != OpType.OK) {
+        if (!readsSharedData(read)) {
+            return new Completion(
+                    result.type(),
+                    ReadResults.withChangedItemsSince(baselines.get(read), result.value()),
+                    result.extra());
+        }
+        if (result.type() != OpType.OK) {
             test.lastShared.remove(read);
             return result;
         }

@@ -15,9 +15,17 @@ public interface RoundClient extends WorkloadClient {
      *
      * @param needs the requests whose results it uses, or that it follows
      * @param target the path without its query, with a star for each variable; empty for a database
+     * @param hasFixedUrl whether it is an HTTP request whose path and query are the same in all rounds
      * @param varies whether two such requests can have different values
      */
-    record Outline(String name, boolean isRead, int weight, List<String> needs, String target, boolean varies) {}
+    record Outline(
+            String name,
+            boolean isRead,
+            int weight,
+            List<String> needs,
+            String target,
+            boolean hasFixedUrl,
+            boolean varies) {}
 
     /**
      * What makes one sending of a request differ from the others.

@@ -13,6 +13,7 @@ import dev.glomers.checkers.edn.Edn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,6 +121,13 @@ class SerialIT {
                         .size(),
                 run::toString);
         assertTrue(run.history().nemesisOps().size() > 0, "the job was not cut off");
+    }
+
+    @Test
+    void aListOfAllRoundsShowsARaceAlsoIfItNeedsTheUserOfItsRound() throws IOException {
+        String list = "    orders: {read-only: true, http: GET /orders, headers: {User: $product.id}}\n";
+        install("embedded", "oversell", WORKLOAD.replaceAll("(.*read-only.*\n)+", Matcher.quoteReplacement(list)));
+        assertShows(play("order + order"), "orders.total | 1 | 1 | 2");
     }
 
     @Test

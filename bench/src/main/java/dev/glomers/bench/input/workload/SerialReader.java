@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the requests of a workload with the check {@code serial}, and finds out which of them need which others. */
@@ -24,6 +25,7 @@ final class SerialReader {
     private static final String AFTER = "after";
     private static final String WEIGHT = "weight";
     private static final String KILLS = "kills";
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{?([\\w-]*\\w)");
     private static final List<String> OF_RANDOM_OPS = List.of("with", "twice", "at-end");
 
     private final Yaml.Mapping workload;
@@ -95,8 +97,8 @@ final class SerialReader {
     SerialDefinition define(Definition definition) {
         definition
                 .mocks()
-                .forEach(mock ->
-                        outlines.put(mock.name(), new RoundClient.Outline(mock.name(), true, 1, List.of(), "", false)));
+                .forEach(mock -> outlines.put(
+                        mock.name(), new RoundClient.Outline(mock.name(), true, 1, List.of(), "", false, false)));
         return new SerialDefinition(definition, Collections.unmodifiableMap(outlines), allowsKills());
     }
 
@@ -159,8 +161,16 @@ final class SerialReader {
                         .intValue(),
                 written.entries().keySet().stream().filter(needs::contains).toList(),
                 target,
+                hasFixedUrl(map),
                 whole.refersTo(Template.UNIQUE)
                         || whole.references().stream().anyMatch(Template.Reference.Drawn.class::isInstance));
+    }
+
+    private boolean hasFixedUrl(Yaml.Mapping request) {
+        return request.get(HttpProtocol.KEY).orElse(null) instanceof Yaml.Scalar line
+                && VARIABLE.matcher(line.text())
+                        .results()
+                        .noneMatch(variable -> sources.containsKey(variable.group(1)));
     }
 
     private List<String> after(Yaml.Mapping request) {
