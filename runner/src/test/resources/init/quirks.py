@@ -108,6 +108,30 @@ def unnamed():
            **collection("/moves", {"from_id": NUMBER, "to_id": NUMBER}, ["from_id", "to_id"])}, rule)
 
 
+def procedures():
+    def rule(request, body, rows):
+        name, _, number = request.path.partition("?id=")
+        if name not in ("/GetNoteInfo", "/UpdateNote"):
+            return None
+        # A guessed id must not work by chance.
+        row = next((row for row in rows if row["id"] == number), None)
+        if not row:
+            return 404, {}
+        row.update(body)
+        return 200, row
+
+    def create(request, body, rows):
+        if request.path != "/CreateNote":
+            return rule(request, body, rows)
+        rows.append({**body, "id": f"n{len(rows)}"})
+        return 200, rows[-1]
+
+    item = {"parameters": [{"name": "id", "in": "query", "required": True, "schema": TEXT}]}
+    write = {"requestBody": content({"properties": {"name": TEXT}, "required": ["name"]})}
+    serve({"/CreateNote": {"post": write}, "/UpdateNote": {"post": {**write, **item}},
+           "/GetNoteInfo": {"get": item}, "/ListNotes": {"get": {}}}, create)
+
+
 def large():
     others = [f"/report{number}" for number in range(20)] + ["/notes/{id}/history", "/archive/notes"]
     serve({**collection("/notes", *NAME), **{path: {"get": {}} for path in others}})

@@ -84,6 +84,7 @@ final class InitWorkloadIT {
         attachment  | /playlists/$playlist.id/songs, send: {song_id: $song.id}
         pages       | absent: 400
         upsert      | http: PUT /files/$file-name
+        procedures  | POST /UpdateNote?id=$note.id
         silent      | tests 2 of 2
         unnamed     | {from_id: $purse.id, to_id: $other-purse.id}
         undescribed | {ttl: 300, kind: native}

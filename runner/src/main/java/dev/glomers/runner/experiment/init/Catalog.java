@@ -67,6 +67,8 @@ final class Catalog {
                 .filter(each -> each.pattern().endsWith("{}")
                         ? each.method().equals("PUT")
                         : each.method().equals("POST"))
+                .filter(each ->
+                        Procedure.of(each.path()).map(Procedure::creates).orElse(true))
                 // An action on an order returns that order, and does not create one.
                 .filter(each -> isNamed(each, noun)
                         || Words.literals(each.path()).stream().map(Words::key).noneMatch(Words.key(noun)::equals))
@@ -107,6 +109,10 @@ final class Catalog {
 
     /** Whether an operation looks as if it added an item to a collection. */
     boolean isCreation(Operation operation) {
+        Optional<Procedure> procedure = Procedure.of(operation.path());
+        if (procedure.isPresent()) {
+            return operation.isWriting() && procedure.get().creates();
+        }
         List<String> literals = Words.literals(operation.path());
         return operation.method().equals("POST")
                 && !operation.pattern().endsWith("{}")

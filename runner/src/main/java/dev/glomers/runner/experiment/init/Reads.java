@@ -241,7 +241,11 @@ final class Reads {
     }
 
     private static boolean isItem(Request read) {
-        return read.path().matches(".*}(/|\\.json)?");
+        boolean isCallWithId = Procedure.of(read.operation().path())
+                        .filter(Procedure::addressesItem)
+                        .isPresent()
+                && !Templates.variables(read.target()).isEmpty();
+        return isCallWithId || read.path().matches(".*}(/|\\.json)?");
     }
 
     private static boolean isRelated(Request read, Request write) {

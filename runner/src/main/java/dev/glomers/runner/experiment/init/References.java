@@ -97,6 +97,12 @@ record References(Target target, Writes writes) {
             stem = Words.singular(
                     Trees.field(field.place().subList(1, field.place().size() - 1)));
         }
+        if (stem.isEmpty() && looksLikeId(field)) {
+            stem = Procedure.of(consumer.path())
+                    .filter(Procedure::addressesItem)
+                    .map(Procedure::noun)
+                    .orElse("");
+        }
         boolean isQuantity = Words.endsWith(field.name(), Numbers.QUANTITIES) && Words.isPlural(field.name());
         if (!field.isScalar() || field.schema().is("boolean") || Texts.isLabel(field) || isQuantity) {
             return List.of();

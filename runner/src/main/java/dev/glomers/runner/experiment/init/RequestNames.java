@@ -4,6 +4,7 @@ import dev.glomers.runner.experiment.api.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Names requests as a person would: {@code order}, {@code pay-order}, {@code get-order}, {@code list-orders}. */
 final class RequestNames {
@@ -14,6 +15,10 @@ final class RequestNames {
         Operation operation = request.operation();
         List<String> literals = Words.literals(operation.path());
         String noun = Words.noun(operation.path());
+        Optional<Procedure> procedure = Procedure.of(operation.path());
+        if (procedure.isPresent()) {
+            return procedure.get().creates() ? List.of(noun, literals.get(0)) : List.of(literals.get(0));
+        }
         boolean isItem = operation.pattern().endsWith("{}");
         String last = isItem || literals.isEmpty() ? noun : literals.get(0);
         String parent = literals.size() > 1 ? Words.singular(literals.get(1)) : "own";

@@ -69,8 +69,12 @@ final class Words {
         return literals;
     }
 
-    /** What a path is about: {@code order} for {@code /orders/{id}} and for {@code /orders/new}. */
+    /** What a path is about: {@code order} for {@code /orders/{id}}, {@code /orders/new} and {@code /GetOrder}. */
     static String noun(String path) {
+        return Procedure.of(path).map(Procedure::noun).orElseGet(() -> resource(path));
+    }
+
+    private static String resource(String path) {
         return literals(path).stream()
                 .filter(word -> !List.of("new", "create", "add").contains(word))
                 .findFirst()

@@ -89,7 +89,10 @@ final class RecordedLogin {
     Optional<Source> userName(String value) {
         return Optional.ofNullable(userNames.get(value))
                 .filter(word -> credentials.areIn(value))
-                .map(word -> capture(word.name(), word.name().toLowerCase(Locale.ROOT)));
+                // Only this form of a capture can have a constant.
+                .map(word -> capture(
+                        new TreeMap<>(Map.of("regex", ".+", "in", word.name())),
+                        word.name().toLowerCase(Locale.ROOT)));
     }
 
     /** Present if the field has a token that the login can capture. */

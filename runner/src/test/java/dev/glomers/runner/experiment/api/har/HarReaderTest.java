@@ -277,7 +277,8 @@ class HarReaderTest {
         assertTrue(api.login().isComplete());
         assertEquals("POST /join", api.login().registration().get(0).get("http"));
         assertEquals(
-                Map.of("login-user", "tester"), api.login().requests().get(0).get("capture"));
+                Map.of("login-user", Map.of("regex", ".+", "in", "tester")),
+                api.login().requests().get(0).get("capture"));
         assertEquals("POST /{id}/notes\n  id: $login-user\n", shown(api, false));
     }
 
