@@ -136,7 +136,7 @@ class NetworkTest {
 
     @Test
     void withOvertakingTheMessageThatIsDueFirstArrivesFirst() throws Exception {
-        String init = "{\"type\":\"init\"}";
+        String init = "{\"src\":\"n1\",\"dest\":\"n0\",\"body\":{\"type\":\"init\"}}";
         Network overtaking = new Network(
                 loop,
                 new Latency(Latency.Distribution.CONSTANT, 100, true),
