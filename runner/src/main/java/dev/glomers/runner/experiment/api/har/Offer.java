@@ -15,8 +15,9 @@ import java.util.stream.Stream;
  * @param isOwn whether it belongs to the item that the response is about, and not to a related one
  */
 record Offer(Call call, Leaf field, String noun, boolean isOwn, Object capture) {
-    private static final Pattern WRAPPER =
-            Pattern.compile("data|items|results?|content|records|rows|list|nodes?|edges|attributes|value");
+    /** These keys fit a thing of any kind. */
+    private static final Pattern GENERIC = Pattern.compile(
+            "data|items|results?|content|records|rows|list|nodes?|edges|attributes|value|(object|entity|resource|inserted)_?(?i:id)");
 
     static List<Offer> all(Call call) {
         List<Offer> offers = new ArrayList<>();
@@ -37,7 +38,7 @@ record Offer(Call call, Leaf field, String noun, boolean isOwn, Object capture) 
     /** That of the innermost key that has one, as {@code product_id} or {@code product.id}. */
     static String noun(Leaf field, String otherwise) {
         return field.keys().stream()
-                .filter(key -> !WRAPPER.matcher(key).matches())
+                .filter(key -> !GENERIC.matcher(key).matches())
                 .map(Names::noun)
                 .filter(noun -> !noun.isEmpty())
                 .reduce((outer, inner) -> inner)

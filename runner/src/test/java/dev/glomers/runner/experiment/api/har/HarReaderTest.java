@@ -268,6 +268,15 @@ class HarReaderTest {
     }
 
     @Test
+    void anIdWithAGenericNameBelongsToTheNewItem() throws IOException {
+        record("POST /comments", "{}", 201, "{\"data\": {\"user_id\": 1, \"objectId\": 1}}");
+        record("PUT /comments/1", "{}", 200, "{}");
+
+        String operations = shown(read(), false);
+        assertTrue(operations.contains("data.objectId"), operations);
+    }
+
+    @Test
     void aRecordedSignUpGivesAnInventedUser() throws IOException {
         record("POST /join", "login=ada&password=hunter22&again=hunter22", 302, "");
         record("POST /session", "login=ada&password=hunter22", 302, "");
