@@ -20,7 +20,7 @@ class HuntingExperimentTest {
 
         assertEquals(HuntingExperiment.of(FIRST), adapted);
         assertFalse(adapted.contains("expectations") || adapted.contains("remove the #"), adapted);
-        assertTrue(adapted.contains("bursts: true") && adapted.contains("faults: {kill: [app]}"), adapted);
+        assertFalse(adapted.contains("options:"), "The check serial decides the rate and the faults:\n" + adapted);
     }
 
     @Test
