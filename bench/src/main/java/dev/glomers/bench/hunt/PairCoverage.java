@@ -40,7 +40,7 @@ public final class PairCoverage {
 
     /** A phrase such as {@code 12 of 63 pairs, in 80 disturbed rounds with 2 kills}. */
     public String describe() {
-        return "%d of %s, in %s with %s"
+        return "%s of %s, in %s with %s"
                 .formatted(
                         tried.size(),
                         Plural.of(total, "pair"),

@@ -140,7 +140,7 @@ final class Pairs {
     Optional<String> remark() {
         return tests == 1
                 ? Optional.empty()
-                : Optional.of("One test tries only some of the workload's %s. It takes %d consecutive seeds to try all."
+                : Optional.of("One test tries only some of the workload's %s. It takes %s consecutive seeds to try all."
                         .formatted(Plural.of(all.size(), "pair"), tests));
     }
 }

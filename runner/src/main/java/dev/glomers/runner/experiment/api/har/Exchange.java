@@ -30,6 +30,7 @@ record Exchange(
         double millis) {
     /** The fields with which GraphQL, JSON-RPC and some forms select an operation. */
     private static final List<String> SELECTORS =
+            // shell: none, since cmd is the name of a field here.
             List.of("operationName", "action", "_action", "intent", "cmd", "op", "_method");
 
     private static final Pattern VERB = Pattern.compile(
