@@ -9,7 +9,6 @@
 
 enum { CHILDREN = 20 };
 
-// Only root may leave SCHED_IDLE again. For other users, the race is less likely to show.
 static void use_policy(int policy) { sched_setscheduler(0, policy, &(struct sched_param){0}); }
 
 static void start_child(char *program, int executes) {
@@ -26,7 +25,8 @@ int main(int count, char **arguments) {
         sched_yield();
         return write(STDOUT_FILENO, "c", 1) != 1;
     }
-    use_policy(SCHED_IDLE);
+    // With this policy, a process that wakes up preempts no other. With SCHED_IDLE, it would also starve on a busy machine.
+    use_policy(SCHED_BATCH);
     for (int i = 0; i < CHILDREN; i++) {
         start_child(arguments[0], !strcmp(arguments[1], "exec"));
         if (write(STDOUT_FILENO, "p", 1) != 1) return 1;
