@@ -80,6 +80,7 @@ class HttpServicesIT {
     void aRequestWhoseReplyNeverMatchesLeavesTheTestWithoutAVerdict() throws IOException {
         String wrong = changed("error-with-status-200/store.yaml", "{value: any}", "{val: any}");
         BenchRun run = run(wrong, "error-with-status-200/store.py -- $ADDRESS");
+        assertTrue(run.text("messages.svg").contains("</svg>"), "the last picture is complete when the test returns");
         String text = run.console().replaceAll("\\s+", " ");
         assertTrue(text.contains("no verdict, because the request read never succeeded"), text);
         assertTrue(text.contains("correct reply: below read"), text);

@@ -244,6 +244,7 @@ final class StoreWriter implements SessionObserver, AutoCloseable {
     @Override
     public void close() throws IOException {
         if (attempt != null) {
+            attempt().analysis.awaitPictures();
             attempt().logs.close();
         }
     }

@@ -31,7 +31,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /** Draws the pictures of a test, looks for the cause of its failure, and writes its result to its store. */
 final class TestAnalysis {
@@ -42,7 +41,7 @@ final class TestAnalysis {
     private final StoreLogs logs;
     private final MessageJournal journal;
     private final LogLines lines;
-    private Optional<UnaryOperator<Verdict>> drawing = Optional.empty();
+    private Optional<TestPictures.Pending> drawing = Optional.empty();
 
     TestAnalysis(PreparedTest request, Session session, Store store, StoreDetail detail, StoreLogs logs) {
         this.request = request;
@@ -69,6 +68,11 @@ final class TestAnalysis {
         if (detail == StoreDetail.ALL) {
             drawing = Optional.of(new TestPictures(scene, journal, store).draw());
         }
+    }
+
+    /** However a test ends, nothing may write into its store afterwards, since the caller packs or deletes it. */
+    void awaitPictures() {
+        drawing.ifPresent(TestPictures.Pending::await);
     }
 
     TestResult finish(TestResult result) throws IOException {
@@ -125,8 +129,9 @@ final class TestAnalysis {
         Scene scene = result.scene().orElseThrow();
         Verdict judged = result.verdict().orElseThrow();
         boolean hasPassed = result.hasFoundNothing();
-        UnaryOperator<Verdict> addPictures = drawing.orElseGet(
-                () -> hasPassed ? UnaryOperator.identity() : new TestPictures(scene, journal, store).draw());
+        if (drawing.isEmpty() && !hasPassed) {
+            drawing = Optional.of(new TestPictures(scene, journal, store).draw());
+        }
         Verdict pictured = withoutReportsOfNodes(judged);
         List<Finding> blames = BlamedOps.of(pictured, scene.history());
         // A value that a node has changed into another one can't be followed.
@@ -144,7 +149,8 @@ final class TestAnalysis {
                 Kind.STORY, stories.stream().limit(isTraceable ? 1 : 0).toList()));
         List<String> costs = hasPassed ? Costs.of(scene, journal, judged.results()) : List.of();
         Verdict whole = StoredSpacetime.addTo(
-                addPictures.apply(judged), Edn.map("causes", causes, "followed", stories, "costs", costs));
+                drawing.map(pictures -> pictures.addTo(judged)).orElse(judged),
+                Edn.map("causes", causes, "followed", stories, "costs", costs));
         return result.withAnalysis(whole, costs, Optional.empty()).with(found, List.of());
     }
 

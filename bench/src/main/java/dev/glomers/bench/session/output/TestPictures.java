@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,13 +26,15 @@ import org.jspecify.annotations.Nullable;
  * unknown.
  */
 record TestPictures(Scene scene, MessageJournal journal, Store store) {
-    /**
-     * Draws in the background. The result waits for that, and adds {@code :perf}, {@code :timeline} and {@code :net} to
-     * a verdict.
-     */
-    UnaryOperator<Verdict> draw() {
-        CompletableFuture<Map<String, Verdict>> parts = CompletableFuture.supplyAsync(this::drawAll);
-        return judged -> {
+    /** Pictures that another thread is writing into the store. */
+    record Pending(CompletableFuture<Map<String, Verdict>> parts) {
+        /** Waits until that thread has ended, even by an error. */
+        void await() {
+            parts.exceptionally(error -> Map.of()).join();
+        }
+
+        /** Waits for the pictures, and adds {@code :perf}, {@code :timeline} and {@code :net} to a verdict. */
+        Verdict addTo(Verdict judged) {
             Map<Keyword, @Nullable Object> results = new LinkedHashMap<>(judged.results());
             Validity worst = judged.validity();
             for (Map.Entry<String, Verdict> part : parts.join().entrySet()) {
@@ -41,7 +42,12 @@ record TestPictures(Scene scene, MessageJournal journal, Store store) {
                 worst = worst.and(part.getValue().validity());
             }
             return judged.with(worst, results);
-        };
+        }
+    }
+
+    /** Begins to draw in the background. */
+    Pending draw() {
+        return new Pending(CompletableFuture.supplyAsync(this::drawAll));
     }
 
     /**

@@ -33,7 +33,7 @@ class TestPicturesTest {
         Map<Keyword, Object> counts = Map.of(Keyword.of("all"), 7L);
         return new TestPictures(scene, new MessageJournal(() -> 0), store)
                 .draw()
-                .apply(new Verdict(judged, Map.of(Keyword.of("net"), counts)));
+                .addTo(new Verdict(judged, Map.of(Keyword.of("net"), counts)));
     }
 
     private Store store() throws IOException {
