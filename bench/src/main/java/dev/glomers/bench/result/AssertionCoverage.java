@@ -1,5 +1,6 @@
 package dev.glomers.bench.result;
 
+import dev.glomers.bench.nemesis.PointLedger;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -11,8 +12,9 @@ import java.util.TreeMap;
  *
  * @param events whether each event was reached, by its message and its place in the source
  * @param behaviours the hashes of all that the nodes have shown, the reached events included
+ * @param points the points that the nodes have passed, and where faults have struck
  */
-public record AssertionCoverage(SortedMap<String, Boolean> events, Set<Long> behaviours) {
+public record AssertionCoverage(SortedMap<String, Boolean> events, Set<Long> behaviours, PointLedger points) {
     public static final AssertionCoverage NONE = new AssertionCoverage(new TreeMap<>());
 
     public AssertionCoverage {
@@ -21,7 +23,7 @@ public record AssertionCoverage(SortedMap<String, Boolean> events, Set<Long> beh
 
     /** The coverage of a test whose behaviours are unknown. */
     public AssertionCoverage(SortedMap<String, Boolean> events) {
-        this(events, Collections.emptySet());
+        this(events, Collections.emptySet(), PointLedger.EMPTY);
     }
 
     /** One line for each event, for the console. */

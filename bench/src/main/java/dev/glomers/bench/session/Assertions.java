@@ -1,6 +1,7 @@
 package dev.glomers.bench.session;
 
 import dev.glomers.bench.explain.Signature;
+import dev.glomers.bench.nemesis.PointLedger;
 import dev.glomers.bench.result.AssertionCoverage;
 import dev.glomers.bench.result.FailureKind;
 import dev.glomers.bench.result.ObservedKinds;
@@ -117,7 +118,7 @@ public final class Assertions {
 
     /** Which of the events that must happen sometimes have happened so far. */
     public AssertionCoverage reached() {
-        return new AssertionCoverage(wanted, behaviours.with(wanted));
+        return new AssertionCoverage(wanted, behaviours.with(wanted), PointLedger.EMPTY);
     }
 
     private void line(String line, Source source) {
