@@ -25,7 +25,7 @@ int main(int count, char **arguments) {
         sched_yield();
         return write(STDOUT_FILENO, "c", 1) != 1;
     }
-    // With this policy, a process that wakes up preempts no other. With SCHED_IDLE, it would also starve on a busy machine.
+    // Such a process preempts no other when it wakes up. With SCHED_IDLE, it would starve on a busy machine.
     use_policy(SCHED_BATCH);
     for (int i = 0; i < CHILDREN; i++) {
         start_child(arguments[0], !strcmp(arguments[1], "exec"));
