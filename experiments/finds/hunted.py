@@ -10,7 +10,8 @@ from systems import CACHE, System, read_system
 
 FINDS = Path(__file__).resolve().parent
 PAGES = FINDS.parents[1] / "results/finds"
-TABLE_START, TABLE_END = "<!-- generated: systems -->\n", "<!-- /generated -->\n"
+# What a bug does to its users, beginning with the worst. The table of finds has this order.
+HARMS = "lost writes", "wrong data", "broken lock", "stuck work", "wrong job"
 
 
 class BadFile(Exception):
@@ -21,6 +22,7 @@ class BadFile(Exception):
 class Find:
     name: str
     summary: str
+    harm: str
     is_shown_by_hunt: bool  # or else only by a scenario that we wrote from the source
     anomaly: str  # the kind of anomaly that the scenario shows, or the verdict hung or crashed
     without_glomers: str  # a shell command, which exits with 0 only if it has seen the bug
@@ -34,8 +36,9 @@ class Find:
     def page(self) -> Path:
         return PAGES / f"{self.name}.md"
 
-    def outcome(self) -> str:
-        return f"**Find, {'by a hunt' if self.is_shown_by_hunt else 'from the source'}:** [{self.summary}]({self.page.name})"
+    def row(self, system: System) -> str:
+        origin = "a hunt" if self.is_shown_by_hunt else "the source"
+        return f"| {system.title} {system.version} | [{self.summary}]({self.page.name}) | {self.harm} | {origin} |\n"
 
 
 @dataclass(frozen=True)
@@ -56,11 +59,9 @@ class HuntedSystem(System):
         return CACHE.with_name("finds") / f"{self.name}-{self.version}-{packages}"
 
     def row(self) -> str:
-        outcomes = [find.outcome() for find in self.finds]
-        outcomes += [f"Known: {bug}" for bug in self.known]
-        outcomes = (outcomes or ["No find."]) + ([self.note] if self.note else [])
-        title = f"[{self.title}]({self.promise})"
-        cells = title, self.version, self.faults, f"{self.tests:,}", f"{self.cpu_minutes:g} min", str(self.noise), "<br>".join(outcomes)
+        remarks = [f"Known: {bug}" for bug in self.known] + ([self.note] if self.note else [])
+        figures = f"{self.tests:,}", f"{self.cpu_minutes:g} min", str(self.noise), str(len(self.finds))
+        cells = f"[{self.title}]({self.promise})", self.version, self.faults, *figures, "<br>".join(remarks)
         return f"| {' | '.join(cells)} |\n"
 
 
@@ -80,26 +81,39 @@ def read_hunted_system(file: Path) -> HuntedSystem:
             cpu_minutes=data["cpu-minutes"],
             noise=data["noise"],
             finds=[
-                Find(name, find["summary"], find["shown-by-hunt"], find["anomaly"], find["without-glomers"], file.parent)
+                Find(name, find["summary"], find["harm"], find["shown-by-hunt"], find["anomaly"], find["without-glomers"], file.parent)
                 for name, find in finds
             ],
             known=data.get("known", []),
             note=data.get("note", ""),
         )
     except KeyError as key:
-        raise BadFile(f"{file} lacks the key {key}. {PAGES / 'README.md'} describes the keys.") from None
+        raise BadFile(f"{file} lacks the key {key}. {FINDS / 'README.md'} describes the keys.") from None
     except json.JSONDecodeError as error:
         raise BadFile(f"{file} is not JSON: {error}") from None
 
 
-def overview(systems: list[HuntedSystem]) -> str:
-    """Returns the text of results/finds/README.md with the current table."""
-    before, _, rest = (PAGES / "README.md").read_text().partition(TABLE_START)
-    header = "| system | version | faults | tests | CPU time | noise | outcome |\n|---|---|---|--:|--:|--:|---|\n"
+def table_of_finds(systems: list[HuntedSystem]) -> str:
+    rows = [find.row(system) for harm in HARMS for system in systems for find in system.finds if find.harm == harm]
+    return "| system | bug | harm | found by |\n|---|---|---|---|\n" + "".join(rows)
+
+
+def table_of_systems(systems: list[HuntedSystem]) -> str:
+    header = "| system | version | faults | tests | CPU time | false alarms | finds | remarks |\n|---|---|---|--:|--:|--:|--:|---|\n"
     finds, tests = sum(len(system.finds) for system in systems), sum(system.tests for system in systems)
     minutes, noise = sum(system.cpu_minutes for system in systems), sum(system.noise for system in systems)
-    total = f"| **all {len(systems)}** | | | {tests:,} | {minutes:.0f} min | {noise} | **Finds: {finds}** |\n"
-    return before + TABLE_START + header + "".join(system.row() for system in systems) + total + TABLE_END + rest.partition(TABLE_END)[2]
+    total = f"| **all {len(systems)}** | | | {tests:,} | {minutes:.0f} min | {noise} | {finds} | |\n"
+    return header + "".join(system.row() for system in systems) + total
+
+
+def overview(systems: list[HuntedSystem]) -> str:
+    """Returns the text of results/finds/README.md with the current tables."""
+    text = (PAGES / "README.md").read_text()
+    for name, table in ("finds", table_of_finds(systems)), ("systems", table_of_systems(systems)):
+        start, end = f"<!-- generated: {name} -->\n", "<!-- /generated -->\n"
+        before, _, rest = text.partition(start)
+        text = before + start + table + end + rest.partition(end)[2]
+    return text
 
 
 def disagreements(systems: list[HuntedSystem]) -> list[str]:
@@ -107,6 +121,8 @@ def disagreements(systems: list[HuntedSystem]) -> list[str]:
     finds = [find for system in systems for find in system.finds]
     problems = []
     for find in finds:
+        if find.harm not in HARMS:
+            problems.append(f"{find.directory / 'system.json'} has the harm {find.harm}. Choose from: {', '.join(HARMS)}")
         diagram = find.page.with_suffix(".svg")
         needed = find.directory / "experiment.yaml", find.scenario, find.page, diagram
         problems += [f"{file} is missing." for file in needed if not file.exists()]
