@@ -10,7 +10,7 @@
   <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Glomers</name>
-  <description>An experiment runner, a virtual-time bench and node programs for Maelstrom.</description>
+  <description>Finds bugs in distributed systems by deterministic simulation testing, and runs experiments on Maelstrom.</description>
   <!-- Maven Central requires the address of the sources. Replace OWNER by the account that publishes them, as in docs/guides/ci.md. -->
   <url>https://github.com/OWNER/glomers</url>
   <inceptionYear>2026</inceptionYear>
