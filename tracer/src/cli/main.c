@@ -34,6 +34,7 @@
 #include "sched/progress.h"
 #include "sched/scheduler.h"
 #include "sched/user.h"
+#include "shared/clock.h"
 #include "shared/nanos.h"
 
 #include <errno.h>
@@ -50,6 +51,7 @@ enum { MAX_OWN_DIRECTORIES = 8 };
 
 static const char usage[] =
     "usage: virtual-time [-s SEED] [-t NANOS] [-e SECONDS] [-p N] [-b CPU] [-r REPORT]\n"
+    "                    [-O NANOS] [-Z NANOS] [-W NANOS] [-P]\n"
     "                    [-n [-a ADDRESS [-w|-l] [-i POLICY] [-u FILE]]]\n"
     "                    [-U UID:GID] [-f HOSTS] [-c SECONDS] [-H NAME [-B N] [-m DIRECTORY] [-o DIRECTORY]... [-k PATH]...\n"
     "                    [-g DIRECTORY]... [-I ROOT [-A IDS] [-S TABLE] [-V VOLUME]...] [-j MODE] [-J OPTION]...]\n"
@@ -60,6 +62,10 @@ static const char usage[] =
     "  -s  which run of the command this is: the same seed gives the same run\n"
     "  -t  when the clock begins, in nanoseconds\n"
     "  -e  what the wall clock shows at the time 0, in seconds since 1970\n"
+    "  -O  how far a fault has set the wall clock ahead, or back if it is negative\n"
+    "  -Z  when the machine was last rebooted, so that its monotonic clocks began again\n"
+    "  -W  with -H: what the wall clock showed when the node's previous life last ran, in nanoseconds since 1970\n"
+    "  -P  faults have the effects that they had up to Glomers 1.3\n"
     "  -p  runs everything on one CPU: the nth of those that it may use, from 0\n"
     "  -b  the number of the CPU on which a node starts, before it gets the first line\n"
     "  -r  a file for what happened, as JSON\n"
@@ -121,6 +127,7 @@ struct options {
     int own_directory_count;
     bool compares, cuts_power, is_node, has_address, needs_test_network, needs_loopback;
     nanos start, date;
+    int64_t clock_offset, uptime_offset;
     uint64_t startup_cpu;
 };
 
@@ -128,12 +135,16 @@ struct options {
 static struct options parse_options(int argc, char **argv) {
     struct options options = {.policy = "refuse", .date = DEFAULT_DATE, .startup_cpu = ANY_CPU};
     for (int option;
-         (option = getopt(argc, argv, "+s:t:e:p:b:r:na:wli:u:U:f:T:d:D:E:F:c:H:B:m:o:k:g:I:A:S:V:j:J:R:M:L:CNv"))
+         (option = getopt(argc, argv, "+s:t:e:O:Z:W:Pp:b:r:na:wli:u:U:f:T:d:D:E:F:c:H:B:m:o:k:g:I:A:S:V:j:J:R:M:L:CNv"))
          > 0;) {
         switch (option) {
         case 's': seed = parse_number(optarg); break;
         case 't': options.start = parse_number(optarg); break;
         case 'e': options.date = parse_number(optarg) * SECOND; break;
+        case 'O': options.clock_offset = (int64_t) parse_number(optarg); break;
+        case 'Z': options.uptime_offset = (int64_t) (UPTIME_AFTER_REBOOT - FIRST_UPTIME - parse_number(optarg)); break;
+        case 'W': end_of_earlier_life = parse_number(optarg); break;
+        case 'P': has_earlier_model = true; break;
         case 'p': pin_to_cpu(parse_number(optarg)); break;
         case 'b': options.startup_cpu = parse_number(optarg); break;
         case 'r': options.report_path = optarg; break;
@@ -230,6 +241,8 @@ int main(int argc, char **argv) {
     if (options.compares) return compare_records(options.command, (argc - optind) / 2);
     if (options.is_node) start_reaper();
     create_shared_memory(seed, options.start, options.date);
+    shared->clock_offset = options.clock_offset;
+    shared->uptime_offset = options.uptime_offset;
     if (options.used_files_path) list_used_files_in(options.used_files_path);
     if (options.record_path) start_recording(options.record_path);
     if (options.has_address) set_isolation_policy(options.policy);

@@ -75,10 +75,14 @@ static bool set_mtime(int fd, nanos time) {
     return !utimensat(AT_FDCWD, link, (struct timespec[]){stamp, stamp}, 0);
 }
 
+nanos end_of_earlier_life;
+
+static nanos time_of_earlier_writes(void) { return end_of_earlier_life ? end_of_earlier_life : wall_clock(); }
+
 void stamp_file(const char *path) {
     int fd = open(path, O_PATH | O_NOFOLLOW | O_CLOEXEC);
     if (fd < 0) return;
-    if (is_own_file(fd)) set_mtime(fd, wall_clock());
+    if (is_own_file(fd)) set_mtime(fd, time_of_earlier_writes());
     close(fd);
 }
 
@@ -101,7 +105,7 @@ static int stamp_if_recent(const char *path, const struct stat *s, int type, str
     if (fd < 0) return FTW_CONTINUE;
     nanos mtime = to_nanos(s->st_mtim);
     bool is_own = is_own_file(fd);
-    if (is_own && mtime >= since && mtime <= (nanos) host_wall_clock()) set_mtime(fd, wall_clock());
+    if (is_own && mtime >= since && mtime <= (nanos) host_wall_clock()) set_mtime(fd, time_of_earlier_writes());
     close(fd);
     return is_own ? FTW_CONTINUE : FTW_SKIP_SUBTREE;
 }

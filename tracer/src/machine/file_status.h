@@ -19,7 +19,10 @@ void add_own_mount(const char *path);
 // Does the same for an overlay, which is too large to be searched for recently written files.
 void add_own_layer(const char *path);
 
-// Gives a file the current virtual time, if it is the node's own.
+// The wall clock showed this when the node's previous life last ran. It is 0 if that is not known.
+extern nanos end_of_earlier_life;
+
+// Gives a virtual time to a file that has changed before this life, if it is the node's own.
 void stamp_file(const char *path);
 
 // Begins to virtualize the status of files, and gives the node's recently written files the current virtual time.

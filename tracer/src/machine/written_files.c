@@ -103,4 +103,6 @@ void before_clock_jump(nanos to) {
     if (must_record_changes(to)) record_changes(false);
 }
 
+void record_all_writes(void) { record_changes(false); }
+
 void record_shared_writes(void) { record_changes(true); }

@@ -14,5 +14,8 @@ bool open_watched_file(struct thread *t, int path_index, const char *name);
 // Records the changes so far, if the clock is about to jump into another tick of the file clock.
 void before_clock_jump(nanos to);
 
+// Records the changes so far to all files.
+void record_all_writes(void);
+
 // Records the changes so far to the files of shared volumes.
 void record_shared_writes(void);

@@ -175,7 +175,7 @@ __asm__(
     "cycles:\n"
     "    movabs $0x567000000000, %rcx\n"  // shared->now
     "    mov (%rcx), %rax\n"
-    "    movabs $1000000000000, %rcx\n"  // clock_origin(CLOCK_MONOTONIC)
+    "    movabs $1000000000000, %rcx\n"  // FIRST_UPTIME
     "    add %rcx, %rax\n"
     "    mov %rax, 8(%rsp)\n"
     "    ret\n"

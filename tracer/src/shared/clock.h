@@ -18,10 +18,19 @@
 // A sleep of at most this many nanoseconds is treated as a yield.
 #define MIN_SLEEP 10000
 
-// Returns what the clock shows at virtual time 0.
-static inline nanos clock_origin(int clock) {  // when the command was started
-    bool is_real = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
-    return is_real ? shared->date + (nanos) shared->clock_offset : 1000 * SECOND;
+// The monotonic clocks show this at virtual time 0, and this when a node starts after a reboot.
+#define FIRST_UPTIME (1000 * SECOND)
+#define UPTIME_AFTER_REBOOT (30 * SECOND)
+
+// Returns whether this clock jumps when the time of day is set.
+static inline bool is_wall_clock(int clock) {
+    return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
+}
+
+// Returns what the clock shows at virtual time 0. After a reboot, that can be a negative number, which wraps around.
+static inline nanos clock_origin(int clock) {
+    return is_wall_clock(clock) ? shared->date + (nanos) shared->clock_offset
+                                : FIRST_UPTIME + (nanos) shared->uptime_offset;
 }
 
 // Returns whether the kernel knows this clock id. Negative ids are the CPU clocks of processes and threads.
@@ -48,14 +57,21 @@ static inline nanos read_clock(int clock) {
 // Converts an absolute time on a program's clock to virtual time.
 static inline nanos to_virtual_time(int clock, nanos time) {
     nanos start = clock_origin(clock);
-    return time == NEVER ? NEVER : time < start ? 0 : time - start;
+    bool is_before_start = (int64_t) start > 0 && time < start;
+    return time == NEVER ? NEVER : is_before_start ? 0 : time - start;
 }
 
-// Returns when a timer with this setting first expires. The tracer does not see which clock the timer was created with,
-// but the size of an absolute time reveals it.
+// Returns whether a timer with this setting expires at a time of the wall clock. The tracer does not see which clock
+// the timer was created with, but the size of an absolute time reveals it: no wall clock is set back beyond the year
+// 2001.
+static inline bool follows_wall_clock(struct itimerspec setting, bool is_absolute) {
+    return is_absolute && setting.it_value.tv_sec > 970000000;
+}
+
+// Returns when a timer with this setting first expires.
 static inline nanos first_expiration(struct itimerspec setting, bool is_absolute) {
     nanos value = to_nanos(setting.it_value);
-    int clock = value > SECOND * 1000000000 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
+    int clock = follows_wall_clock(setting, is_absolute) ? CLOCK_REALTIME : CLOCK_MONOTONIC;
     return !value ? NEVER : is_absolute ? to_virtual_time(clock, value) : shared->now + value;
 }
 

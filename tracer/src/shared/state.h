@@ -156,6 +156,7 @@ struct thread {
 struct timerfd_setting {
     struct process *process;  // This is null if there is no such setting.
     int fd;
+    bool follows_wall_clock;
     nanos deadline, interval;
 };
 
@@ -177,6 +178,7 @@ struct shared_memory {
     uint64_t polled_epoch;          // In this epoch, no blocked thread had a ready file descriptor.
     nanos date;                     // The wall clock shows this at virtual time 0.
     int64_t clock_offset;           // A fault has moved the wall clock by this many nanoseconds.
+    int64_t uptime_offset;          // A reboot has moved the monotonic clocks by this many nanoseconds.
     nanos next_timer;               // No timer is due before this time. Only the tracer can fire one.
     nanos horizon;                  // The shim may never advance the clock past this time.
     nanos goal;                     // The current step includes all deadlines up to this time.

@@ -97,8 +97,10 @@ bool shim_set_timerfd(struct thread *t, struct syscall *call) {
     call->number =
         raw_syscall(&(struct syscall){SYS_timerfd_settime, {call->args[0], call->args[1], (uint64_t) &disarmed}});
     if (call->number) return true;
-    nanos deadline = first_expiration(setting, call->args[1] & TIMER_ABSTIME);
-    *pending = (struct timerfd_setting){t->process, fd, deadline, to_nanos(setting.it_interval)};
+    bool is_absolute = call->args[1] & TIMER_ABSTIME;
+    nanos deadline = first_expiration(setting, is_absolute);
+    *pending = (struct timerfd_setting){t->process, fd, follows_wall_clock(setting, is_absolute), deadline,
+                                        to_nanos(setting.it_interval)};
     if (deadline < shared->next_timer) shared->next_timer = deadline;
     return true;
 }

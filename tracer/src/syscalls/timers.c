@@ -12,6 +12,7 @@
 #include "shared/run_queue.h"
 
 #include <errno.h>
+#include <linux/futex.h>
 #include <poll.h>
 #include <signal.h>
 #include <stddef.h>
@@ -32,6 +33,7 @@ struct timer {
     int id;  // This is the `which` of setitimer, the timerfd, or the result of timer_create.
     nanos deadline, interval;
     uint64_t expirations;  // A timerfd has expired this many times since the program read it.
+    bool follows_wall_clock;
 };
 
 static struct timer timers[MAX_TIMERS];
@@ -58,7 +60,7 @@ static struct timer *find_or_add_timer(struct process *process, enum timer_kind 
         if (timer_count == MAX_TIMERS) fail("more than 1024 timers");
         unused = &timers[timer_count++];
     }
-    *unused = (struct timer){process, kind, id, NEVER, 0, 0};
+    *unused = (struct timer){process, kind, id, NEVER, 0, 0, false};
     return unused;
 }
 
@@ -66,8 +68,8 @@ static struct timer *find_or_add_timer(struct process *process, enum timer_kind 
 static void take_setting_from_shim(void) {
     struct timerfd_setting *setting = &shared->timerfd_setting;
     if (!tracer_has_turn || !setting->process) return;
-    *find_or_add_timer(setting->process, FD_TIMER, setting->fd) =
-        (struct timer){setting->process, FD_TIMER, setting->fd, setting->deadline, setting->interval, 0};
+    *find_or_add_timer(setting->process, FD_TIMER, setting->fd) = (struct timer){
+        setting->process, FD_TIMER, setting->fd, setting->deadline, setting->interval, 0, setting->follows_wall_clock};
     setting->process = NULL;
 }
 
@@ -101,6 +103,7 @@ static void set_timer(struct thread *t, enum timer_kind kind) {
     timer->interval = to_nanos(setting.it_interval);
     timer->expirations = 0;
     timer->deadline = first_expiration(setting, syscall_arg(t, 1) & TIMER_ABSTIME);
+    timer->follows_wall_clock = follows_wall_clock(setting, syscall_arg(t, 1) & TIMER_ABSTIME);
 
     write_memory(t, scratch_address(t), &(struct itimerspec){0}, sizeof setting);
     set_syscall_arg(t, 2, scratch_address(t));
@@ -157,6 +160,34 @@ nanos next_deadline(void) {
     struct thread *t = first_to_time_out();
     nanos timer = next_timer_deadline();
     return t && t->deadline < timer ? t->deadline : timer;
+}
+
+// Returns whether the timeout of a blocked thread is a time of the wall clock, and not a duration.
+static bool waits_for_wall_clock(struct thread *t) {
+    uint64_t flags = syscall_arg(t, 1);
+    switch (syscall_number(t)) {
+    case SYS_futex:
+        return t->reason == WAIT_FUTEX && (flags & FUTEX_CMD_MASK) == FUTEX_WAIT_BITSET && flags & FUTEX_CLOCK_REALTIME;
+    case SYS_clock_nanosleep:
+        return t->reason == WAIT_SLEEP && flags & TIMER_ABSTIME && is_wall_clock((int) syscall_arg(t, 0));
+    case SYS_mq_timedsend:
+    case SYS_mq_timedreceive: return t->reason == WAIT_RETRY;
+    default: return false;
+    }
+}
+
+static nanos deadline_after_step(nanos deadline, int64_t step) {
+    if (deadline == NEVER || deadline <= shared->now) return deadline;
+    bool is_skipped = step > 0 && (nanos) step >= deadline - shared->now;
+    return is_skipped ? shared->now : deadline - (nanos) step;
+}
+
+void move_wall_clock_deadlines(int64_t step) {
+    take_setting_from_shim();
+    for (struct timer *timer = timers; timer < timers + timer_count; timer++)
+        if (timer->follows_wall_clock) timer->deadline = deadline_after_step(timer->deadline, step);
+    FOR_EACH_THREAD (t)
+        if (t->state == BLOCKED && waits_for_wall_clock(t)) t->deadline = deadline_after_step(t->deadline, step);
 }
 
 // Returns a thread of the process that can execute an injected syscall, or null.

@@ -20,6 +20,10 @@ nanos next_timer_deadline(void);
 // Returns when the next timer expires or the next blocked thread times out, or NEVER.
 nanos next_deadline(void);
 
+// Call this when the wall clock is set ahead by `step` nanoseconds, or back. As clock_settime(2) says, timers and waits
+// with an absolute time of that clock then end earlier or later, and those with a duration are not affected.
+void move_wall_clock_deadlines(int64_t step);
+
 // Fires one timer that is due, and returns whether there was one.
 bool expire_timer(void);
 

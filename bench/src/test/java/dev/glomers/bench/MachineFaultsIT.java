@@ -3,6 +3,7 @@ package dev.glomers.bench;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.plan.StartDate;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -41,8 +42,16 @@ class MachineFaultsIT {
     }
 
     @Test
-    void theClockOfTheDayIsAnHourFastUntilTheFaultEnds(@TempDir Path directory) {
+    void theNemesisAlsoSetsTheClockBack(@TempDir Path directory) {
         BenchRun run = play(directory, "clock-jump", "");
+
+        long start = StartDate.USUAL.getEpochSecond();
+        assertTrue(run.text("node-logs/n0.log").lines().anyMatch(time -> Long.parseLong(time) < start), run::toString);
+    }
+
+    @Test
+    void theClockIsAnHourAheadInASavedTestOfAnEarlierRelease(@TempDir Path directory) {
+        BenchRun run = play(directory, "clock-jump", " --date " + StartDate.UNRECORDED);
 
         List<Long> times =
                 run.text("node-logs/n0.log").lines().map(Long::valueOf).toList();

@@ -76,6 +76,11 @@ public final class FaultContext {
         return seed;
     }
 
+    /** Whether the test was saved by a release up to 1.3, so that its seed must draw the faults of that release. */
+    boolean hasEarlierModel() {
+        return network.connections().hasEarlierModel();
+    }
+
     EventLoop loop() {
         return cluster.loop();
     }

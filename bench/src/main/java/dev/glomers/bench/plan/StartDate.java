@@ -32,7 +32,7 @@ public final class StartDate {
     private static final Instant FIRST = Instant.parse("2002-01-01T00:00:00Z");
     private static final Instant END = Instant.parse("2090-01-01T00:00:00Z");
 
-    /** No test, and no fault of a clock, gets this far. */
+    /** No test gets this far, unless a fault sets a clock ahead. */
     private static final Duration MARGIN = Duration.ofDays(7);
 
     /** A certificate that had expired before the release is not meant to work. */

@@ -36,7 +36,7 @@ record TestNetwork(TestPlan plan, EventLoop loop, Schedule schedule) {
             network.connections().changePieces(new SegmentSplitter(new Seed(plan.seed()).fork("pieces")));
         }
         if (plan.hasEarlierModel()) {
-            network.connections().eraseSegmentsInPowerFailures();
+            network.connections().useEarlierModel();
         }
         network.keepForDead(plan.faults().backlog());
         network.onLateReply(warnings::late);

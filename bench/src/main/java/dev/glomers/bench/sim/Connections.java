@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +46,7 @@ public final class Connections {
     private final Set<String> joined = new TreeSet<>();
 
     private final IcmpRateLimit icmpRateLimit = new IcmpRateLimit();
-    private Consumer<TcpEndpoint> onPowerFailure = TcpEndpoint::losePower;
+    private boolean hasEarlierModel;
     private @Nullable SegmentSplitter splitter;
     private TcpGate gate = TcpGate.OPEN;
     private UnaryOperator<String> payloadLabels = payload -> "";
@@ -150,12 +149,16 @@ public final class Connections {
     void cutPower(String id) {
         poweredOff.add(id);
         programs.remove(id);
-        endpointsOn(id).forEach(onPowerFailure);
+        endpointsOn(id).forEach(hasEarlierModel ? TcpEndpoint::vanish : TcpEndpoint::losePower);
     }
 
     /** Lets a power failure also erase the segments that have left the machine, as releases up to 1.3 did. */
-    public void eraseSegmentsInPowerFailures() {
-        onPowerFailure = TcpEndpoint::vanish;
+    public void useEarlierModel() {
+        hasEarlierModel = true;
+    }
+
+    public boolean hasEarlierModel() {
+        return hasEarlierModel;
     }
 
     private List<TcpEndpoint> endpointsOn(String id) {

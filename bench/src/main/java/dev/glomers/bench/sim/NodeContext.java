@@ -6,6 +6,7 @@ record NodeContext(
         EventLoop loop,
         Network network,
         NodeTime time,
+        MachineState machine,
         TestNode.NodeLog log,
         NodeProblem.Listener problems,
         TestNode.Program program) {}

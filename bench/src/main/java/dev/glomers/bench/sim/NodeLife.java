@@ -291,6 +291,10 @@ public final class NodeLife implements Receiver {
         }
     }
 
+    public MachineState machine() {
+        return context.machine();
+    }
+
     public String id() {
         return id;
     }

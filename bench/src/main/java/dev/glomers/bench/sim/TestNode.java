@@ -11,9 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +34,7 @@ public final class TestNode implements AskedNode {
     private final Network network;
     private final NodeContext context;
     private final NodeObservations observed = new NodeObservations();
-    private final Map<String, BiConsumer<RunningNode, Boolean>> machineFaults = new TreeMap<>();
+    private final MachineState machine = new MachineState();
     private final AtomicInteger failedRuns = new AtomicInteger();
     private volatile @Nullable String awaitedText;
     private boolean isServer;
@@ -79,7 +77,7 @@ public final class TestNode implements AskedNode {
             Program program) {
         this.id = id;
         this.network = network;
-        this.context = new NodeContext(id, loop, network, time, line -> watch(log, line), problems, program);
+        this.context = new NodeContext(id, loop, network, time, machine, line -> watch(log, line), problems, program);
     }
 
     private void watch(NodeLog log, String line) {
@@ -143,10 +141,11 @@ public final class TestNode implements AskedNode {
         }
         diskDamageAtStart = lastDiskDamage;
         lastDiskDamage = "";
+        machine.powerOn(context.time().clockNanos(context.loop().nowNanos()));
         try {
             NodeLife begun = new NodeLife(context, observed, isServer, client);
             life = begun;
-            machineFaults.values().forEach(setting -> setting.accept(begun.node(), true));
+            begun.node().afterStart();
             network.attach(id, begun);
             network.connections().begin(id, begun);
             if (client != null) {
@@ -261,21 +260,28 @@ public final class TestNode implements AskedNode {
         disk().ifPresent(disk -> disk.cutPower(seed));
         boolean isPossible = disk().isPresent() || life == null || life.node().losesUnsyncedChanges();
         if (isPossible) {
+            machine.powerOff();
             network.connections().cutPower(id);
         }
         return isPossible;
     }
 
-    /** Begins or ends a fault of the machine, also for later lives. Returns false if nodes of this kind have none. */
-    public boolean setFault(String fault, boolean isOn, BiConsumer<RunningNode, Boolean> setting) {
-        if (isOn) {
-            machineFaults.put(fault, setting);
-        } else {
-            machineFaults.remove(fault);
-        }
+    /** Sets how far the wall clock is ahead, also for later lives. Returns false if nodes of this kind have none. */
+    public boolean setClockOffset(Duration offset) {
+        machine.setClockOffset(offset);
+        return changeMachine(node -> node.setClockOffset(offset));
+    }
+
+    /** Fills or frees the disk, also for later lives. Returns false if nodes of this kind have none. */
+    public boolean setDiskFull(boolean isFull) {
+        machine.setDiskFull(isFull);
+        return changeMachine(node -> node.setDiskFull(isFull));
+    }
+
+    private boolean changeMachine(Consumer<RunningNode> change) {
         NodeLife now = life;
         if (now != null && now.node().hasMachine()) {
-            now.doNowOrLater(() -> setting.accept(now.node(), isOn));
+            now.doNowOrLater(() -> change.accept(now.node()));
         }
         return now == null ? disk().isPresent() : now.node().hasMachine();
     }

@@ -136,14 +136,18 @@ disk-full:
     4000 stop-disk-full
 
 clock-jump:
-  summary: The wall clock of nodes jumps one hour ahead, and later back.
+  summary: The wall clock of nodes is set back or ahead, by seconds to weeks.
   text:
     - >-
-      A clock jump exposes leases, expiry times and last-write-wins timestamps that depend on the wall clock. **The
-      monotonic clock is not affected**, and a sleep or a timeout that has already begun keeps its length. Java
-      protocols have no wall clock. For clocks that run at slightly different rates, use the option `clock-drift`.
+      A clock jump exposes leases, expiry times, ids and last-write-wins timestamps that depend on the wall clock. The
+      nemesis sets it back or ahead by 2 s to 35 days, and the end of the fault sets it right again. The clock can be
+      set while a node is down, and stays wrong across a restart, so **combine this fault with [`kill`](#kill)**.
+    - >-
+      As in Linux, the monotonic clock and timeouts with a duration are not affected. A wait until a time of the wall
+      clock, as in `sem_timedwait`, ends earlier or later, and files keep their times. Java protocols have no wall
+      clock. For clocks that run at slightly different rates, use the option `clock-drift`.
   scenario: |
-    1000 start-clock-jump n0
+    1000 start-clock-jump n0 {:offset-ms -60000}
     4000 stop-clock-jump
 
 disk-error:

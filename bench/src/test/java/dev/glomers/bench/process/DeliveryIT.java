@@ -183,7 +183,7 @@ class DeliveryIT {
                                     Optional.empty(),
                                     new JvmStarts(true),
                                     StartDate.USUAL,
-                                    true),
+                                    false),
                             new Monitoring("n0", Duration.ofMinutes(1), Optional.empty()),
                             new TracedProgram.Observers(
                                     new NodeCpu(),

@@ -64,6 +64,9 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
     /** Present if the node shares volumes. It then never runs at the same time as one of these. */
     private final Optional<VolumePeers> peers;
 
+    /** The offset that the tracer knows. A paused node learns of a new one only when it continues. */
+    private Duration clockOffset;
+
     private boolean awaitsPeers;
     private boolean willWakeUp;
 
@@ -98,8 +101,23 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
         this.program = program;
         this.life = life;
         this.tracer = tracer;
+        this.clockOffset = life.machine().clockOffset();
         this.report = new ProcessReport(program.node());
         this.events = new TracedNodeEvents(program, life, report);
+    }
+
+    /** In the earlier model, the faults of the machine take effect only after the node's first step. */
+    @Override
+    public void afterStart() {
+        if (!program.settings().hasEarlierModel()) {
+            return;
+        }
+        if (!clockOffset.isZero()) {
+            setClockOffset(clockOffset);
+        }
+        if (life.machine().isDiskFull()) {
+            setDiskFull(true);
+        }
     }
 
     /** Waits until the node is idle for the first time. */
@@ -216,6 +234,7 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
     /** Handles events until the node is idle or has exited. */
     private void readStep() {
         isBetweenSteps = false;
+        life.machine().noteRun(life.nowNanos() + clockOffset.toNanos());
         TestThreads.await(life.id());
         try {
             while (!isBetweenSteps) {
@@ -425,6 +444,7 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
 
     @Override
     public void setClockOffset(Duration offset) {
+        clockOffset = offset;
         execute(new TracerCommand.SetClockOffset(life.nowNanos(), offset.toNanos()));
     }
 

@@ -7,6 +7,7 @@ import dev.glomers.bench.process.os.UserAccount;
 import dev.glomers.bench.process.program.NodeCommand;
 import dev.glomers.bench.process.races.NodeThreads;
 import dev.glomers.bench.process.volume.TestVolumes;
+import dev.glomers.bench.sim.MachineState;
 import dev.glomers.bench.sim.NodeLife;
 import dev.glomers.bench.sim.RunningNode;
 import dev.glomers.bench.sim.TestNode;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -53,7 +55,7 @@ public record TracedProgram(
      * @param container present if the node runs in an image; it needs a user
      * @param jvms how the node's JVMs start
      * @param date what the node's wall clock shows when the test begins
-     * @param timesDiskCalls whether writes and syncs take time, even if the disk is not simulated
+     * @param hasEarlierModel whether the disk and the clocks behave as in releases up to 1.3
      */
     public record Settings(
             boolean mayRunAhead,
@@ -63,7 +65,7 @@ public record TracedProgram(
             Optional<InImage> container,
             JvmStarts jvms,
             Instant date,
-            boolean timesDiskCalls) {}
+            boolean hasEarlierModel) {}
 
     /** What all nodes of a test that run in images have in common. */
     public record InImage(TestVolumes volumes, VolumePeers peers) {}
@@ -114,7 +116,7 @@ public record TracedProgram(
         Optional<Path> assertions = node.assertions();
         NodeCommand onMachine =
                 assertions.isEmpty() ? node : node.withAssertionsIn(machine.give(assertions.get(), "assertions"));
-        List<String> command = tracerCommand(life.nowNanos(), ownStorage);
+        List<String> command = tracerCommand(life, ownStorage);
         command.addAll(settings.jvms().tracerFlags(machine));
         if (settings.preempts()) {
             Collections.addAll(command, "-J", javaAgent(machine));
@@ -181,22 +183,38 @@ public record TracedProgram(
      *
      * @param ownStorage the node's path of its storage
      */
-    private List<String> tracerCommand(long nowNanos, Path ownStorage) throws IOException {
+    private List<String> tracerCommand(NodeLife life, Path ownStorage) throws IOException {
         List<String> command =
                 new ArrayList<>(List.of(TracerProgram.ours().file().toString(), "-n"));
         Collections.addAll(command, "-s", Long.toString(seeds.nextLong(Long.MAX_VALUE)));
-        Collections.addAll(command, "-t", Long.toString(nowNanos), "-p", "0");
+        Collections.addAll(command, "-t", Long.toString(life.nowNanos()), "-p", "0");
         Collections.addAll(command, "-e", Long.toString(settings.date().getEpochSecond()));
         Collections.addAll(command, "-b", Integer.toString(OneCore.next()));
         Collections.addAll(command, "-a", node.addresses().get(0));
         command.addAll(monitoring.tracerFlags(temporary));
-        if (settings.timesDiskCalls()) {
+        if (settings.hasEarlierModel()) {
+            command.add("-P");
+        } else {
             Collections.addAll(command, "-T", ownStorage.toString());
+            command.addAll(tracerFlags(life.machine()));
         }
         if (disk.isPresent()) {
             command.addAll(disk.get().tracerFlags(ownStorage));
             Collections.addAll(command, "-B", Integer.toString(disk.get().powerFailures()));
         }
         return command;
+    }
+
+    private List<String> tracerFlags(MachineState machine) {
+        List<String> flags = new ArrayList<>();
+        Collections.addAll(flags, "-O", Long.toString(machine.clockOffset().toNanos()));
+        machine.rebootNanos().ifPresent(nanos -> Collections.addAll(flags, "-Z", Long.toString(nanos)));
+        long dateNanos = TimeUnit.SECONDS.toNanos(settings.date().getEpochSecond());
+        machine.lastRunWallNanos()
+                .ifPresent(nanos -> Collections.addAll(flags, "-W", Long.toString(dateNanos + nanos)));
+        if (machine.isDiskFull()) {
+            Collections.addAll(flags, "-F", "disk-full");
+        }
+        return flags;
     }
 }
