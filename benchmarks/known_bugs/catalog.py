@@ -46,12 +46,14 @@ class Entry:
     experiment: str  # relative to the directory known-bugs
     anomalies: list[str]  # the kinds of failure that the published bug causes
     faulty: Variant
-    control: Variant
+    control: Variant | None  # None if no fixed release can be installed
     is_quick: bool
+    is_held_out: bool  # whether the search was developed without this entry
 
     def install(self) -> None:
         self.faulty.release.install()
-        self.control.release.install()
+        if self.control:
+            self.control.release.install()
 
     def copy_experiment(self, directory: Path) -> Path:
         """Returns a copy with all files that it needs, so that builds stay out of the repository and finds remain replayable."""
@@ -80,8 +82,9 @@ def read_entry(file: Path) -> Entry:
         experiment=data["experiment"],
         anomalies=data["anomalies"],
         faulty=read_variant("faulty", data | data["faulty"]),
-        control=read_variant("control", data | data["control"]),
+        control=read_variant("control", data | data["control"]) if "control" in data else None,
         is_quick=data.get("quick", False),
+        is_held_out=data.get("held-out", False),
     )
 
 
@@ -98,7 +101,7 @@ def read_variant(name: str, data: dict[str, Any]) -> Variant:
         debian=packages("debian"),
         conda_forge=packages("conda-forge"),
         maven=packages("maven"),
-        npm=[],
+        npm=packages("npm"),
         is_quick=False,
         loses_writes=False,
     )

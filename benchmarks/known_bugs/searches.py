@@ -8,13 +8,10 @@ import resource
 import shutil
 import subprocess
 from collections import Counter
-from collections.abc import Iterator
-from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TypedDict
 
-import former_builds
 from catalog import Entry, Variant
 
 # A hunt ends by its CPU time, and shrinking by its trials, so these limits must not be reached first.
@@ -40,6 +37,7 @@ class Settings(TypedDict):
 class Hunt(TypedDict):
     tests: int
     cpu_seconds: float  # of the whole hunt, with the replay that confirms the find
+    verdict_cpu_seconds: float  # until the last test had its verdict
     seed: int | None  # of the test that showed the bug
     failures: dict[str, int]  # the number of tests with each kind of failure, without those that have no verdict
     tests_without_verdict: int
@@ -64,28 +62,18 @@ class Witness:
     cpu_seconds: float
 
 
-@contextmanager
-def started(command: list[str], variant: Variant, output: Path) -> Iterator[subprocess.Popen[bytes]]:
-    """Runs a command in the directory of the file that gets its output. At the end, stops it and waits for its processes."""
+def run(command: list[str], variant: Variant, output: Path) -> tuple[int, float]:
+    """Runs a command in the directory of the file that gets its output. Returns the exit code, and the CPU time of all processes."""
+    before = resource.getrusage(resource.RUSAGE_CHILDREN)
     output.parent.mkdir(parents=True, exist_ok=True)
     with output.open("w") as out, output.with_suffix(".err").open("w") as err:
         environment = os.environ | variant.environment()
         process = subprocess.Popen(command, cwd=output.parent, env=environment, stdin=subprocess.DEVNULL, stdout=out, stderr=err)
     try:
-        yield process
+        exit_code = process.wait()
     finally:
         process.terminate()
         process.wait()
-        with suppress(ChildProcessError):
-            while True:
-                os.wait()
-
-
-def run(command: list[str], variant: Variant, output: Path) -> tuple[int, float]:
-    """Returns the exit code, and the CPU time of all processes."""
-    before = resource.getrusage(resource.RUSAGE_CHILDREN)
-    with started(command, variant, output) as process:
-        exit_code = process.wait()
     after = resource.getrusage(resource.RUSAGE_CHILDREN)
     return exit_code, after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
 
@@ -113,8 +101,13 @@ def measure(entry: Entry, first_seed: int, settings: Settings, directory: Path) 
     faulty = hunt_in(entry.faulty, MAX_TESTS)
     is_shrinkable = faulty["seed"] is not None and settings["shrink_trials"] > 0
     shrunk = shrink(entry.faulty, faulty, settings, directory) if is_shrinkable else None
-    control = hunt_in(entry.control, max(1, faulty["tests"])) if settings["has_controls"] else None
+    control = hunt_in(entry.control, max(1, faulty["tests"])) if entry.control and settings["has_controls"] else None
     return Measurement(faulty=faulty, shrunk=shrunk, control=control)
+
+
+def measure_control(entry: Entry, control: Variant, first_seed: int, settings: Settings, directory: Path) -> Hunt:
+    """Hunts for the whole budget."""
+    return hunt(entry.copy_experiment(directory), control, [], range(first_seed, first_seed + MAX_TESTS), settings, directory)
 
 
 def hunt(experiment: Path, variant: Variant, anomalies: list[str], seeds: range, settings: Settings, directory: Path) -> Hunt:
@@ -124,24 +117,19 @@ def hunt(experiment: Path, variant: Variant, anomalies: list[str], seeds: range,
     command += ["--from", str(seeds.start), "--jobs", "1", "--no-shrink", *settings["hunt_arguments"]]
     if not any(word.split("=")[0] == "--hunt" for word in command):
         command += ["--hunt", "swarm"]  # A hunt of a single seed has another default.
-    if former_builds.is_former(settings["glomers"]):
-        with started(command + former_builds.NO_LIMITS, variant, output) as process:
-            tests, cpu_seconds = former_builds.watch(process, archive, anomalies, len(seeds), settings["budget_seconds"])
-    else:
-        command += ["--seeds", str(len(seeds)), "--budget", f"{settings['budget_seconds']:.0f}s-cpu"]
-        exit_code, cpu_seconds = run(command + [f"--until={anomaly}" for anomaly in anomalies], variant, output)
-        if exit_code not in (0, 1, 4):  # With 4, no test had enough evidence.
-            raise GlomersFailed(output)
-        tests = [test for file in archive.glob("*/hunt-*/plays.csv") for test in csv.DictReader(file.read_text().splitlines())]
-    if not cpu_seconds:
+    command += ["--seeds", str(len(seeds)), "--budget", f"{settings['budget_seconds']:.0f}s-cpu"]
+    exit_code, cpu_seconds = run(command + [f"--until={anomaly}" for anomaly in anomalies], variant, output)
+    if exit_code not in (0, 1, 4):  # With 4, the hunt has left something undecided.
         raise GlomersFailed(output)
+    tests = [test for file in archive.glob("*/hunt-*/plays.csv") for test in csv.DictReader(file.read_text().splitlines())]
     is_found = bool(tests) and tests[-1]["failure"] in anomalies
     finds = [json.loads(file.read_text()) for file in archive.glob("*/hunt-*/finds/*.json")]
-    without_verdict = {find["failure"] for find in finds if find["status"] == "unknown"}
+    without_verdict = {find["failure"] for find in finds if find["status"] in ("unknown", "timed-out")}
     failures = [test["failure"] for test in tests if test["failure"]]
     return Hunt(
         tests=len(tests),
         cpu_seconds=round(cpu_seconds, 1),
+        verdict_cpu_seconds=round(int(tests[-1]["cpu-ms"]) / 1000, 1) if tests else 0,
         seed=int(tests[-1]["seed"]) if is_found else None,
         failures=dict(Counter(failure for failure in failures if failure not in without_verdict)),
         tests_without_verdict=sum(test["failure"] in without_verdict or test.get("has-evidence") == "false" for test in tests),

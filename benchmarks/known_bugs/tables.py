@@ -17,13 +17,12 @@ WIDTHS = [32, 6, 5, 6, 9, 17]
 class Results(TypedDict):
     settings: Settings
     entries: dict[str, dict[str, Measurement]]  # by name and first seed
+    controls: dict[str, Hunt]  # those that ran for a whole budget, by name
 
 
 def read_results(directory: Path) -> Results:
     data = json.loads((directory / FILE).read_text())
-    if "has_controls" not in data["settings"]:
-        raise ValueError("the file has an earlier format")
-    return Results(settings=data["settings"], entries=data["entries"])
+    return Results(settings=data["settings"], entries=data["entries"], controls=data.get("controls", {}))
 
 
 def write_results(results: Results, directory: Path) -> None:
@@ -79,42 +78,47 @@ def markdown(rows: list[list[str]]) -> str:
 
 
 def listing(entries: list[Entry]) -> str:
-    def describe(variant: Variant) -> str:
+    def describe(variant: Variant | None) -> str:
+        if variant is None:
+            return "-"
         return variant.release.version + (f", `{variant.cell}`" if variant.cell else "")
 
     rows = [[each.name, each.title, describe(each.faulty), describe(each.control), f"[{each.credit}]({each.source})"] for each in entries]
     return markdown([["entry", "what goes wrong", "faulty", "control", "source"], *rows])
 
 
-def comparison(before: Results, after: Results) -> str:
-    """Returns a Markdown table of the hunts that both measurements have, with the ratios of their CPU times."""
-    budget = min(results["settings"]["budget_seconds"] for results in (before, after))
+def seconds_of_finds(results: Results, entry: Entry) -> list[float]:
+    """Returns the CPU time of each hunt until its find, which is infinite without a find within the budget."""
+    hunts = [each["faulty"] for each in results["entries"].get(entry.name, {}).values()]
+    times = [math.inf if hunt["seed"] is None else hunt.get("verdict_cpu_seconds", hunt["cpu_seconds"]) for hunt in hunts]
+    return [time if time <= results["settings"]["budget_seconds"] else math.inf for time in times]
 
-    def is_in_time(hunt: Measurement) -> bool:
-        return is_found(hunt) and hunt["faulty"]["cpu_seconds"] <= budget
 
-    def mean_seconds(hunts: list[Measurement]) -> float:
-        return statistics.mean(hunt["faulty"]["cpu_seconds"] if is_in_time(hunt) else budget for hunt in hunts)
+def describe_finds(times: list[float]) -> list[str]:
+    if not times:
+        return ["-", "-"]
+    each = ", ".join(f"{time:.0f} s" if math.isfinite(time) else "missed" for time in times)
+    return [f"{sum(map(math.isfinite, times))} of {len(times)}", each]
 
-    def describe(hunts: list[Measurement]) -> list[str]:
-        found = sum(map(is_in_time, hunts))
-        failed = ", control FAILED" if any(map(has_control_failed, hunts)) else ""
-        return [f"{found} of {len(hunts)}{failed}", f"{'' if found == len(hunts) else '> '}{mean_seconds(hunts):.1f} s"]
 
-    rows = [["entry", "found before", "CPU time before", "found after", "CPU time after", "ratio"]]
-    ratios = []
-    for entry in sorted(before["entries"].keys() & after["entries"].keys()):
-        seeds = sorted(before["entries"][entry].keys() & after["entries"][entry].keys())
-        if not seeds:
-            continue
-        old, new = ([results["entries"][entry][seed] for seed in seeds] for results in (before, after))
-        ratio = mean_seconds(new) / mean_seconds(old)
-        is_shallow = all(is_found(hunt) and hunt["faulty"]["tests"] == 1 for hunt in old)
-        ratios += [] if is_shallow else [ratio]
-        rows.append([entry, *describe(old), *describe(new), f"({ratio:.2f})" if is_shallow else f"{ratio:.2f}"])
-    mean = f"The geometric mean of {count(len(ratios), 'ratio')} is {statistics.geometric_mean(ratios):.2f}. " if ratios else ""
+def most_telling_control(results: Results, entry: Entry) -> Hunt | None:
+    """Returns a hunt that failed, or else the longest."""
+    hunts = [results["controls"].get(entry.name), *(each["control"] for each in results["entries"].get(entry.name, {}).values())]
+    return max(filter(None, hunts), key=lambda hunt: (bool(hunt["failures"]), hunt["cpu_seconds"]), default=None)
+
+
+def overview(entries: list[Entry], results: Results, others: dict[str, Results]) -> str:
+    """Returns a Markdown table of a measurement, with the held-out entries first, and two more columns for each other one."""
+    rows = [["entry", "search developed on it", "found", "CPU time", "control"]]
+    rows[0] += [f"{column} ({name})" for name in others for column in ("found", "CPU time")]
+    for entry in sorted(entries, key=lambda each: not each.is_held_out):
+        if entry.name in results["entries"] or entry.name in results["controls"]:
+            control = most_telling_control(results, entry)
+            row = [entry.name, "no" if entry.is_held_out else "yes", *describe_finds(seconds_of_finds(results, entry))]
+            row.append(describe_control(control) + (f" in {control['cpu_seconds']:.0f} s" if control else ""))
+            rows.append(row + [cell for other in others.values() for cell in describe_finds(seconds_of_finds(other, entry))])
+    budgets = "".join(f", and {other['settings']['budget_seconds']:g} s in {name}" for name, other in others.items())
     return (
-        f"{markdown(rows)}\n\n{mean}Each time is the mean over the starting seeds. A hunt without a find counts as its budget"
-        f" of {budget:g} s, so a time with > is a lower bound. A ratio in parentheses is left out of the mean, because each"
-        " hunt before found that bug in its first test."
+        f"{markdown(rows)}\n\nEach hunt had {results['settings']['budget_seconds']:g} s of CPU time{budgets}."
+        " The times are those until the find, one for each starting seed."
     )
