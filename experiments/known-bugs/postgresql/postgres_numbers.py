@@ -5,6 +5,7 @@ import time
 from adapter import Cluster, serve
 from single_postgres import session, start
 
+OTHER_WORK_SECONDS = 0.05  # that a distributed transaction spends in its other databases
 COORDINATOR_SECONDS = 0.02  # between the two phases of a commit
 
 
@@ -30,7 +31,9 @@ def add(cluster: Cluster, element: int) -> None:
 
 def add_in_two_phases(cluster: Cluster, element: int) -> None:
     with session() as database:
-        database.execute(f"BEGIN; {insert(element)}; PREPARE TRANSACTION '{element}'")
+        database.execute(f"BEGIN; {insert(element)}")
+        time.sleep(OTHER_WORK_SECONDS)
+        database.execute(f"PREPARE TRANSACTION '{element}'")
         time.sleep(COORDINATOR_SECONDS)
         database.execute(f"COMMIT PREPARED '{element}'")
 
