@@ -57,6 +57,9 @@
 @if(!page.explanation().isEmpty())
 <p class="trouble">${page.explanation()}</p>
 @endif
+@if(!page.listing().isEmpty())
+<pre>${page.listing()}</pre>
+@endif
 @if(page.picture() != null)
 <p class="trouble"><a href="${page.picture()}">See where it went wrong</a></p>
 @endif

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.support.store.LogTail;
 import dev.glomers.bench.support.store.Store;
+import dev.glomers.checkers.text.Listing;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.AtomicFile;
 import dev.glomers.runner.archive.CellDetail;
@@ -103,7 +104,12 @@ public record CellPage(
     }
 
     public String explanation() {
-        return SafeText.at(cell.explanation(), MAX_TEXT_LENGTH);
+        return SafeText.at(Listing.without(cell.explanation()), MAX_TEXT_LENGTH);
+    }
+
+    /** The part of the explanation that needs a fixed-width font. */
+    public String listing() {
+        return SafeText.at(String.join("\n", Listing.in(cell.explanation())), 2 * MAX_TEXT_LENGTH);
     }
 
     /**

@@ -7,10 +7,16 @@ function facts(pairs) {
 
 const quoted = argument => /^[\w@%+=:,./-]+$/.test(argument) ? argument : `'${argument.replaceAll("'", "'\\''")}'`;
 
+// Marks the lines of an explanation that need a fixed-width font, as in Listing.java.
+const LISTING_MARGIN = "│ ";
+
 function troubles(cell) {
-  const explanation = run.cells.explanation[cell];
+  const lines = run.cells.explanation[cell].split("\n");
+  const explanation = lines.filter(line => !line.startsWith(LISTING_MARGIN)).join("\n");
+  const listing = lines.filter(line => line.startsWith(LISTING_MARGIN)).map(line => line.slice(LISTING_MARGIN.length));
   return [
     ...(explanation ? [element("p", {class: "trouble"}, explanation)] : []),
+    ...(listing.length > 0 ? [element("pre", {}, listing.join("\n"))] : []),
     ...run.cells.warnings[cell].map(warning => element("p", {class: "trouble"}, `warning: ${warning}`)),
   ];
 }
