@@ -13,6 +13,7 @@ import java.util.Optional;
  *
  * @param reads those that show it
  * @param before the round trips until its response
+ * @param commits the {@link Commits} among them
  * @param after those of the jobs that it leaves behind
  * @param fileChanges those of the node that has answered it
  * @param settleNanos how long after the response the reads show their last change
@@ -20,6 +21,7 @@ import java.util.Optional;
 record Footprint(
         List<String> reads,
         List<Points.Passage> before,
+        List<Point> commits,
         List<Points.Passage> after,
         List<Point> fileChanges,
         long durationNanos,
@@ -27,8 +29,10 @@ record Footprint(
     /** A request with more round trips is held at other ones with each seed. */
     private static final int MAX_HOLDS = 14;
 
+    private static final int MAX_LIKELIEST_HOLDS = 3;
     private static final int MAX_HOLDS_OF_JOBS = 4;
     private static final int STAGGERED_STARTS = 5;
+    private static final int QUICK_STAGGERED_STARTS = 2;
 
     /** Whether it seems to keep its data in a node's own memory or files. A proxy's call is one round trip. */
     boolean isLocal() {
@@ -62,6 +66,26 @@ record Footprint(
         return held.stream().<Moment>map(each -> new Moment.At(each.point())).toList();
     }
 
+    /** The few holds that show most races. */
+    List<Moment> likeliestHolds(Seed seed) {
+        if (commits.isEmpty()) {
+            List<Moment> all = holds(seed);
+            return all.subList(Math.max(0, all.size() - 2), all.size());
+        }
+        return commits.stream()
+                .limit(MAX_LIKELIEST_HOLDS)
+                .<Moment>map(Moment.At::new)
+                .toList();
+    }
+
+    /** Until then, it has locked no row that it has only read, so another request can change that row. */
+    Optional<Moment> firstWrite() {
+        return statements(before).stream()
+                .filter(each -> each.statement().mayWrite())
+                .findFirst()
+                .map(each -> new Moment.At(each.point()));
+    }
+
     /** The response, and the first round trips after it. */
     List<Moment> momentsOfJobs() {
         List<Moment> moments = new ArrayList<>(List.of(new Moment.Responded()));
@@ -70,10 +94,11 @@ record Footprint(
     }
 
     /** When else to start a second request: at times within this one, if it has no round trips to hold. */
-    List<Moment> starts(Seed seed) {
+    List<Moment> starts(Seed seed, Depth depth) {
         List<Moment> moments = new ArrayList<>();
-        long stepNanos = Math.max(1, durationNanos / STAGGERED_STARTS);
-        for (int i = 0; isLocal() && i < STAGGERED_STARTS; i++) {
+        int count = depth == Depth.QUICK ? QUICK_STAGGERED_STARTS : STAGGERED_STARTS;
+        long stepNanos = Math.max(1, durationNanos / count);
+        for (int i = 0; isLocal() && i < count; i++) {
             moments.add(new Moment.After(i * stepNanos + seed.below(stepNanos)));
         }
         return moments;

@@ -34,7 +34,7 @@ final class PairRounds {
     private final Actors actors;
     private final Pair pair;
     private final Comparison comparison;
-    private final List<String> reads;
+    private List<String> reads;
     private final long settleNanos;
     private final long durationNanos;
 
@@ -52,19 +52,26 @@ final class PairRounds {
      */
     record Result(Attempt attempt, Round round, Optional<Outcome> meanwhile) {}
 
-    PairRounds(Rounds test, Pair pair, Comparison comparison, List<Footprint> footprints) {
+    PairRounds(Rounds test, Pair pair, Comparison comparison, List<Footprint> footprints, Depth depth) {
         this.test = test;
         this.actors = test.actors;
         this.pair = pair;
         this.comparison = comparison;
+        // Only a list shows what a creation has left that got no response.
+        boolean needsLists = depth != Depth.QUICK || pair.isSingle();
         this.reads = footprints.stream()
-                .flatMap(each -> each.reads().stream())
+                .flatMap(each -> (needsLists ? each.reads() : test.withoutLongLists(each.reads())).stream())
                 .distinct()
                 .toList();
         this.settleNanos =
                 footprints.stream().mapToLong(Footprint::settleNanos).max().orElseThrow();
         this.durationNanos =
                 footprints.stream().mapToLong(Footprint::durationNanos).max().orElseThrow();
+    }
+
+    /** Further rounds send only these reads. */
+    void keepReads(List<String> wanted) {
+        reads = reads.stream().filter(wanted::contains).toList();
     }
 
     private void sendInOrder(RoundRun run, List<Side> order) throws InterruptedException {

@@ -42,18 +42,14 @@ final class PairTrial {
     private final boolean isOfRead;
     private final boolean mayBeRetry;
 
-    /**
-     * What all trials of a test share.
-     *
-     * @param isFirstPass see {@link Pairs#isFirstPass}
-     */
-    record Settings(TestPlan plan, Optional<Duration> recoveryLimit, boolean isFirstPass) {}
+    /** What all trials of a test share. */
+    record Settings(TestPlan plan, Optional<Duration> recoveryLimit, Depth depth) {}
 
     PairTrial(Rounds test, Pair pair, List<Footprint> footprints, Comparison comparison, Settings settings) {
         this.pair = pair;
         this.footprints = footprints;
         this.comparison = comparison;
-        this.rounds = new PairRounds(test, pair, comparison, footprints);
+        this.rounds = new PairRounds(test, pair, comparison, footprints, settings.depth);
         this.settings = settings;
         this.seed = new Seed(settings.plan.seed()).fork("pair " + pair);
         RoundClient.Outline first = test.graph.get(pair.request(Side.A));
@@ -77,34 +73,49 @@ final class PairTrial {
         if (comparison.comparedRounds() == 0) {
             throw new UntriedException("no read had a result that could be compared");
         }
-        int suspects = 0;
+        List<PairRounds.Result> suspects = new ArrayList<>();
         for (PairRounds.Result result : results) {
-            if (suspects < MAX_SUSPECTS && staysSuspect(result, 2)) {
-                suspects++;
-                if (confirmHold(result)) {
-                    return true;
-                }
+            if (staysSuspect(result, 2)) {
+                suspects.add(result);
+            }
+        }
+        if (settings.depth == Depth.QUICK && !pair.isSingle() && !suspects.isEmpty()) {
+            // An accusation takes some twenty rounds.
+            rounds.keepReads(suspects.stream()
+                    .flatMap(suspect -> comparison.differingReads(suspect.round()).stream())
+                    .toList());
+        }
+        int repeated = 0;
+        for (PairRounds.Result suspect : suspects) {
+            if (comparison.isSuspect(suspect.round()) && repeated++ < MAX_SUSPECTS && confirmHold(suspect)) {
+                return true;
             }
         }
         return mayKill && tryKills(pair.isSingle() ? kills(results) : killsBeforeRetry());
     }
 
     private List<Moment> momentsOf(Side first) {
-        Footprint footprint = footprints.get(first.ordinal());
-        List<Moment> moments = new ArrayList<>();
+        boolean isWithItself = pair.requests().stream().distinct().count() == 1;
         // The reads meet a held write in the trial of that write alone.
-        boolean isCovered = first == Side.B && (isOfRead || pair.request(Side.A).equals(pair.request(Side.B)));
-        if (!isCovered) {
-            moments.addAll(footprint.holds(seed));
-            moments.addAll(pair.isSingle() ? List.of() : footprint.starts(seed));
+        if (first == Side.B && (isOfRead || isWithItself)) {
+            return List.of();
         }
-        if (!pair.isSingle() && first == Side.A) {
-            moments.add(new Moment.After(0));
+        Footprint footprint = footprints.get(first.ordinal());
+        boolean isQuick = settings.depth == Depth.QUICK;
+        List<Moment> moments = new ArrayList<>(isQuick ? List.of() : footprint.holds(seed));
+        moments.addAll(footprint.likeliestHolds(seed));
+        if (!isWithItself) {
+            footprint.firstWrite().ifPresent(moments::add);
         }
         if (pair.isSingle()) {
             moments.addAll(footprint.momentsOfJobs());
+        } else {
+            moments.addAll(footprint.starts(seed, settings.depth));
+            if (first == Side.A && (!isQuick || footprint.isLocal())) {
+                moments.add(new Moment.After(0));
+            }
         }
-        return moments;
+        return moments.stream().distinct().toList();
     }
 
     private void fill(List<Side> order, int count) throws InterruptedException, UntriedException {
@@ -209,7 +220,7 @@ final class PairTrial {
         boolean isBlind = footprint.isLocal()
                 || holds.stream().anyMatch(hold -> hold.meanwhile().isEmpty());
         boolean isWanted = !settings.plan.faults().isEmpty();
-        if (!settings.isFirstPass) {
+        if (settings.depth == Depth.FULL) {
             kills.sort(Comparator.comparing(kill -> seed.fork(kill.name()).value()));
             kills.add(0, seed.fork("kill").oneOf(footprint.kills()));
         } else if (isWanted) {
@@ -236,7 +247,7 @@ final class PairTrial {
             return List.of();
         }
         Footprint footprint = footprints.get(0);
-        return settings.isFirstPass
+        return settings.depth != Depth.FULL
                 ? footprint.likeliestKill().stream().toList()
                 : List.of(seed.fork("kill").oneOf(footprint.kills()));
     }

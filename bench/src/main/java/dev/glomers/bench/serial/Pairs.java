@@ -16,6 +16,8 @@ final class Pairs {
     /** A test takes one pair for so many seconds of its time limit. */
     private static final int SECONDS_PER_PAIR = 7;
 
+    private static final double SECONDS_PER_QUICK_PAIR = 2.5;
+
     /** How closely two requests are related. Most races are between the closest. */
     private enum Closeness {
         SAME_REQUEST,
@@ -28,7 +30,8 @@ final class Pairs {
     private final Map<String, List<String>> setUps = new TreeMap<>();
     private final Map<Pair, Closeness> all = new LinkedHashMap<>();
     private final long seed;
-    private final int tests;
+    private final int testsOfFirstPass;
+    private final int testsOfLaterPass;
 
     Pairs(RequestGraph graph, long seed, long timeLimitSeconds) {
         this.graph = graph;
@@ -55,8 +58,12 @@ final class Pairs {
                 }
             }
         }
-        long perTest = Math.max(1, timeLimitSeconds / SECONDS_PER_PAIR);
-        this.tests = (int) Math.max(1, (all.size() + perTest - 1) / perTest);
+        this.testsOfFirstPass = testsWith((long) (timeLimitSeconds / SECONDS_PER_QUICK_PAIR));
+        this.testsOfLaterPass = testsWith(timeLimitSeconds / SECONDS_PER_PAIR);
+    }
+
+    private int testsWith(long pairsPerTest) {
+        return (int) Math.max(1, Math.ceil((double) all.size() / Math.max(1, pairsPerTest)));
     }
 
     private void addOwnPairs(RoundClient.Outline write) {
@@ -121,7 +128,8 @@ final class Pairs {
         List<Pair> ranked = all.keySet().stream()
                 .sorted(Comparator.comparing(pair -> all.getOrDefault(pair, Closeness.DISTANT)))
                 .toList();
-        long part = Math.floorMod(seed - 1, tests);
+        int tests = isFirstPass() ? testsOfFirstPass : testsOfLaterPass;
+        long part = Math.floorMod(seed - 1 - testsOfFirstPass, tests);
         return ranked.subList((int) (part * all.size() / tests), (int) ((part + 1) * all.size() / tests)).stream()
                 .sorted(Comparator.comparing(Pair::isSingle).thenComparing(Pair::hasEqualValues))
                 .toList();
@@ -133,14 +141,18 @@ final class Pairs {
 
     /** Whether a hunt from seed 1 meets this test's pairs for the first time. It then tries only the likeliest points. */
     boolean isFirstPass() {
-        return seed >= 1 && seed <= tests;
+        return seed >= 1 && seed <= testsOfFirstPass;
     }
 
     /** Says that a test leaves pairs to other seeds, if it does. */
     Optional<String> remark() {
-        return tests == 1
-                ? Optional.empty()
-                : Optional.of("One test tries only some of the workload's %s. It takes %s consecutive seeds to try all."
-                        .formatted(Plural.of(all.size(), "pair"), tests));
+        if (isFirstPass() && testsOfFirstPass == 1 || testsOfLaterPass == 1) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                ("One test tries only some of the workload's %s. A hunt takes %s to try all at their likeliest"
+                                + " points, and %s more for the other points.")
+                        .formatted(
+                                Plural.of(all.size(), "pair"), Plural.of(testsOfFirstPass, "test"), testsOfLaterPass));
     }
 }

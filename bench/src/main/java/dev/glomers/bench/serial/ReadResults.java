@@ -2,6 +2,7 @@ package dev.glomers.bench.serial;
 
 import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.serial.RoundOps;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,14 @@ final class ReadResults {
                         .map(line -> line.strip().replaceAll("\\s+", " "))
                         .filter(line -> !line.isEmpty())
                         .toList());
+    }
+
+    /** The number of texts, numbers and other single values in a result. */
+    static int countValues(@Nullable Object result) {
+        Object parts = result instanceof Map<?, ?> fields ? fields.values() : result;
+        return parts instanceof Collection<?> items
+                ? items.stream().mapToInt(ReadResults::countValues).sum()
+                : 1;
     }
 
     /** What has changed in data that all rounds share: the new items of each list, and the growth of each number. */

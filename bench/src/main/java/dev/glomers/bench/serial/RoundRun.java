@@ -251,6 +251,7 @@ final class RoundRun {
 
     /** A list that all rounds add to would otherwise fill the history. */
     private Completion ofThisRound(String read, Completion result) {
+        test.noteLength(read, result.value());
         if (!readsSharedData(read)) {
             return new Completion(
                     result.type(),

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /** What all rounds of a test share. */
 final class Rounds {
+    /** A list that all rounds add to soon costs more than the rest of a round. */
+    private static final int MAX_VALUES_OF_SHORT_LIST = 1000;
 
     final Actors actors;
     final RequestGraph graph;
@@ -24,6 +26,7 @@ final class Rounds {
     /** The whole results of the last round's reads of shared data, which save the next round a request for each. */
     final Map<String, @Nullable Object> lastShared = new TreeMap<>();
 
+    private final Set<String> longLists = new TreeSet<>();
     private long nextUnique = RoundOps.FIRST_UNIQUE;
     private long nextRound = 1;
 
@@ -35,6 +38,23 @@ final class Rounds {
 
     RoundClient.Values newValues(int choice) {
         return new RoundClient.Values(nextUnique++, choice);
+    }
+
+    void noteLength(String read, @Nullable Object result) {
+        if (ReadResults.countValues(result) > MAX_VALUES_OF_SHORT_LIST) {
+            longLists.add(read);
+        }
+    }
+
+    boolean isLongList(String read) {
+        return longLists.contains(read);
+    }
+
+    /** Keeps them if there is no other read. */
+    List<String> withoutLongLists(List<String> reads) {
+        return longLists.containsAll(reads)
+                ? reads
+                : reads.stream().filter(read -> !isLongList(read)).toList();
     }
 
     /** Begins a round, and sends its set-up. */

@@ -44,9 +44,6 @@ public final class SerialRun {
     private final RequestGraph graph;
     private List<Pair> pairs;
 
-    /** A failing test runs several times, so it should be short. Later passes go on, lest a known failure hide others. */
-    private final boolean endsAtFailure;
-
     private final PairTrial.Settings settings;
     private final List<String> remarks = new ArrayList<>();
     private final Map<Pair, Comparison> comparisons = new LinkedHashMap<>();
@@ -76,8 +73,9 @@ public final class SerialRun {
         this.workload = workload;
         this.graph = graphOf(workload);
         Pairs all = new Pairs(graph, plan.seed(), plan.timeLimitSeconds());
-        this.settings = new PairTrial.Settings(plan, workload.tolerance().recoveryLimit(), all.isFirstPass());
-        this.endsAtFailure = scenario.isEmpty() && all.isFirstPass();
+        Depth ofFirstPass = scenario.isEmpty() ? Depth.QUICK : Depth.ALL_HOLDS;
+        this.settings = new PairTrial.Settings(
+                plan, workload.tolerance().recoveryLimit(), all.isFirstPass() ? ofFirstPass : Depth.FULL);
         if (scenario.isPresent()) {
             PairEvents.check(scenario.get(), graph);
             this.pairs = PairEvents.pairsIn(scenario.get());
@@ -133,7 +131,10 @@ public final class SerialRun {
         learnBackground(test);
         Set<String> failed = new TreeSet<>();
         for (Pair pair : pairs) {
-            if (endsAtFailure && !failed.isEmpty()) {
+            // A failing test runs several times, and kills are its most expensive part. Later passes try them all the
+            // same.
+            boolean savesKills = settings.depth() == Depth.QUICK && !failed.isEmpty();
+            if (savesKills && pair.isSingle()) {
                 leaveOutFrom(pairs.indexOf(pair));
                 break;
             }
@@ -141,7 +142,8 @@ public final class SerialRun {
                 // Another variant would have the same signature.
                 if (!failed.contains(pair.name())) {
                     controls.log().line("Trying " + pair);
-                    boolean mayKill = actors.sender(Side.A).allowsKills()
+                    boolean mayKill = !savesKills
+                            && actors.sender(Side.A).allowsKills()
                             && comparisons.values().stream().noneMatch(Comparison::losesDataInRestart);
                     if (trial(test, pair).run(mayKill)) {
                         failed.add(pair.name());
@@ -160,7 +162,7 @@ public final class SerialRun {
 
     private void leaveOutFrom(int index) {
         untried.put(
-                "the test ended at its first failure",
+                "the test had failed already",
                 pairs.stream().skip(index).map(Pair::toString).toList());
         pairs = pairs.subList(0, index);
     }
@@ -188,7 +190,7 @@ public final class SerialRun {
         if (!footprints.containsKey(request)) {
             try {
                 Comparison alone = comparisons.computeIfAbsent(Pair.of(request), Comparison::new);
-                footprints.put(request, new Survey(test, request, alone, background, settings.isFirstPass()).run());
+                footprints.put(request, new Survey(test, request, alone, background, settings.depth()).run());
             } catch (UntriedException e) {
                 unusable.put(request, e);
                 throw e;

@@ -12,6 +12,7 @@ import dev.glomers.checkers.serial.RoundPlan;
 import dev.glomers.checkers.serial.Side;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +30,7 @@ final class Survey {
     /** Further reads mostly show the same change again. */
     private static final int MAX_READS = 10;
 
+    private static final int MAX_QUICK_READS = 4;
     private static final int MAX_READS_OF_CREATED = 3;
 
     /** If a workload has more lists that seem unrelated to a write, the first pass tries to do without them. */
@@ -40,7 +42,7 @@ final class Survey {
     private final String request;
     private final Comparison comparison;
     private final Set<Point> background;
-    private final boolean isFirstPass;
+    private final Depth depth;
 
     private record Sample(Round round, Footprint footprint) {}
 
@@ -48,8 +50,8 @@ final class Survey {
      * @param comparison that of the single request, which gets the serial rounds
      * @param background the points that the nodes pass without any request
      */
-    Survey(Rounds test, String request, Comparison comparison, Set<Point> background, boolean isFirstPass) {
-        this.isFirstPass = isFirstPass;
+    Survey(Rounds test, String request, Comparison comparison, Set<Point> background, Depth depth) {
+        this.depth = depth;
         this.test = test;
         this.request = request;
         this.comparison = comparison;
@@ -61,11 +63,23 @@ final class Survey {
             return sample(List.of(), 0).footprint;
         }
         List<String> all = test.graph.reads();
-        List<String> near = test.graph.readsNear(request);
-        Optional<Footprint> found =
-                isFirstPass && all.size() - near.size() > MAX_DISTANT_READS ? survey(near) : Optional.empty();
+        List<String> likeliest = depth == Depth.FULL ? all : likeliestReads();
+        Optional<Footprint> found = likeliest.isEmpty() || likeliest.equals(all) ? Optional.empty() : survey(likeliest);
         return (found.isPresent() ? found : survey(all))
                 .orElseThrow(() -> new UntriedException("no read shows what " + request + " does"));
+    }
+
+    /** Of the long lists, only the one that the request adds to is worth its cost. */
+    private List<String> likeliestReads() {
+        List<String> all = test.graph.reads();
+        List<String> near = test.graph.readsNear(request);
+        String target = test.graph.get(request).target();
+        return (all.size() - near.size() > MAX_DISTANT_READS ? near : all)
+                .stream()
+                        .filter(read -> depth != Depth.QUICK
+                                || !test.isLongList(read)
+                                || test.graph.get(read).target().equals(target))
+                        .toList();
     }
 
     /** Empty if none of these reads shows the request. */
@@ -76,9 +90,8 @@ final class Survey {
         without.read();
         comparison.add(without.round());
         // The second sample tells which of the differences are only new ids.
-        Sample second = sample(readsThatShow(first.round), LONGEST_SETTLE_NANOS);
-        List<String> reads =
-                readsThatShow(second.round).stream().limit(MAX_READS).toList();
+        Sample second = sample(readsThatShow(first.round, Integer.MAX_VALUE), LONGEST_SETTLE_NANOS);
+        List<String> reads = readsThatShow(second.round, depth == Depth.QUICK ? MAX_QUICK_READS : MAX_READS);
         if (reads.isEmpty()) {
             return Optional.empty();
         }
@@ -91,18 +104,29 @@ final class Survey {
                         && !background.contains(each.point().withOccurrence(1)))
                 .toList();
         return Optional.of(new Footprint(
-                reads, warm.before(), ofJobs, warm.fileChanges(), warm.durationNanos(), settleNanos(reads)));
+                reads,
+                warm.before(),
+                warm.commits(),
+                ofJobs,
+                warm.fileChanges(),
+                warm.durationNanos(),
+                settleNanos(reads)));
     }
 
-    private List<String> readsThatShow(Round done) {
+    /** @param limit does not count the reads of what the request has created */
+    private List<String> readsThatShow(Round done, int limit) {
         List<Field> changed = comparison.differences(done.first(), List.of());
         // Lists are costly. One that only repeats another read matters if it has a cache of its own, which is left to
         // later passes.
         return Stream.concat(
                         changed.stream()
                                 .filter(field ->
-                                        !isFirstPass || changed.stream().noneMatch(field::isListedFormOf))
-                                .map(Field::read),
+                                        depth == Depth.FULL || changed.stream().noneMatch(field::isListedFormOf))
+                                .map(Field::read)
+                                .distinct()
+                                .sorted(Comparator.comparing(
+                                        read -> test.graph.get(read).hasFixedUrl()))
+                                .limit(limit),
                         done.first().readsOfCreated().stream().limit(MAX_READS_OF_CREATED))
                 .distinct()
                 .toList();
@@ -111,14 +135,11 @@ final class Survey {
     private Sample sample(List<String> reads, long settleNanos) throws InterruptedException, UntriedException {
         RoundRun run = test.begin(RoundPlan.serial(Pair.of(request), DONE), reads);
         List<Points.Passage> passages = new ArrayList<>();
-        test.points.watch(passage -> {
-            if (passage.statement().touchesData()) {
-                passages.add(passage);
-            }
-        });
+        test.points.watch(passages::add);
         long startNanos = test.actors.nowNanos();
         Op response = run.send(Side.A);
-        List<Points.Passage> before = List.copyOf(passages);
+        List<Points.Passage> before = touchingData(passages);
+        List<Point> commits = Commits.among(passages);
         // Behind a proxy, the node that does the work is the server of the only round trip.
         List<Point> changes = test.points.latestFileChanges(before.stream()
                 .filter(each -> each.statement().isHttp())
@@ -135,7 +156,19 @@ final class Survey {
         Round round = run.round();
         comparison.add(round);
         return new Sample(
-                round, new Footprint(reads, before, passages, changes, response.timeNanos() - startNanos, settleNanos));
+                round,
+                new Footprint(
+                        reads,
+                        before,
+                        commits,
+                        touchingData(passages),
+                        changes,
+                        response.timeNanos() - startNanos,
+                        settleNanos));
+    }
+
+    private static List<Points.Passage> touchingData(List<Points.Passage> passages) {
+        return passages.stream().filter(each -> each.statement().touchesData()).toList();
     }
 
     /** The shortest time after which the reads show what they show after the longest one. */

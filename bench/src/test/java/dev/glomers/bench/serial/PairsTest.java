@@ -65,6 +65,24 @@ class PairsTest {
         assertEquals(all, PairEvents.pairsIn(Scenario.read("s", text)));
     }
 
+    @Test
+    void theFirstPassTakesFewerTestsAndTheNextOneStartsWithTheFirstPairs() {
+        RequestGraph graph = graph(SHOP);
+        List<Pairs> first = LongStream.range(1, 100)
+                .mapToObj(seed -> new Pairs(graph, seed, 21))
+                .takeWhile(Pairs::isFirstPass)
+                .toList();
+        assertEquals(
+                first.get(0).count(),
+                first.stream()
+                        .flatMap(test -> test.ofTest().stream())
+                        .distinct()
+                        .count());
+        List<Pair> next = new Pairs(graph, first.size() + 1, 21).ofTest();
+        assertTrue(first.get(0).ofTest().containsAll(next));
+        assertTrue(first.get(0).ofTest().size() > next.size());
+    }
+
     @ParameterizedTest
     @CsvSource({
         "weight: 0, after: pay, a cycle: order needs product needs pay needs order",

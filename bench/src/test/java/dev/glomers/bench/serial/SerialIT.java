@@ -91,6 +91,18 @@ class SerialIT {
     }
 
     @Test
+    void theFirstTestOfAHuntFindsSeveralRacesAtTheirLikeliestPoints() throws IOException {
+        install(
+                "remote",
+                "oversell, cancel-paid",
+                WORKLOAD.replaceAll("(?m)^ +(rename|restock|redeem|coupon|get-coupon):.*\n", ""));
+        BenchRun run = BenchRun.of(directory, "test --system ./shop.yaml --date auto --seed 1 --time-limit 30");
+        assertShows(run, "Together, order (A) and order (B) ended as neither serial order does");
+        assertShows(run, "request-race in cancel + pay");
+        assertShows(run, "because the test had failed already");
+    }
+
+    @Test
     void aRaceShrinksToItsPairWhichPassesAfterTheFix() throws IOException {
         install("embedded", "oversell", WORKLOAD);
         String row = "get-product.stock | 1 | 1 | -1";

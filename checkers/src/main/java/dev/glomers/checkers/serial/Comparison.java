@@ -158,6 +158,15 @@ public final class Comparison {
                                 .noneMatch(allowed -> unexcused(round, allowed).isEmpty()));
     }
 
+    /** The reads in which a round differs from any outcome that it may have. */
+    public List<String> differingReads(Round round) {
+        return allowedOutcomes(round).stream()
+                .flatMap(allowed -> unexcused(round, allowed).stream())
+                .map(Field::read)
+                .distinct()
+                .toList();
+    }
+
     /**
      * Whether both requests were acknowledged, although each serial order refuses its second one, and the data shows which
      * has won. One of the two is then not done, as when two people get one seat. Two deletions leave the same data.
