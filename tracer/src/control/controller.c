@@ -14,6 +14,7 @@
 #include "debug/debugger.h"
 #include "debug/inspect.h"
 #include "disk/disk.h"
+#include "disk/watch.h"
 #include "isolation/policy.h"
 #include "jvm/archives.h"
 #include "jvm/options.h"
@@ -180,6 +181,8 @@ static void report_cpu(void) {
     emit_cpu(total, busiest_second);
 }
 
+static bool await_answer(void);
+
 static void execute_command(const struct command *command) {
     nanos time = command->time;
     if (command->kind == COMMAND_CPU) return report_cpu();
@@ -188,7 +191,11 @@ static void execute_command(const struct command *command) {
     if (command->kind == COMMAND_PREEMPT) return arm_preemption(&command->preemption);
     if (command->kind == COMMAND_INSPECT) return inspect_threads();
     if (command->kind == COMMAND_STOP_AT) return set_stop_points(command->stop_points);
-    if (command->kind == COMMAND_RESUME) return;
+    if (command->kind == COMMAND_RESUME || command->kind == COMMAND_HOLD) return;
+    if (command->kind == COMMAND_ASK) {
+        ask_controller = command->asks ? await_answer : NULL;
+        return;
+    }
     if (command->kind == COMMAND_RUN_BEFORE) {
         if (!may_run_ahead()) return;
         if (next_step_time() >= time) emit_idle(idle_until(next_due));
@@ -244,14 +251,19 @@ static bool take_command(bool is_in_step, struct buffer *line, struct command *c
     return false;
 }
 
-// Executes the commands of a debugger while a thread has stopped for it.
-static void serve_until_resumed(void) {
+// Executes the commands of a debugger while a thread has stopped. Returns whether "hold" has ended that, and not
+// "resume".
+static bool await_answer(void) {
     static struct buffer line;
-    for (struct command command = {0}; command.kind != COMMAND_RESUME;) {
+    struct command command = {0};
+    while (command.kind != COMMAND_RESUME && command.kind != COMMAND_HOLD) {
         if (take_command(true, &line, &command)) execute_command(&command);
         else if (fflush(stdout) || !read_commands()) exit(0);
     }
+    return command.kind == COMMAND_HOLD;
 }
+
+static void serve_until_resumed(void) { await_answer(); }
 
 void control_node(char **command) {
     is_controlled = true;

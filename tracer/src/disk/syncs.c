@@ -11,6 +11,7 @@
 #include "disk/files.h"
 #include "disk/journal.h"
 #include "disk/open_files.h"
+#include "disk/watch.h"
 #include "shared/run_queue.h"
 
 #include <errno.h>
@@ -173,7 +174,7 @@ long run_sync_at_once(struct sync sync) {
 void run_sync(struct thread *t, struct sync sync) {
     if (!begin_sync(&sync)) return return_from_syscall(t, finish_sync(&sync));
     nanos end = shared->now + MIN_SYNC_TIME + draw_below(MAX_SYNC_TIME - MIN_SYNC_TIME) + sync_delay;
-    if (is_watched) emit_running_sync(end, sync.path);
+    if (is_watched || watches_changes()) emit_running_sync(end, sync.path, is_watched);
     is_watched = false;
     running_syncs[thread_index(t)] = sync;
     t->restart_deadline = 0;

@@ -23,6 +23,10 @@ static const nanos HOLD_TIME = 100 * MILLISECOND;
 // Runtimes such as the JVM write to /tmp while they start. Any other change suggests that a node keeps data in files.
 static const nanos STARTUP_TIME = 100 * MILLISECOND;
 
+// If the controller answers with a hold, its fault may be one that the node survives, so that hold is as short as a
+// stall.
+static const nanos ANSWERED_HOLD_TIME = 2 * LOOKAHEAD;
+
 enum { NONE = -1 };
 
 // Says in which arguments a syscall names the file that it changes. Without a path, `fd_index` has the file itself, and
@@ -56,6 +60,11 @@ static uint64_t changes_until_hold;
 static bool is_skipping_writes;
 static nanos hold_end;
 
+bool (*ask_controller)(void);
+
+// The goal of the step in which the controller has last answered with a hold.
+static nanos held_goal;
+
 // The path is empty before the first change.
 static struct file_call last_call;
 
@@ -63,6 +72,8 @@ void watch_changes(void) {
     is_watching = true;
     started_at = shared->now;
 }
+
+bool watches_changes(void) { return is_watching; }
 
 void hold_change(uint64_t number, bool skips_writes) {
     errno = 0;
@@ -154,13 +165,42 @@ static bool fills_lock_file(const struct file_call *call) {
     return call->kind == CALL_WRITE && extension && (!strcmp(extension, ".pid") || !strcmp(extension, ".lock"));
 }
 
+// Reports a call. Returns whether the controller has been asked, and has answered with a hold.
+static bool report_call(const struct file_call *call) {
+    bool asks = ask_controller && !fills_lock_file(call);
+    emit_file_call(call, asks);
+    if (!asks || !ask_controller()) return false;
+    held_goal = shared->goal;
+    emit_held_change(*last_call.path ? &last_call : NULL, call);
+    return true;
+}
+
+static bool hold_until(struct thread *t, nanos end) {
+    t->restart_deadline = 0;
+    block_thread(t, WAIT_PAUSE, end);
+    return true;
+}
+
+// After an answer, the calls of all threads wait for a later step, so that the fault comes first.
+static bool hold_for_answer(struct thread *t, const struct file_call *call) {
+    return (shared->goal == held_goal || report_call(call)) && hold_until(t, shared->now + ANSWERED_HOLD_TIME);
+}
+
+// A sync is no change, so hold_change does not count it.
+static bool hold_before_sync(struct thread *t) {
+    struct file_call sync = {.kind = CALL_SYNC, .time = shared->now};
+    return find_open_file(t, (int) syscall_arg(t, 0), sync.path) && hold_for_answer(t, &sync);
+}
+
 bool hold_before_change(struct thread *t) {
+    if (is_watching && (syscall_number(t) == SYS_fsync || syscall_number(t) == SYS_fdatasync))
+        return hold_before_sync(t);
     const struct changing_call *call = find_call(syscall_number(t));
     struct file_call next;
     if (!call || !describe_call(t, call, &next) || is_kernel_path(next.path) || repeats_last_call(&next)) return false;
     next.time = shared->now;
     bool is_of_runtime = shared->now < started_at + STARTUP_TIME && starts_with(next.path, "/tmp/");
-    if (!is_of_runtime) emit_changes_files();
+    if (!is_of_runtime && hold_for_answer(t, &next)) return true;
     is_skipping_writes &= next.kind == CALL_WRITE;
     if (changes_until_hold && !is_skipping_writes && !fills_lock_file(&next) && !--changes_until_hold) {
         hold_end = shared->now + HOLD_TIME;
@@ -171,7 +211,5 @@ bool hold_before_change(struct thread *t) {
         return false;
     }
     // The changes of other threads wait too, so that the reported call remains the last one.
-    t->restart_deadline = 0;
-    block_thread(t, WAIT_PAUSE, hold_end);
-    return true;
+    return hold_until(t, hold_end);
 }

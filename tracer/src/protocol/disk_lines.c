@@ -70,20 +70,24 @@ void emit_power_off(size_t unsynced, size_t lost) {
     if (emits_disk_events) printf("powered-off %zu %zu\n", unsynced, lost);
 }
 
-void emit_running_sync(nanos end, const char *path) {
-    printf("syncing %lu", end);
+void emit_running_sync(nanos end, const char *path, bool is_awaited) {
+    printf("%s %lu", is_awaited ? "syncing" : "syncs", end);
     print_path(path);
     putchar('\n');
 }
 
-void emit_changes_files(void) { puts("changes-files"); }
-
 static void print_call(const struct file_call *call) {
     static const char *const kinds[] = {
         [CALL_WRITE] = "write", [CALL_TRUNCATE] = "truncate", [CALL_ALLOCATE] = "allocate", [CALL_CREATE] = "create",
-        [CALL_LINK] = "link",   [CALL_RENAME] = "rename",     [CALL_DELETE] = "delete"};
+        [CALL_LINK] = "link",   [CALL_RENAME] = "rename",     [CALL_DELETE] = "delete",     [CALL_SYNC] = "sync"};
     printf(" %s %lu", kinds[call->kind], call->time);
     print_path(call->path);
+}
+
+void emit_file_call(const struct file_call *call, bool asks) {
+    fputs(asks ? "asks" : "calls", stdout);
+    print_call(call);
+    putchar('\n');
 }
 
 void emit_held_change(const struct file_call *last, const struct file_call *next) {

@@ -61,18 +61,27 @@ void emit_loss(const struct loss *loss);
 // Reports that a power failure is complete, with the numbers of changes that were not durable, and that were lost.
 void emit_power_off(size_t unsynced, size_t lost);
 
-// Reports that a sync has begun, and when it ends.
-void emit_running_sync(nanos end, const char *path);
+// Reports that a sync has begun, and when it ends. `is_awaited` says that watch-sync has asked for it.
+void emit_running_sync(nanos end, const char *path, bool is_awaited);
 
-// Describes a syscall that changes a file.
+// Describes a syscall that changes or syncs a file.
 struct file_call {
-    enum call_kind { CALL_WRITE, CALL_TRUNCATE, CALL_ALLOCATE, CALL_CREATE, CALL_LINK, CALL_RENAME, CALL_DELETE } kind;
+    enum call_kind {
+        CALL_WRITE,
+        CALL_TRUNCATE,
+        CALL_ALLOCATE,
+        CALL_CREATE,
+        CALL_LINK,
+        CALL_RENAME,
+        CALL_DELETE,
+        CALL_SYNC
+    } kind;
     nanos time;
     char path[PATH_MAX];  // This is absolute.
 };
 
-// Reports that the node is about to change a file.
-void emit_changes_files(void);
+// Reports a call that the node is about to make. With `asks`, the controller must answer.
+void emit_file_call(const struct file_call *call, bool asks);
 
 // Reports that the node is held before a change. `last` is the change before that one, or null.
 void emit_held_change(const struct file_call *last, const struct file_call *next);

@@ -74,12 +74,13 @@ static bool parse_fault(const char *text, struct command *command) {
     return true;
 }
 
-static const char inspect[] = "inspect", stop_at[] = "stop-at ", resume[] = "resume";
+static const char inspect[] = "inspect", stop_at[] = "stop-at ", resume[] = "resume", hold[] = "hold";
 
 bool is_debugger_command(const char *line, const char *end) {
     char beginning[sizeof stop_at];
     snprintf(beginning, sizeof beginning, "%.*s", (int) (end - line), line);
-    return !strcmp(beginning, inspect) || !strcmp(beginning, stop_at) || !strcmp(beginning, resume);
+    return !strcmp(beginning, inspect) || !strcmp(beginning, stop_at) || !strcmp(beginning, resume)
+           || !strcmp(beginning, hold);
 }
 
 static bool parse_untimed_command(const char *line, struct command *command) {
@@ -99,6 +100,11 @@ static bool parse_untimed_command(const char *line, struct command *command) {
         command->kind = COMMAND_INSPECT;
     } else if (!strcmp(line, resume)) {
         command->kind = COMMAND_RESUME;
+    } else if (!strcmp(line, hold)) {
+        command->kind = COMMAND_HOLD;
+    } else if (!strcmp(line, "ask") || !strcmp(line, "ask-ends")) {
+        command->kind = COMMAND_ASK;
+        command->asks = !strcmp(line, "ask");
     } else if (starts_with(line, stop_at)) {
         static struct stop_points points;
         command->kind = COMMAND_STOP_AT;

@@ -28,6 +28,8 @@ enum command_kind {
     COMMAND_INSPECT,     // The tracer reports the node's threads.
     COMMAND_STOP_AT,     // The threads of a process stop at `stop_points` from now on.
     COMMAND_RESUME,      // A thread that has stopped there goes on.
+    COMMAND_ASK,         // The tracer begins or ceases to ask before each change and sync of a file.
+    COMMAND_HOLD,        // The call about which it has asked must wait. COMMAND_RESUME is the other answer.
     COMMAND_GUEST,       // At `time`, a guest starts or gets input.
 };
 
@@ -47,6 +49,7 @@ struct command {
     int64_t clock_offset;  // FAULT_CLOCK sets the wall clock this many nanoseconds ahead in total.
     int stop_signal;
     bool is_process_one;  // The receiver ignores that signal unless it has a handler.
+    bool asks;
     int survey_steps;
     struct preemption preemption;
     const struct stop_points *stop_points;  // The next command of this kind overwrites them.

@@ -9,17 +9,22 @@ import java.util.List;
 
 /** Lets a fault wait until nodes reach a {@link DiskMoment}. */
 final class DiskMoments {
-    private static final long MAX_WAIT_MS = 600_000;
+    static final long MAX_WAIT_MS = 600_000;
 
     /** A fault strikes after this time at the latest. */
     static final Parameter WAIT_MS = Parameter.number("wait-ms", 1, MAX_WAIT_MS);
 
-    private static final long DEFAULT_WAIT_MS = 1000;
+    static final long DEFAULT_WAIT_MS = 1000;
 
     /** A fault strikes late in a sync, so that other threads have had time to acknowledge and to write more. */
     private static final double POINT_IN_SYNC = 0.9;
 
     private DiskMoments() {}
+
+    /** The time from the beginning of a sync of this length to its fault. */
+    static long lateIn(long nanos) {
+        return (long) (nanos * POINT_IN_SYNC);
+    }
 
     static FaultParameters waitingUpTo(long nanos, FaultParameters moment) {
         return moment.with(WAIT_MS, Math.max(1, Math.min(Duration.ofNanos(nanos).toMillis(), MAX_WAIT_MS)));
@@ -61,7 +66,7 @@ final class DiskMoments {
                 left[0]--;
                 if (left[0] == 0) {
                     giveUp.cancel();
-                    test.loop().schedule((long) (nanos * POINT_IN_SYNC), strike);
+                    test.loop().schedule(lateIn(nanos), strike);
                 }
             });
         }

@@ -155,6 +155,7 @@ final class Kill implements NodeFault {
         if (!test.node(id).isRunning()) {
             return NodeResults.NOT_RUNNING;
         }
+        test.node(id).disk().ifPresent(NodeDisk::noteKill);
         test.node(id).kill();
         return struck();
     }

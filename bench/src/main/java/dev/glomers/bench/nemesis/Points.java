@@ -2,6 +2,7 @@ package dev.glomers.bench.nemesis;
 
 import dev.glomers.bench.client.sql.PreparedStatements;
 import dev.glomers.bench.sim.DiskMoment;
+import dev.glomers.bench.sim.NetworkLog;
 import dev.glomers.bench.sim.NodeDisk;
 import dev.glomers.bench.sim.TcpGate;
 import java.nio.charset.StandardCharsets;
@@ -32,6 +33,7 @@ public final class Points implements TcpGate {
     private final Map<Point, Integer> counts = new LinkedHashMap<>();
     private @Nullable Consumer<Passage> listener;
     private @Nullable Trap trap;
+    private @Nullable MessagePoints messages;
 
     /** A node has passed a point on a connection to this server. */
     public record Passage(Point point, String node, String server, String connection, Statement statement) {}
@@ -68,6 +70,15 @@ public final class Points implements TcpGate {
         this.cluster = cluster;
         this.roles = roles;
         this.labels = labels;
+    }
+
+    /** Reports all points of files and messages from now on. The result must see the packets of the network. */
+    NetworkLog reportTo(Visit.Listener visits) {
+        roles.forEach((node, role) -> cluster.node(node)
+                .disk()
+                .ifPresent(disk -> disk.setListener(new FilePoints(node, role, cluster.loop(), visits))));
+        messages = new MessagePoints(roles, visits);
+        return messages;
     }
 
     /** Counts occurrences from now on, and tells the listener of each message when it arrives. */
@@ -108,6 +119,10 @@ public final class Points implements TcpGate {
 
     @Override
     public boolean admits(Data data, Runnable release) {
+        if (messages != null) {
+            report(data, messages);
+            return true;
+        }
         if (!roles.containsKey(data.isRequest() ? data.sender() : data.receiver())) {
             return true;
         }
@@ -126,14 +141,31 @@ public final class Points implements TcpGate {
         return false;
     }
 
-    private Optional<Passage> request(Data data) {
+    private void report(Data data, MessagePoints named) {
+        if (data.isRequest()) {
+            statementIn(data).ifPresent(statement -> named.requested(data, statement));
+        } else {
+            statementsOf(data).received(payload(data));
+            named.answered(data);
+        }
+    }
+
+    /** Empty if the request only prepares a statement. */
+    private Optional<Statement> statementIn(Data data) {
         String payload = payload(data);
         Optional<List<String>> executed = statementsOf(data).sent(payload);
-        if (listener == null || executed.filter(List::isEmpty).isPresent()) {
+        if (executed.filter(List::isEmpty).isPresent()) {
             return Optional.empty();
         }
         String text = executed.map(all -> String.join("; ", all)).orElseGet(() -> labels.apply(payload));
-        Statement statement = text.isEmpty() && executed.isEmpty() ? Statement.UNREADABLE : new Statement(text);
+        return Optional.of(text.isEmpty() && executed.isEmpty() ? Statement.UNREADABLE : new Statement(text));
+    }
+
+    private Optional<Passage> request(Data data) {
+        Statement statement = statementIn(data).orElse(null);
+        if (listener == null || statement == null) {
+            return Optional.empty();
+        }
         Point first = new Point(roles.getOrDefault(data.sender(), ""), Point.Kind.REQUEST, statement.shape(), 1);
         Point point = first.withOccurrence(counts.merge(first, 1, Integer::sum));
         Passage passage = new Passage(point, data.sender(), data.receiver(), data.connection(), statement);

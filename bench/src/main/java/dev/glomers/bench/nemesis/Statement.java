@@ -2,8 +2,10 @@ package dev.glomers.bench.nemesis;
 
 import dev.glomers.checkers.text.Secrets;
 import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** What a node asks of another one: SQL, a command for Redis, an HTTP request, or bytes in an unknown protocol. */
 public record Statement(String text) {
@@ -16,15 +18,52 @@ public record Statement(String text) {
     private static final Pattern PING = Pattern.compile("(?i)(SELECT 1|PING|-- ping|DEALLOCATE[^;]*|);?");
     private static final Pattern BEGIN = Pattern.compile("(?i)(BEGIN|START TRANSACTION)[^;]*;?");
     private static final Pattern READ = Pattern.compile("SELECT|SHOW|[HM]?GET(ALL)?|EXISTS|ROLLBACK");
+    private static final Pattern QUOTES = Pattern.compile("[\"`]");
+    private static final Pattern BLANKS = Pattern.compile("[^!-~]+");
+    private static final Pattern LITERAL = Pattern.compile("'[^']*+'?");
+    private static final Pattern WORD = Pattern.compile("\\b[A-Za-z_]++\\b");
 
     public Statement {
-        text = text.replaceAll("[\"`]", "").replaceAll("[^!-~]+", " ").strip();
+        text = BLANKS.matcher(QUOTES.matcher(text).replaceAll(""))
+                .replaceAll(" ")
+                .strip();
     }
 
     /** Its first word and its first table. */
     String shape() {
         Matcher table = TABLE.matcher(text);
         return verb() + (table.find() ? " " + table.group(1) : "");
+    }
+
+    /**
+     * A shape that also tells apart the statements on one table, the scripts and the kinds of keys of Redis, and the
+     * paths of HTTP. Only a path is shown, and a hash stands for the others.
+     */
+    String exactShape() {
+        String[] words = text.split("[ ?]", 3);
+        if (words.length == 1) {
+            return Shapes.plain(verb());
+        }
+        if (isHttp()) {
+            return verb() + " " + Shapes.withoutIds(words[1]);
+        }
+        Statement general = new Statement(LITERAL.matcher(Secrets.mask(text)).replaceAll(""));
+        String detail = switch (verb()) {
+            case "SELECT", "INSERT", "UPDATE", "DELETE", "WITH" ->
+                WORD.matcher(general.text)
+                        .results()
+                        .map(MatchResult::group)
+                        .distinct()
+                        .collect(Collectors.joining(" "));
+            case "EVALSHA" -> words[1];
+            case "AUTH" -> "";
+            default -> Shapes.withoutIds(words[1]);
+        };
+        return Shapes.plain(general.shape()) + " (" + StrikeCounts.hash(detail) + ")";
+    }
+
+    boolean isCommit() {
+        return verb().equals("COMMIT") || verb().equals("EXEC");
     }
 
     private String verb() {

@@ -1,5 +1,6 @@
 package dev.glomers.bench.scenario;
 
+import dev.glomers.bench.nemesis.AtPoint;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultTarget;
 import dev.glomers.bench.nemesis.FaultTrait;
@@ -42,7 +43,15 @@ public record Event(
 
     static Event fault(Op begun, Op done) {
         FaultTarget aim = FaultTarget.of(done).orElse(null);
-        return new Event(0, begun.timeNanos(), Op.NEMESIS, begun.f(), begun.value(), begun.extra(), aim);
+        Optional<Long> since = AtPoint.sinceNanos(done);
+        Map<Keyword, @Nullable Object> extra =
+                since.isPresent() ? AtPoint.entriesToRepeat(done, since.get()) : begun.extra();
+        return new Event(0, since.orElse(begun.timeNanos()), Op.NEMESIS, begun.f(), begun.value(), extra, aim);
+    }
+
+    /** The point for which this fault waits from its time on. */
+    public Optional<AtPoint> point() {
+        return isFault() ? AtPoint.of(extra, aim) : Optional.empty();
     }
 
     public boolean isFault() {

@@ -125,7 +125,14 @@ public record Scenario(
                     fault = op;
                     place = events.size();
                 } else {
-                    events.add(place, Event.fault(fault, op));
+                    Event event = Event.fault(fault, op);
+                    // A fault at a point begins to wait before its op.
+                    while (event.point().isPresent()
+                            && place > 0
+                            && events.get(place - 1).timeNanos() > event.timeNanos()) {
+                        place--;
+                    }
+                    events.add(place, event);
                     fault = null;
                 }
             }

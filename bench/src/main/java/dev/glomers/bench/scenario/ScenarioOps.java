@@ -1,5 +1,7 @@
 package dev.glomers.bench.scenario;
 
+import dev.glomers.bench.nemesis.AtPoint;
+import dev.glomers.bench.nemesis.PointTrigger;
 import dev.glomers.bench.workload.generator.Context;
 import dev.glomers.bench.workload.generator.Generator;
 import dev.glomers.bench.workload.generator.OpRule;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Emits the events at their times, or later if the client or the nemesis is still busy. {@code done} counts those of
  * each thread, with those that were left out since the rule does not allow them. {@code last} has the last completion
- * of each client.
+ * of each client. A fault with a point is in its thread's list twice: for its wait, and for its op.
  */
 record ScenarioOps(
         List<Event> events,
@@ -34,16 +36,19 @@ record ScenarioOps(
         while (thread >= 0) {
             int index = byThread.get(thread).get(taken[thread]++);
             Event event = events.get(index);
+            Optional<AtPoint> point = event.point();
+            List<Integer> own = byThread.get(thread);
+            boolean waits = taken[thread] < own.size() && own.get(taken[thread]) == index;
             Plan written = new Plan(
-                    Plan.Kind.OP,
+                    waits ? Plan.Kind.AWAIT : Plan.Kind.OP,
                     Math.max(context.timeNanos(), event.timeNanos()),
                     event.isFault() ? OpType.INFO : OpType.INVOKE,
                     context.threads().only(thread).nextFreeProcess().orElseThrow(),
-                    event.f(),
-                    event.value(),
-                    event.extra());
+                    waits ? PointTrigger.AWAIT : event.f(),
+                    waits ? point.orElseThrow() : event.value(),
+                    point.isPresent() ? Map.of() : event.extra());
             Plan plan = event.isFault() ? written : rule.sentBy(thread, written);
-            played.put(index, event.withValue(plan.value()));
+            played.put(index, waits ? event : event.withValue(plan.value()));
             Optional<String> problem = event.isFault() ? Optional.empty() : rule.problem(last[thread], plan);
             if (problem.isEmpty()) {
                 return new Step.Emit(plan, new ScenarioOps(events, byThread, taken, last, rule, leftOut, played));

@@ -147,6 +147,10 @@ public final class ScenarioPlayer {
         return scenario.events().stream().filter(Event::isPreemption).toList();
     }
 
+    public boolean waitsForPoints() {
+        return scenario.events().stream().anyMatch(event -> event.point().isPresent());
+    }
+
     public boolean restartsNodes() {
         return isDriven
                 || scenario.events().stream()
@@ -191,6 +195,9 @@ public final class ScenarioPlayer {
         }
         for (int i = 0; i < scenario.events().size(); i++) {
             Event event = scenario.events().get(i);
+            if (event.point().isPresent()) {
+                byThread.get(clients).add(i);
+            }
             if (!event.isPreemption()) {
                 // The nemesis is the last thread.
                 byThread.get(event.isFault() ? clients : event.client()).add(i);

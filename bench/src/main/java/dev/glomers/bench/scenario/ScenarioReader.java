@@ -1,5 +1,6 @@
 package dev.glomers.bench.scenario;
 
+import dev.glomers.bench.nemesis.AtPoint;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultParameters;
 import dev.glomers.bench.nemesis.FaultTarget;
@@ -171,7 +172,8 @@ final class ScenarioReader {
             boolean cuts = begun != null && begun.has(FaultTrait.PARTITIONS);
             aim = cuts ? grudge() : new FaultTarget.Nodes(ids("nodes"));
         }
-        List<@Nullable Object> values = line.values();
+        List<@Nullable Object> values = new ArrayList<>(line.values());
+        Map<Keyword, @Nullable Object> point = takePoint(f, values);
         if (values.size() > 1) {
             throw line.errorBefore("expected one value, found " + values.size());
         }
@@ -187,7 +189,25 @@ final class ScenarioReader {
         if (problem.isPresent()) {
             throw line.error(problem.get());
         }
-        return new Event(line.number(), time, Op.NEMESIS, f, value, Map.of(), aim);
+        return new Event(line.number(), time, Op.NEMESIS, f, value, point, aim);
+    }
+
+    /** Removes the entries of a point from the last value, which may also have the fault's own parameters. */
+    private Map<Keyword, @Nullable Object> takePoint(String f, List<@Nullable Object> values) {
+        if (values.isEmpty() || !(values.get(values.size() - 1) instanceof Map<?, ?> last) || last.isEmpty()) {
+            return Map.of();
+        }
+        Map<Keyword, @Nullable Object> point = AtPoint.entriesIn(last);
+        AtPoint.problem(f, point).ifPresent(problem -> {
+            throw line.error(problem);
+        });
+        Map<?, ?> others = new LinkedHashMap<>(last);
+        others.keySet().removeAll(point.keySet());
+        values.remove(values.size() - 1);
+        if (!others.isEmpty()) {
+            values.add(others);
+        }
+        return point;
     }
 
     private Event preemption(long time) {

@@ -70,7 +70,7 @@ final class ScenarioWriter {
         } else if (event.aim() instanceof Grudge grudge) {
             words.add(grudge(grudge));
         }
-        if (event.value() != null || !event.extra().isEmpty()) {
+        if (event.value() != null || !event.extra().isEmpty() && event.point().isEmpty()) {
             words.add(Edn.write(event.value()));
         }
         if (!event.extra().isEmpty()) {

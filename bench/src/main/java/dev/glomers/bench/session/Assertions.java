@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -58,8 +59,10 @@ public final class Assertions {
     private final List<Anomaly> anomalies = new ArrayList<>();
 
     private final BehaviourLog behaviours;
+    private final Supplier<PointLedger> points;
 
-    Assertions(BehaviourLog behaviours) {
+    Assertions(BehaviourLog behaviours, Supplier<PointLedger> points) {
+        this.points = points;
         this.behaviours = behaviours;
     }
 
@@ -118,7 +121,7 @@ public final class Assertions {
 
     /** Which of the events that must happen sometimes have happened so far. */
     public AssertionCoverage reached() {
-        return new AssertionCoverage(wanted, behaviours.with(wanted), PointLedger.EMPTY);
+        return new AssertionCoverage(wanted, behaviours.with(wanted), points.get());
     }
 
     private void line(String line, Source source) {

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The kinds of system calls that change a file. A kill can strike between any two of them. */
+/** The kinds of system calls that change or sync a file. A kill can strike between any two of them. */
 public enum FileCall {
     WRITE("a write to"),
     /** This is also an {@code open} of an existing file with {@code O_TRUNC}. */
@@ -13,7 +13,8 @@ public enum FileCall {
     CREATE("the creation of"),
     LINK("the creation of the link"),
     RENAME("the rename to"),
-    DELETE("the deletion of");
+    DELETE("the deletion of"),
+    SYNC("a sync of");
 
     private final String subject;
 

@@ -33,6 +33,29 @@ public interface NodeDisk {
 
     void stopWatching();
 
+    /** Follows a node's work with files. A name is relative to the storage directory, or absolute for other files. */
+    interface Listener {
+        /** A new life of the node begins. */
+        void starts();
+
+        /** The node has sent something, which ends its current update of files. */
+        void sends();
+
+        /** The node is about to make a call. Returns whether the call must wait for a fault in the next instant. */
+        boolean holds(FileCall call, String file, boolean canHold);
+
+        /** A sync of a simulated disk has begun, and takes this long. */
+        void syncs(String file, long nanos);
+    }
+
+    void setListener(Listener listener);
+
+    /** Decides whether the listener can hold calls, except in the first step of a life. This never changes a run. */
+    void allowHolds(boolean areAllowed);
+
+    /** Notes that the node is killed now. If the listener has just held it, its events say between which calls. */
+    void noteKill();
+
     /** Whether the node has changed a file in any life, apart from those that its runtime writes at startup. */
     boolean changesFiles();
 

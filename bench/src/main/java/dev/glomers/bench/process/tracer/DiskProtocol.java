@@ -44,8 +44,9 @@ final class DiskProtocol {
                 new DiskReport.Lost(
                         loss(words[0], words[1]), decoded(path), Long.parseLong(words[2]), !words[0].equals("mapped"));
             case "powered-off" -> new DiskReport.PoweredOff();
-            case "syncing" -> new DiskReport.Syncing(Long.parseLong(words[0]));
-            case "changes-files" -> new DiskReport.ChangesFiles();
+            case "syncing", "syncs" ->
+                new DiskReport.Syncing(Long.parseLong(words[0]), decoded(path), word.equals("syncing"));
+            case "calls", "asks" -> new DiskReport.Calls(call(words, 0), word.equals("asks"));
             case "held" ->
                 new DiskReport.Held(call(words, 0), words.length > 3 ? Optional.of(call(words, 3)) : Optional.empty());
             case "failed" ->
@@ -74,6 +75,8 @@ final class DiskProtocol {
 
     /** Control characters stay visible, since the path is shown to the user. */
     private static String decoded(String path) {
-        return URLDecoder.decode(path.replace("+", "%2B"), UTF_8).replaceAll("\\p{Cntrl}", "?");
+        return path.indexOf('%') < 0
+                ? path
+                : URLDecoder.decode(path.replace("+", "%2B"), UTF_8).replaceAll("\\p{Cntrl}", "?");
     }
 }

@@ -16,13 +16,17 @@ sealed interface DiskReport {
     /** This is the last event of a power failure. */
     record PoweredOff() implements DiskReport {}
 
-    /** The sync that {@link DiskProtocol#watch} asked for has begun, and will return at this time. */
-    record Syncing(long endNanos) implements DiskReport {}
+    /**
+     * A sync has begun, and will return at this time.
+     *
+     * @param isAwaited whether {@link DiskProtocol#watch} has asked for it
+     */
+    record Syncing(long endNanos, String file, boolean isAwaited) implements DiskReport {}
 
-    /** The node is about to change a file. */
-    record ChangesFiles() implements DiskReport {}
+    /** The node is about to change or sync a file. */
+    record Calls(Call call, boolean needsAnswer) implements DiskReport {}
 
-    /** The node waits before the change that {@link DiskProtocol#watch} asked for. */
+    /** The node waits before the change that {@link DiskProtocol#watch} or an answer asked for. */
     record Held(Call next, Optional<Call> last) implements DiskReport {}
 
     /** A system call that changes the file with this absolute path. */

@@ -5,6 +5,7 @@ import dev.glomers.bench.sim.DiskEvent;
 import dev.glomers.bench.sim.DiskMoment;
 import dev.glomers.bench.sim.DiskOptions;
 import dev.glomers.bench.sim.EventLoop;
+import dev.glomers.bench.sim.FileCall;
 import dev.glomers.bench.sim.NodeDisk;
 import dev.glomers.bench.sim.NodeLife;
 import dev.glomers.bench.sim.NodeTime;
@@ -49,6 +50,10 @@ public final class TracedDisk implements NodeDisk {
     private Errors errors = Errors.NONE;
     private long slowdownNanos;
     private @Nullable Watch watch;
+    private @Nullable Listener listener;
+    private boolean allowsHolds;
+    private DiskReport.@Nullable Held lastHold;
+    private long lastHoldNanos;
     private int powerFailures;
 
     /** The paths under which the tracer may know the storage directory. */
@@ -129,26 +134,28 @@ public final class TracedDisk implements NodeDisk {
     void attach(TracedNode started) {
         node = started;
         updates.noteStart();
+        if (listener != null) {
+            listener.starts();
+            allowHolds(allowsHolds);
+        }
     }
 
     /** Notes that the node has sent a message or a segment. */
     void noteMessage() {
         updates.noteMessage();
+        if (listener != null) {
+            listener.sends();
+        }
     }
 
     /** Handles an event of the tracer in this life. */
     void accept(DiskReport report, NodeLife life) {
-        if (report instanceof DiskReport.Syncing syncing
-                && watch != null
-                && watch.moment() instanceof DiskMoment.Sync sync) {
-            watch.listener().accept(Math.max(0, time.loopTimeNanos(syncing.endNanos()) - loop.nowNanos()));
-            changeDisk(DiskProtocol.watch(sync));
-        } else if (report instanceof DiskReport.Held held && watch != null) {
-            held.last().ifPresent(last -> addCall(DiskEvent.Kind.LAST_CALL, last));
-            addCall(DiskEvent.Kind.NEXT_CALL, held.next());
-            watch.listener().accept(0);
-        } else if (report instanceof DiskReport.ChangesFiles) {
-            updates.noteChange();
+        if (report instanceof DiskReport.Syncing syncing) {
+            onSync(syncing);
+        } else if (report instanceof DiskReport.Held held) {
+            onHold(held);
+        } else if (report instanceof DiskReport.Calls calls) {
+            onCall(calls.call(), calls.needsAnswer());
         } else if (report instanceof DiskReport.Failed failed) {
             life.noteDiskError();
             events.addError(failed.kind(), failed.file(), loop.nowNanos());
@@ -157,15 +164,54 @@ public final class TracedDisk implements NodeDisk {
         }
     }
 
+    private void onSync(DiskReport.Syncing syncing) {
+        long nanos = Math.max(0, time.loopTimeNanos(syncing.endNanos()) - loop.nowNanos());
+        if (listener != null) {
+            listener.syncs(syncing.file(), nanos);
+        }
+        if (syncing.isAwaited() && watch != null && watch.moment() instanceof DiskMoment.Sync sync) {
+            watch.listener().accept(nanos);
+            changeDisk(DiskProtocol.watch(sync));
+        }
+    }
+
+    private void onHold(DiskReport.Held held) {
+        if (watch == null) {
+            lastHold = held;
+            lastHoldNanos = loop.nowNanos();
+        } else {
+            addCalls(held);
+            watch.listener().accept(0);
+        }
+    }
+
+    private void onCall(DiskReport.Call call, boolean needsAnswer) {
+        if (call.kind() != FileCall.SYNC) {
+            updates.noteChange();
+        }
+        boolean holds = listener != null && listener.holds(call.kind(), fileOf(call), needsAnswer);
+        if (needsAnswer && node != null) {
+            node.sendWithoutResponse(holds ? new TracerCommand.Hold() : new TracerCommand.Resume());
+        }
+    }
+
+    private void addCalls(DiskReport.Held held) {
+        held.last().ifPresent(last -> addCall(DiskEvent.Kind.LAST_CALL, last));
+        addCall(DiskEvent.Kind.NEXT_CALL, held.next());
+    }
+
     private void addCall(DiskEvent.Kind kind, DiskReport.Call call) {
-        // The path stays a string, because the locale may not allow its characters in a Path.
-        String file = storagePaths.stream()
+        events.addCall(kind, call.kind(), fileOf(call), Math.min(time.loopTimeNanos(call.atNanos()), loop.nowNanos()));
+    }
+
+    /** The path stays a string, because the locale may not allow its characters in a Path. */
+    private String fileOf(DiskReport.Call call) {
+        return storagePaths.stream()
                 .map(storage -> storage + "/")
                 .filter(call.path()::startsWith)
                 .map(prefix -> call.path().substring(prefix.length()))
                 .findFirst()
-                .orElse(temporary.withoutName(call.path()));
-        events.addCall(kind, call.kind(), file, Math.min(time.loopTimeNanos(call.atNanos()), loop.nowNanos()));
+                .orElseGet(() -> temporary.withoutName(call.path()));
     }
 
     private void changeDisk(String fault) {
@@ -188,6 +234,26 @@ public final class TracedDisk implements NodeDisk {
     @Override
     public void stopWatching() {
         watch = null;
+    }
+
+    @Override
+    public void setListener(Listener listener) {
+        this.listener = listener;
+    }
+
+    @Override
+    public void allowHolds(boolean areAllowed) {
+        allowsHolds = areAllowed;
+        if (node != null) {
+            node.sendWithoutResponse(new TracerCommand.Ask(areAllowed));
+        }
+    }
+
+    @Override
+    public void noteKill() {
+        if (lastHold != null && loop.nowNanos() == lastHoldNanos + 1) {
+            addCalls(lastHold);
+        }
     }
 
     @Override

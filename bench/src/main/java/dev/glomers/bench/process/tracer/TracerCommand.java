@@ -64,8 +64,14 @@ sealed interface TracerCommand {
     /** Replaces the stop points. It has no response. */
     record StopAt(StopPoints points) implements TracerCommand {}
 
-    /** Lets the thread go on that has stopped for a debugger. Its step then continues. */
+    /** Lets the thread go on that has stopped for a debugger or for a question. Its step then continues. */
     record Resume() implements TracerCommand {}
+
+    /** Decides whether the tracer asks before each change and sync of a file. It has no response. */
+    record Ask(boolean isOn) implements TracerCommand {}
+
+    /** The other answer to such a question: the call waits for a later step. */
+    record Hold() implements TracerCommand {}
 
     /** Starts a guest with these words, each followed by a null byte, or gives it these bytes as input. */
     @SuppressWarnings("ArrayRecordComponent") // Commands are never compared.

@@ -66,6 +66,10 @@ final class TracerProtocol {
             return DebugProtocol.format(stop.points());
         } else if (command instanceof TracerCommand.Resume) {
             return "resume";
+        } else if (command instanceof TracerCommand.Ask ask) {
+            return ask.isOn() ? "ask" : "ask-ends";
+        } else if (command instanceof TracerCommand.Hold) {
+            return "hold";
         } else if (command instanceof TracerCommand.Guest guest) {
             return DebugProtocol.format(guest);
         } else if (command instanceof TracerCommand.Stop stop) {
@@ -125,7 +129,7 @@ final class TracerProtocol {
             case "network" -> new TracerEvent.NeedsNetwork();
             case "wants-archive" -> new TracerEvent.WantsArchive();
             case "sockets" -> new TracerEvent.UsesSockets();
-            case "lost", "powered-off", "syncing", "changes-files", "held", "failed", "elsewhere" ->
+            case "lost", "powered-off", "syncing", "syncs", "calls", "asks", "held", "failed", "elsewhere" ->
                 new TracerEvent.OfDisk(DiskProtocol.parse(word, text));
             case "threads", "site", "preempted", "frame", "overtaken" ->
                 new TracerEvent.OfThreads(RaceProtocol.parse(word, text));

@@ -1,0 +1,91 @@
+package dev.glomers.bench.nemesis;
+
+import dev.glomers.bench.sim.EventLoop;
+import dev.glomers.bench.sim.FileCall;
+import dev.glomers.bench.sim.NodeDisk;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Names the points in one node's work with files. An update ends when the node sends something, or rests. */
+final class FilePoints implements NodeDisk.Listener {
+    private static final long REST_NANOS = 20_000_000;
+    private static final int MAX_FILES = 1_000;
+
+    private final String node;
+    private final String role;
+    private final EventLoop loop;
+    private final Visit.Listener listener;
+
+    /** The shapes of recent paths, which are dear to compute for each write. A scratch file has none. */
+    private final Map<String, Optional<String>> shapes = new LinkedHashMap<>();
+
+    private final Map<Point, Integer> countsInUpdate = new LinkedHashMap<>();
+    private final Set<String> synced = new TreeSet<>();
+    private long lastNanos;
+    private boolean isInStart = true;
+
+    FilePoints(String node, String role, EventLoop loop, Visit.Listener listener) {
+        this.node = node;
+        this.role = role;
+        this.loop = loop;
+        this.listener = listener;
+    }
+
+    @Override
+    public void starts() {
+        isInStart = true;
+        countsInUpdate.clear();
+    }
+
+    @Override
+    public void sends() {
+        isInStart = false;
+        countsInUpdate.clear();
+    }
+
+    @Override
+    public boolean holds(FileCall call, String file, boolean canHold) {
+        return visit(Point.Kind.of(call), file, canHold ? Visit.AT_ONCE : Visit.TOO_LATE);
+    }
+
+    @Override
+    public void syncs(String file, long nanos) {
+        visit(Point.Kind.IN_SYNC, file, Math.max(Visit.AT_ONCE, DiskMoments.lateIn(nanos)));
+    }
+
+    private boolean visit(Point.Kind kind, String file, long delayNanos) {
+        String shape = shapeOf(file).orElse(null);
+        // A runtime that starts may fill any cache outside the storage directory.
+        if (shape == null || isInStart && Shapes.isOutsideStorage(shape)) {
+            return false;
+        }
+        if (loop.nowNanos() > lastNanos + REST_NANOS) {
+            countsInUpdate.clear();
+        }
+        lastNanos = loop.nowNanos();
+        if ((kind == Point.Kind.SYNC || kind == Point.Kind.IN_SYNC) && synced.size() < MAX_FILES) {
+            synced.add(shape);
+        }
+        Point first = new Point(role, kind, shape, 1);
+        Point point = first.withOccurrence(countsInUpdate.merge(first, 1, Integer::sum));
+        return listener.strikes(new Visit(node, point, isInStart, isDiagnostic(shape), delayNanos));
+    }
+
+    /** A node that syncs its data shows which files it does not care about. */
+    private boolean isDiagnostic(String shape) {
+        return !synced.isEmpty()
+                && !synced.contains(shape)
+                && (Shapes.isOutsideStorage(shape) || Shapes.isNamedLikeLog(shape));
+    }
+
+    private Optional<String> shapeOf(String file) {
+        if (shapes.size() > MAX_FILES) {
+            shapes.clear();
+        }
+        return shapes.computeIfAbsent(
+                file, path -> Shapes.isScratch(path) ? Optional.empty() : Optional.of(Shapes.ofFile(path)));
+    }
+}

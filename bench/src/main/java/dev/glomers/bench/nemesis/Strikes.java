@@ -1,0 +1,223 @@
+package dev.glomers.bench.nemesis;
+
+import dev.glomers.bench.nemesis.FaultParameters.Parameter;
+import dev.glomers.bench.nemesis.PointTally.Pair;
+import dev.glomers.bench.support.Seed;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/**
+ * Aims faults at the least tried {@link Point}s. Nobody knows which points a node will reach, so this chooses none in
+ * advance. It decides at each visit whether to strike there, or to wait for a better one.
+ */
+final class Strikes {
+    enum Phase {
+        /** Points come again and again. */
+        WORK(""),
+        /** The nodes get their first requests, for which they create files and indexes. */
+        FIRST_USE(" at first"),
+        /** The nodes have just been started or reconnected, and pass most points only once. */
+        RECOVERY(" in recovery");
+
+        /** They follow the role in the name of a point. */
+        final String words;
+
+        Phase(String words) {
+            this.words = words;
+        }
+    }
+
+    /** A point is rare if another one has come this many times as often. */
+    private static final int RARITY = 12;
+
+    /** One wait in so many is for a rare point: while some usual points are untried, and afterwards. */
+    private static final int WAITS_PER_PATIENT_ONE_AT_FIRST = 8;
+
+    private static final int WAITS_PER_PATIENT_ONE = 3;
+
+    /** A point is expected again if it has come within a part of the longest wait, from a 4th to a 32nd. */
+    private static final int MIN_MEMORY_SHIFT = 2;
+
+    private static final int MAX_MEMORY_SHIFT = 5;
+
+    /** So many points of a recovery that the test has not shown yet can be skipped. */
+    private static final int SKIPS_IN_NEW_RECOVERY = 10;
+
+    private static final int SKIPS_IN_FIRST_USE = 32;
+
+    private final FaultContext test;
+    private final LeaderGuess leader;
+    private final RandomGenerator random;
+    private final PointTally tally;
+    private final Map<String, List<Fault>> faultsByNode = new TreeMap<>();
+
+    /** The pairs of the latest visit. */
+    private List<Pair> current = List.of();
+
+    /** Those of the nodes that the current wait is for. */
+    private final Map<String, Phase> phases = new TreeMap<>();
+
+    private Optional<AimedOp> chosen = Optional.empty();
+
+    Strikes(FaultContext test, LeaderGuess leader, List<Fault> kinds, RandomGenerator random) {
+        this.test = test;
+        this.leader = leader;
+        this.random = random;
+        this.tally = test.trigger().map(PointTrigger::tally).orElseGet(() -> new PointTally(StrikeCounts.NONE));
+        List<String> nodes = test.victims().all();
+        for (String node : nodes) {
+            faultsByNode.put(
+                    node,
+                    kinds.stream()
+                            .filter(fault -> test.victims().of(fault).contains(node))
+                            .filter(fault -> fault.reach() != FaultReach.LINKS || nodes.size() > 1)
+                            .toList());
+        }
+        test.trigger().ifPresent(trigger -> trigger.observe(this::see));
+    }
+
+    private void see(Visit visit) {
+        Phase phase = visit.isInStart() ? Phase.RECOVERY : phases.getOrDefault(visit.node(), Phase.WORK);
+        current = tally.see(
+                visit, roleOf(visit), phase, faultsByNode.getOrDefault(visit.node(), List.of()), test.nowNanos());
+    }
+
+    /** A leader reaches most points before its followers do, and would take all their strikes. */
+    private String roleOf(Visit visit) {
+        String role = visit.point().role();
+        List<String> peers = test.victims().roles().getOrDefault(role, List.of());
+        boolean leads =
+                peers.size() > 1 && !visit.isInStart() && leader.among(peers).equals(Optional.of(visit.node()));
+        return leads ? role + " as leader" : role;
+    }
+
+    /** Whether a node has been at a point that this fault fits. Never for Java protocols, or on the real clock. */
+    boolean canAim(Fault fault) {
+        return tally.pairs().anyMatch(pair -> pair.fault == fault);
+    }
+
+    /**
+     * Waits until one of these nodes is at a point that deserves one of these faults.
+     *
+     * @param done takes the op, which must begin without any delay, or nothing if no such point has come in time
+     */
+    void await(
+            List<Fault> faults, List<String> nodes, Phase phase, long maxWaitNanos, Consumer<Optional<AimedOp>> done) {
+        if (test.trigger().isEmpty()) {
+            test.loop().schedule(0, () -> done.accept(Optional.empty()));
+            return;
+        }
+        Supplier<Stream<Pair>> rivals =
+                () -> tally.pairs().filter(pair -> faults.contains(pair.fault) && pair.phase == phase);
+        Predicate<Pair> deserves = switch (phase) {
+            case WORK -> inWork(rivals, nodes, maxWaitNanos);
+            case FIRST_USE -> inFirstUse();
+            case RECOVERY -> inRecovery(rivals);
+        };
+        nodes.forEach(node -> phases.put(node, phase));
+        chosen = Optional.empty();
+        test.trigger()
+                .get()
+                .await(
+                        visit -> nodes.contains(visit.node()) && strikes(visit, faults, deserves),
+                        Math.max(0, maxWaitNanos),
+                        () -> {
+                            phases.clear();
+                            done.accept(chosen);
+                        });
+    }
+
+    private boolean strikes(Visit visit, List<Fault> faults, Predicate<Pair> deserves) {
+        // Each of the calls that share a point must have its chance.
+        int first = PointTally.firstOfRange(visit.point().occurrence());
+        if (first > PointWeights.EXACT_OCCURRENCES && random.nextInt(first) > 0) {
+            return false;
+        }
+        Optional<Pair> best = current.stream()
+                .filter(pair -> faults.contains(pair.fault))
+                .min(Comparator.comparingDouble(Pair::round))
+                .filter(deserves);
+        best.ifPresent(Pair::strike);
+        chosen = best.map(pair -> opFor(visit, pair.fault));
+        return chosen.isPresent();
+    }
+
+    /**
+     * Accepts a pair unless a less tried one has come lately, and so is likely to come again. A patient wait first
+     * accepts only rare pairs, which lets a process live until it compacts its files or takes a snapshot.
+     */
+    private Predicate<Pair> inWork(Supplier<Stream<Pair>> rivals, List<String> nodes, long maxWaitNanos) {
+        long memoryNanos = maxWaitNanos >> random.nextInt(MIN_MEMORY_SHIFT, MAX_MEMORY_SHIFT + 1);
+        Predicate<Pair> isRecent = pair -> nodes.stream()
+                .anyMatch(node -> pair.lastNanos.getOrDefault(node, Long.MIN_VALUE) >= test.nowNanos() - memoryNanos);
+        boolean hasUntried = rivals.get().anyMatch(isRecent.and(pair -> pair.strikes() == 0));
+        boolean isPatient = random.nextInt(hasUntried ? WAITS_PER_PATIENT_ONE_AT_FIRST : WAITS_PER_PATIENT_ONE) == 0;
+        long patientUntilNanos = test.nowNanos() + (isPatient ? maxWaitNanos - memoryNanos : 0);
+        return pair -> {
+            double round = pair.round();
+            if (rivals.get().anyMatch(rival -> rival.round() < round && isRecent.test(rival))) {
+                return false;
+            }
+            boolean isRare = rivals.get().anyMatch(rival -> rival.seen() >= RARITY * pair.seen());
+            // The first points of rare work would otherwise hide its later ones.
+            return isRare ? random.nextLong(1 + 2 * pair.strikes()) == 0 : test.nowNanos() >= patientUntilNanos;
+        };
+    }
+
+    /** Each test has one chance, so this accepts a random pair, and mostly one that no earlier test has tried. */
+    private Predicate<Pair> inFirstUse() {
+        int skips = drawSkips(SKIPS_IN_FIRST_USE);
+        Set<Pair> passed = new LinkedHashSet<>();
+        return pair -> random.nextLong(1 + 2 * pair.strikes()) == 0 && passed.add(pair) && passed.size() > skips;
+    }
+
+    /** Prefers few, since there may be few points. */
+    private int drawSkips(int bound) {
+        return random.nextInt(1 + random.nextInt(bound));
+    }
+
+    /** Accepts a random one of the less tried half of the pairs, so that strikes also reach the end of a recovery. */
+    private Predicate<Pair> inRecovery(Supplier<Stream<Pair>> rivals) {
+        int skips = drawSkips(Math.max(SKIPS_IN_NEW_RECOVERY, (int) rivals.get().count() / 2));
+        Set<Pair> passed = new LinkedHashSet<>();
+        return pair -> {
+            double round = pair.round();
+            boolean isLessTried =
+                    2 * rivals.get().filter(rival -> rival.round() < round).count()
+                            <= rivals.get().count();
+            return isLessTried && passed.add(pair) && passed.size() > skips;
+        };
+    }
+
+    private AimedOp opFor(Visit visit, Fault fault) {
+        Optional<String> node = Optional.of(visit.node());
+        Aim aim = new Aim(test, leader, random, node, List.of(), node);
+        return switch (fault) {
+            case KILL -> aim.atNodes(fault, kind -> kind);
+            case POWER_FAILURE -> aim.atNodes(fault, drawTear(visit.point(), aim.seed())::valueFor);
+            case DISK_ERROR -> {
+                Parameter calls =
+                        visit.point().kind() == Point.Kind.SYNC ? DiskError.SYNC_PERCENT : DiskError.WRITE_PERCENT;
+                yield aim.atNodes(fault, FaultParameters.NONE.with(calls, 100)::valueFor);
+            }
+            default -> fault.definition().aim(fault, aim);
+        };
+    }
+
+    /** A third of the seeds lose all unsynced data. That is the best test of a message, which may promise too much. */
+    private FaultParameters drawTear(Point point, Seed seed) {
+        return point.kind().isOfMessage() && random.nextBoolean()
+                ? FaultParameters.NONE
+                : FaultParameters.NONE.withDrawnSeed(seed);
+    }
+}
