@@ -24,6 +24,7 @@ public final class FaultContext {
     private final LongSupplier originNanos;
     private final double intervalSeconds;
     private final Seed seed;
+    private Optional<PointTrigger> trigger = Optional.empty();
 
     private final Map<String, DiskEvent> unreportedCorruptions = new TreeMap<>();
 
@@ -50,6 +51,15 @@ public final class FaultContext {
         this.originNanos = originNanos;
         this.intervalSeconds = intervalSeconds;
         this.seed = seed;
+    }
+
+    void setTrigger(PointTrigger following) {
+        trigger = Optional.of(following);
+    }
+
+    /** Empty unless faults can strike at points in this test. */
+    Optional<PointTrigger> trigger() {
+        return trigger;
     }
 
     Network network() {

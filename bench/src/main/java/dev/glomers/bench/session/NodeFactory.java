@@ -81,7 +81,7 @@ final class NodeFactory implements AutoCloseable {
         this.seed = new Seed(plan.seed());
         this.loop = loop;
         this.schedule = schedule;
-        this.assertions = new Assertions(schedule.behaviours());
+        this.assertions = new Assertions(schedule.behaviours(), schedule::ledger);
         this.faults = schedule.faults();
         this.access = access;
         this.hosts = new Hosts(plan);
@@ -308,7 +308,7 @@ final class NodeFactory implements AutoCloseable {
     }
 
     private Optional<TracedDisk> disk(String id, Path storage, NodeTime time) {
-        TracedDisk.Use use = new TracedDisk.Use(simulatesDisks(), affectsStorage(), faults.contains(Fault.KILL));
+        TracedDisk.Use use = new TracedDisk.Use(simulatesDisks(), affectsStorage(), schedule.watchesFiles());
         if (!use.isSimulated() && !use.watchesChanges()) {
             return Optional.empty();
         }

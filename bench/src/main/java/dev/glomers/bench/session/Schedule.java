@@ -1,5 +1,6 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.input.workload.ClientProtocols;
 import dev.glomers.bench.nemesis.Episodes;
 import dev.glomers.bench.nemesis.EventKinds;
 import dev.glomers.bench.nemesis.Fault;
@@ -11,6 +12,9 @@ import dev.glomers.bench.nemesis.Faults;
 import dev.glomers.bench.nemesis.Faults.Nemesis;
 import dev.glomers.bench.nemesis.Membership;
 import dev.glomers.bench.nemesis.MessageTriggers;
+import dev.glomers.bench.nemesis.PointLedger;
+import dev.glomers.bench.nemesis.PointTrigger;
+import dev.glomers.bench.nemesis.StrikeCounts;
 import dev.glomers.bench.plan.FaultPlan;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.races.HeldThread;
@@ -79,6 +83,7 @@ final class Schedule {
     private final Set<Fault> faults = EnumSet.noneOf(Fault.class);
     private final Preemptions preemptions;
     private final BehaviourLog behaviours;
+    private final PointTrigger points;
     private long originNanos = Long.MAX_VALUE;
 
     /** Present after {@link #pairUp}. */
@@ -100,6 +105,7 @@ final class Schedule {
         this.driver = driver;
         this.preemptions = new Preemptions(loop);
         this.behaviours = new BehaviourLog(plan.nodes());
+        this.points = new PointTrigger(StrikeCounts.NONE);
         List<String> services = new ArrayList<>(Services.IDS);
         services.addAll(new Hosts(plan).mocks());
         this.scenario =
@@ -224,7 +230,8 @@ final class Schedule {
 
     /** Adds what the schedule needs to see of the network's messages to a log. */
     NetworkLog observing(NetworkLog log) {
-        NetworkLog observed = plan.clock() == TestPlan.Clock.VIRTUAL ? log.and(behaviours) : log;
+        NetworkLog followed = followsPoints() ? log.and(points) : log;
+        NetworkLog observed = plan.clock() == TestPlan.Clock.VIRTUAL ? followed.and(behaviours) : followed;
         if (episodes != null) {
             return observed.and(episodes);
         }
@@ -248,6 +255,29 @@ final class Schedule {
 
     BehaviourLog behaviours() {
         return behaviours;
+    }
+
+    PointLedger ledger() {
+        return points.ledger();
+    }
+
+    private boolean hasScriptedPoints() {
+        return faultScript != null && faultScript.waitsForPoints();
+    }
+
+    private boolean followsPoints() {
+        return hasScriptedPoints()
+                || episodes != null
+                        && plan.hasProcesses()
+                        && plan.clock() == TestPlan.Clock.VIRTUAL
+                        && !plan.hasEarlierModel();
+    }
+
+    /** Whether a fault may be aimed at a change of a file. */
+    boolean watchesFiles() {
+        return faults.contains(Fault.KILL)
+                || hasScriptedPoints()
+                || followsPoints() && faults.stream().anyMatch(kind -> kind.has(FaultTrait.AFFECTS_STORAGE));
     }
 
     DeliveryPolicy deliveryPolicy() {
@@ -288,10 +318,17 @@ final class Schedule {
         double intervalSeconds = triggers == null ? plan.faults().intervalSeconds() : 0;
         faultContext = new FaultContext(
                 network, cluster, plan.victims(), plan.faults().disk(), this::originNanos, intervalSeconds, seed);
+        if (followsPoints()) {
+            points.follow(faultContext, ClientProtocols::label);
+        }
         return Faults.create(isScripted() ? List.of(Fault.values()) : faults, faultContext);
     }
 
     Worker nemesisWorker(Faults created) {
+        return points.of(workerOf(created));
+    }
+
+    private Worker workerOf(Faults created) {
         Nemesis noted = (op, done) -> {
             behaviours.faulted(op.f());
             created.nemesis().invoke(op, done);
@@ -418,6 +455,7 @@ final class Schedule {
         if (pairs != null) {
             warnings.addAll(pairs.warnings());
         }
+        warnings.addAll(points.warnings());
         missedPreemptions().stream()
                 .filter(event -> event.line() > 0)
                 .findFirst()

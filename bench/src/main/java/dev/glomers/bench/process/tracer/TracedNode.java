@@ -426,7 +426,7 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
         execute(new TracerCommand.Guest(life.nowNanos(), GuestAction.END, new byte[0]));
     }
 
-    private void sendWithoutResponse(TracerCommand command) {
+    void sendWithoutResponse(TracerCommand command) {
         if (exitStatus == RUNNING) {
             tracer.send(command);
         }
