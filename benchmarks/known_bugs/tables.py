@@ -104,7 +104,8 @@ def describe_finds(times: list[float]) -> list[str]:
 def most_telling_control(results: Results, entry: Entry) -> Hunt | None:
     """Returns a hunt that failed, or else the longest."""
     hunts = [results["controls"].get(entry.name), *(each["control"] for each in results["entries"].get(entry.name, {}).values())]
-    return max(filter(None, hunts), key=lambda hunt: (bool(hunt["failures"]), hunt["cpu_seconds"]), default=None)
+    measured = [hunt for hunt in hunts if hunt]
+    return max(measured, key=lambda hunt: (bool(hunt["failures"]), hunt["cpu_seconds"])) if measured else None
 
 
 def overview(entries: list[Entry], results: Results, others: dict[str, Results]) -> str:

@@ -20,7 +20,7 @@
 @for(String gap : page.hunt().verdict().describeGaps())
 <p class="trouble">${gap}</p>
 @endfor
-@for(String warning : page.hunt().manifest().describeWarnings())
+@for(String warning : page.hunt().describeWarnings())
 <p class="quiet">Warning: ${warning}</p>
 @endfor
 @if(page.news() != null)
@@ -99,6 +99,28 @@
 </div>
 </section>
 @endif
+@if(page.strikes() != null)
+!{var strikes = page.strikes();}
+<section id="strikes">
+<h2>What was tried</h2>
+@for(String line : strikes.describe())
+<p>${line}</p>
+@endfor
+@if(!strikes.points().isEmpty())
+<div class="scroll" tabindex="0" role="region" aria-label="points">
+<table class="plain">
+<thead><tr><th scope="col">point</th>@if(strikes.hasSeveralCells())<th scope="col">cell</th>@endif<th scope="col">struck by</th><th scope="col">never tried with</th></tr></thead>
+<tbody>
+@for(var row : strikes.points())
+<tr><th scope="row">${row.name()}</th>@if(strikes.hasSeveralCells())<td>${row.cell()}</td>@endif<td>${row.struckBy()}</td><td>${row.neverStruckBy()}</td></tr>
+@endfor
+</tbody>
+</table>
+</div>
+<p class="quiet">A point is an event at which a fault can strike. The least tried come first. A struck point can still hide a bug, and the table lacks the points that no test has reached.</p>
+@endif
+</section>
+@endif
 $unsafe{Chart.shapes()}
 @if(page.rates() != null)
 <section id="rates">
@@ -122,7 +144,7 @@ $unsafe{growth.chart().html()}
 @endif
 @if(page.space() != null)
 <section id="space">
-<h2>What was tried</h2>
+<h2>Conditions of the tests</h2>
 @if(!page.hint().isEmpty())
 <p>${page.hint()}</p>
 @endif

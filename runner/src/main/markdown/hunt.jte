@@ -13,7 +13,7 @@
 ${gap}
 
 @endfor
-@for(String warning : page.hunt().manifest().describeWarnings())
+@for(String warning : page.hunt().describeWarnings())
 Warning: ${warning}
 
 @endfor
@@ -85,6 +85,21 @@ $unsafe{Markdown.block("yaml", find.entry())}
 @endif
 ## What was tried
 
+@if(page.strikes() != null)
+@for(String line : page.strikes().describe())
+${line}
+
+@endfor
+@if(!page.strikes().points().isEmpty())
+| point | cell | struck by | never tried with |
+| --- | --- | --- | --- |
+@for(var row : page.strikes().points())
+| ${row.name()} | ${row.cell()} | ${row.struckBy()} | ${row.neverStruckBy()} |
+@endfor
+
+
+@endif
+@endif
 @if(page.rates() != null)
 ![$unsafe{page.rates().chart().title()}]($unsafe{page.rates().file()})
 

@@ -63,6 +63,7 @@ public record SavedPlan(
             TestOption.NEMESIS_BACKLOG,
             TestOption.NEMESIS_TARGETS,
             TestOption.NEMESIS_SCRIPT,
+            TestOption.NEMESIS_LEDGER,
             TestOption.LEADER_LOG);
 
     private static final List<TestOption> SETTING_OPTIONS = Arrays.stream(TestOption.values())

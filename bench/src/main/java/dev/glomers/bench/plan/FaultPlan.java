@@ -3,6 +3,7 @@ package dev.glomers.bench.plan;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultScopes;
 import dev.glomers.bench.nemesis.FaultTiming;
+import dev.glomers.bench.nemesis.StrikeCounts;
 import dev.glomers.bench.scenario.FaultScript;
 import dev.glomers.bench.sim.DiskOptions;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.List;
  * @param warmupSeconds the time at the beginning of the test in which no fault begins
  * @param leaderLog a text that a node logs when it becomes the leader; empty if the traffic must tell
  * @param script decides the times and targets in place of the seed, unless it is empty
+ * @param ledger what the earlier tests of a hunt have struck
  */
 public record FaultPlan(
         List<Fault> kinds,
@@ -28,7 +30,8 @@ public record FaultPlan(
         FaultScopes scopes,
         double warmupSeconds,
         String leaderLog,
-        FaultScript script) {
+        FaultScript script,
+        StrikeCounts ledger) {
     public static final FaultPlan NONE = OptionValues.DEFAULTS.faults();
 
     public FaultPlan {
@@ -50,14 +53,16 @@ public record FaultPlan(
     }
 
     public FaultPlan withKinds(List<Fault> others) {
-        return new FaultPlan(others, intervalSeconds, timing, backlog, disk, scopes, warmupSeconds, leaderLog, script);
+        return new FaultPlan(
+                others, intervalSeconds, timing, backlog, disk, scopes, warmupSeconds, leaderLog, script, ledger);
     }
 
     public FaultPlan withIntervalSeconds(double seconds) {
-        return new FaultPlan(kinds, seconds, timing, backlog, disk, scopes, warmupSeconds, leaderLog, script);
+        return new FaultPlan(kinds, seconds, timing, backlog, disk, scopes, warmupSeconds, leaderLog, script, ledger);
     }
 
     public FaultPlan withTiming(FaultTiming other) {
-        return new FaultPlan(kinds, intervalSeconds, other, backlog, disk, scopes, warmupSeconds, leaderLog, script);
+        return new FaultPlan(
+                kinds, intervalSeconds, other, backlog, disk, scopes, warmupSeconds, leaderLog, script, ledger);
     }
 }

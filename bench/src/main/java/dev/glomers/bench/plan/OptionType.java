@@ -1,6 +1,7 @@
 package dev.glomers.bench.plan;
 
 import dev.glomers.bench.nemesis.FaultScopes;
+import dev.glomers.bench.nemesis.StrikeCounts;
 import dev.glomers.bench.process.os.UserAccount;
 import dev.glomers.bench.scenario.FaultScript;
 import dev.glomers.bench.support.Nearest;
@@ -114,6 +115,14 @@ record OptionType(
             value -> LINE.takes().test(value) && FaultScript.problem(value).isEmpty(),
             value -> FaultScript.problem(value).orElse(""),
             value -> FaultScript.parse(value).text());
+
+    static final OptionType LEDGER = new OptionType(
+            "the word that a hunt has written, such as bxkq2mmza1",
+            "COUNTS",
+            new OptionDomain.Text("([a-z]+[0-9]+)+"),
+            value -> !value.isEmpty() && StrikeCounts.parse(value).isPresent(),
+            value -> "",
+            value -> StrikeCounts.parse(value).orElseThrow().text());
 
     private static final String NAMES = "NAMES";
     /** The least decimal above 0. With much less, a test would make endless events at the same time. */

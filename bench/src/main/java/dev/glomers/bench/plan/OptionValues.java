@@ -3,6 +3,7 @@ package dev.glomers.bench.plan;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultScopes;
 import dev.glomers.bench.nemesis.FaultTiming;
+import dev.glomers.bench.nemesis.StrikeCounts;
 import dev.glomers.bench.plan.TestSettings.Checking;
 import dev.glomers.bench.plan.TestSettings.Environment;
 import dev.glomers.bench.plan.TestSettings.Limits;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 
 /**
@@ -47,7 +49,8 @@ record OptionValues(Map<TestOption, String> texts) {
                 FaultScopes.parse(text(TestOption.NEMESIS_TARGETS)).orElseThrow(),
                 text(TestOption.NEMESIS_WARMUP).isEmpty() ? 0 : decimal(TestOption.NEMESIS_WARMUP),
                 text(TestOption.LEADER_LOG),
-                FaultScript.parse(text(TestOption.NEMESIS_SCRIPT)));
+                FaultScript.parse(text(TestOption.NEMESIS_SCRIPT)),
+                StrikeCounts.parse(text(TestOption.NEMESIS_LEDGER)).orElseThrow());
     }
 
     TestSettings settings() {
@@ -57,7 +60,10 @@ record OptionValues(Map<TestOption, String> texts) {
                 Availability.parse(text(TestOption.AVAILABILITY)).orElse(new Availability.Any()));
         Logging logging =
                 new Logging(isOn(TestOption.LOG_STDERR), isOn(TestOption.LOG_NET_SEND), isOn(TestOption.LOG_NET_RECV));
-        Limits limits = new Limits(wholeIfSet(TestOption.STARTUP_TIMEOUT), wholeIfSet(TestOption.COMPUTE_LIMIT));
+        Limits limits = new Limits(
+                wholeIfSet(TestOption.STARTUP_TIMEOUT),
+                wholeIfSet(TestOption.COMPUTE_LIMIT),
+                decimalIfSet(TestOption.WIND_DOWN));
         return new TestSettings(load(), environment(), checking, logging, limits);
     }
 
@@ -104,6 +110,10 @@ record OptionValues(Map<TestOption, String> texts) {
         return Double.parseDouble(text(option));
     }
 
+    private OptionalDouble decimalIfSet(TestOption option) {
+        return text(option).isEmpty() ? OptionalDouble.empty() : OptionalDouble.of(decimal(option));
+    }
+
     private int whole(TestOption option) {
         return Integer.parseInt(text(option));
     }
@@ -133,6 +143,7 @@ record OptionValues(Map<TestOption, String> texts) {
             case RATE -> shortest(load.rate());
             case BURSTS -> String.valueOf(load.hasBursts());
             case TIME_LIMIT -> String.valueOf(load.timeLimitSeconds());
+            case WIND_DOWN -> textOf(limits.windDownSeconds());
             case LATENCY -> String.valueOf(plan.latency().meanMillis());
             case LATENCY_DIST -> label(plan.latency().distribution());
             case OVERTAKING -> String.valueOf(plan.latency().overtakes());
@@ -148,6 +159,7 @@ record OptionValues(Map<TestOption, String> texts) {
             case NEMESIS_BACKLOG -> String.valueOf(faults.backlog());
             case NEMESIS_TARGETS -> faults.scopes().toString();
             case NEMESIS_SCRIPT -> faults.script().text();
+            case NEMESIS_LEDGER -> faults.ledger().text();
             case LEADER_LOG -> faults.leaderLog();
             case FILE_SYSTEM -> label(faults.disk().fileSystem());
             case SYNC_DELAY -> shortest(faults.disk().syncDelayMillis());
@@ -171,6 +183,10 @@ record OptionValues(Map<TestOption, String> texts) {
             case LOG_NET_SEND -> String.valueOf(logging.sentMessages());
             case LOG_NET_RECV -> String.valueOf(logging.receivedMessages());
         };
+    }
+
+    private static String textOf(OptionalDouble number) {
+        return number.isPresent() ? shortest(number.getAsDouble()) : "";
     }
 
     private static String textOf(OptionalInt number) {

@@ -45,6 +45,7 @@ public enum TestOption {
     RATE(decimal(Unit.HZ, true, ANY), "5"),
     BURSTS(SWITCH, "false"),
     TIME_LIMIT(whole(Unit.SECONDS, false, ANY), "60"),
+    WIND_DOWN(decimal(Unit.SECONDS, false, ANY), ""),
     LATENCY(whole(Unit.MS, true, ANY), "0"),
     LATENCY_DIST(choice(Distribution.values()), "constant"),
     OVERTAKING(SWITCH, "false"),
@@ -57,6 +58,7 @@ public enum TestOption {
     NEMESIS_BACKLOG(whole(Unit.NONE, true, 1_000_000), "0"),
     NEMESIS_TARGETS(SCOPES, ""),
     NEMESIS_SCRIPT(SCRIPT, ""),
+    NEMESIS_LEDGER(OptionType.LEDGER, ""),
     LEADER_LOG(LINE, ""),
     FILE_SYSTEM(choice(DiskOptions.FileSystem.values()), "ext4"),
     SYNC_DELAY(decimal(Unit.MS, true, 60_000), "0"),
@@ -130,11 +132,13 @@ public enum TestOption {
             case RATE,
                     BURSTS,
                     TIME_LIMIT,
+                    WIND_DOWN,
                     NEMESIS,
                     NEMESIS_INTERVAL,
                     NEMESIS_TIMING,
                     NEMESIS_WARMUP,
                     NEMESIS_SCRIPT,
+                    NEMESIS_LEDGER,
                     LEADER_LOG -> true;
             default -> false;
         };
@@ -222,6 +226,7 @@ public enum TestOption {
                         || faults.get().containsAll(wanted);
             }
             case BURSTS,
+                    WIND_DOWN,
                     OVERTAKING,
                     SPLIT_TCP,
                     PREEMPT,
@@ -230,6 +235,7 @@ public enum TestOption {
                     NEMESIS_BACKLOG,
                     NEMESIS_TARGETS,
                     NEMESIS_SCRIPT,
+                    NEMESIS_LEDGER,
                     LEADER_LOG,
                     FILE_SYSTEM,
                     SYNC_DELAY,

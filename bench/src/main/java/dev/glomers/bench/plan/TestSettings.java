@@ -8,6 +8,7 @@ import dev.glomers.checkers.Availability;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 
 /**
@@ -76,9 +77,11 @@ public record TestSettings(Load load, Environment environment, Checking checking
      *
      * @param startupSeconds the time on the test's clock within which a node must answer init or become ready
      * @param computeSeconds the CPU time that a process may use while no virtual time passes
+     * @param windDownSeconds the time of the history at which ops and faults end, if that is before the time limit
      */
-    public record Limits(OptionalInt startupSeconds, OptionalInt computeSeconds) {
-        public static final Limits DEFAULT = new Limits(OptionalInt.empty(), OptionalInt.empty());
+    public record Limits(OptionalInt startupSeconds, OptionalInt computeSeconds, OptionalDouble windDownSeconds) {
+        public static final Limits DEFAULT =
+                new Limits(OptionalInt.empty(), OptionalInt.empty(), OptionalDouble.empty());
     }
 
     public TestSettings withLoad(Load other) {

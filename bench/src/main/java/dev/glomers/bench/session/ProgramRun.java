@@ -59,6 +59,7 @@ final class ProgramRun {
     private final EventLoop loop;
     private final ClientProgram program;
     private final long limitNanos;
+    private final WindDown windDown;
     private final List<ProgramNode> nodes = new ArrayList<>();
 
     /** The functions that would end the faults which have begun. */
@@ -78,6 +79,7 @@ final class ProgramRun {
         this.loop = run.cluster().loop();
         this.program = plan.workload().clientProgram().orElseThrow();
         this.limitNanos = Duration.ofSeconds(plan.timeLimitSeconds()).toNanos();
+        this.windDown = new WindDown(plan, run.recorder());
         String what = "The workload is the program of the service " + program.service();
         List<Role> serving = plan.roles().stream().filter(Role::servesClients).toList();
         if (serving.size() != 1
@@ -112,6 +114,9 @@ final class ProgramRun {
         }
 
         loop.schedule(limitNanos, this::endWork);
+        if (!schedule.isScripted()) {
+            endWorkAtWindDown();
+        }
         interpreter.run(this::hasFailed);
         finish();
         if (failedStart != null) {
@@ -133,13 +138,14 @@ final class ProgramRun {
         Generator starts = Generators.clients(
                 Generators.eachThread(seed, thread -> Generators.once(Plan.invoke(ProgramOps.RUN, null))));
         if (run.schedule().isScripted()) {
-            Generator script = run.schedule().generator(idle.withRule(startsOnce()), faults);
+            Generator script = run.schedule().generator(idle.withRule(startsOnce()), faults, windDown);
             boolean hasStarts = run.schedule().effectiveScenario().events().stream()
                     .anyMatch(event -> !event.isFault() && event.f().equals(ProgramOps.RUN));
             return Generators.phases(
                     hasStarts ? List.of(script, work, healing) : List.of(starts, script, work, healing));
         }
-        Generator random = Generators.nemesis(new UntilWorkIsOver(run.schedule().generator(idle, faults), this));
+        Generator random =
+                Generators.nemesis(new UntilWorkIsOver(run.schedule().generator(idle, faults, windDown), this));
         return Generators.phases(List.of(starts, Generators.any(seed, List.of(work, random)), healing));
     }
 
@@ -192,6 +198,15 @@ final class ProgramRun {
                 endWork();
             }
         });
+    }
+
+    /** Only the faults end early, since the programs know nothing but the time limit. */
+    private void endWorkAtWindDown() {
+        if (windDown.hasBegun(loop.nowNanos() - run.schedule().originNanos())) {
+            endWork();
+        } else if (!isWorkOver) {
+            loop.schedule(Duration.ofSeconds(1).toNanos(), this::endWorkAtWindDown);
+        }
     }
 
     private void endWork() {

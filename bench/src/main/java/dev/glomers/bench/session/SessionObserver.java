@@ -23,6 +23,11 @@ public interface SessionObserver extends OpLog, NetworkLog {
     /** Called when all nodes are ready, and the time of the history begins. */
     default void timeBegins() {}
 
+    /** Asked again and again until it agrees: whether the random ops and faults should end early, at this time of the history. */
+    default boolean windsDownAt(double seconds) {
+        return false;
+    }
+
     @Override
     default void op(Op op) {}
 

@@ -78,6 +78,15 @@ final class SessionRecorder implements OpLog, NetworkLog, AutoCloseable {
         observers.forEach(observer -> observer.show(warning, at));
     }
 
+    boolean windsDownAt(double seconds) {
+        for (SessionObserver observer : observers) {
+            if (observer.windsDownAt(seconds)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     void timeBegins() {
         observers.forEach(SessionObserver::timeBegins);
     }

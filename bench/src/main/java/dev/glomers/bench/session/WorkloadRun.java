@@ -115,7 +115,7 @@ record WorkloadRun(
         Interpreter interpreter = new Interpreter(
                 schedule.interpreterLoop(),
                 schedule.originNanos(),
-                schedule.generator(workload, faults),
+                schedule.generator(workload, faults, new WindDown(cluster.plan(), recorder)),
                 workers,
                 recorder,
                 nodesMayRunAhead && schedule.areLatenciesCertain() ? network::clientsWaitUntil : nanos -> {});

@@ -9,6 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
@@ -90,6 +91,20 @@ final class ArchiveJson {
     /** Writes one line, for large files that can be recreated. */
     static void writeDense(Path file, Record content) {
         AtomicFile.write(file, MAPPER.writeValueAsString(withSchema(content)) + "\n");
+    }
+
+    /** A line of a file that has a record on each. */
+    static String line(Record content) {
+        return MAPPER.writeValueAsString(content) + "\n";
+    }
+
+    /** Reads such a line. Empty if it is damaged. */
+    static <T extends Record> Optional<T> readLine(String line, Class<T> type) {
+        try {
+            return Optional.ofNullable(MAPPER.readValue(line, type));
+        } catch (JacksonException e) {
+            return Optional.empty();
+        }
     }
 
     static ObjectNode withSchema(Record content) {

@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** {@code plays.csv}, which gets a row when a test ends. An incomplete last row is ignored. */
 final class HuntLog implements Closeable {
@@ -36,12 +37,14 @@ final class HuntLog implements Closeable {
             "ok-ops",
             "cpu-ms",
             "missed-faults",
-            "passes-without-faults");
+            "passes-without-faults",
+            "ending");
 
-    /** The oldest archives have only the columns up to conditions, and later ones those up to cpu-ms. */
+    /** The oldest archives have only the columns up to conditions, and later ones those up to cpu-ms, or all but the last. */
     private static final int OLDEST_COLUMNS = 5;
 
     private static final int FORMER_COLUMNS = 10;
+    private static final int ENDING = COLUMNS.indexOf("ending");
 
     private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
 
@@ -89,7 +92,8 @@ final class HuntLog implements Closeable {
                 Long.toString(play.evidence().okOps()),
                 Long.toString(play.cpuMs()),
                 String.join(" ", play.missedFaults()),
-                Boolean.toString(play.passesWithoutFaults())));
+                Boolean.toString(play.passesWithoutFaults()),
+                play.ending().label()));
         ArchiveException.writing(file, () -> out.append(row).flush());
     }
 
@@ -103,7 +107,9 @@ final class HuntLog implements Closeable {
         try (BufferedReader lines = Files.newBufferedReader(file)) {
             String line = lines.readLine();
             int inHeader = line == null ? 0 : line.split(",", -1).length;
-            int columns = inHeader == OLDEST_COLUMNS || inHeader == FORMER_COLUMNS ? inHeader : COLUMNS.size();
+            int columns = inHeader == OLDEST_COLUMNS || inHeader == FORMER_COLUMNS || inHeader == ENDING
+                    ? inHeader
+                    : COLUMNS.size();
             while ((line = lines.readLine()) != null) {
                 String[] row = RunTable.fields(line, 0, line.length(), columns);
                 // A resumed hunt adds whole rows to the file of an older one.
@@ -128,6 +134,14 @@ final class HuntLog implements Closeable {
         if (row.length == OLDEST_COLUMNS) {
             return Optional.of(new TestRecord(row[0], seed, atMs, row[3], read(row[4])));
         }
+        Optional<HuntRecord.Ending> ending = row.length <= ENDING
+                ? Optional.of(HuntRecord.Ending.PLANNED)
+                : Stream.of(HuntRecord.Ending.values())
+                        .filter(each -> each.label().equals(row[ENDING]))
+                        .findFirst();
+        if (ending.isEmpty()) {
+            return Optional.empty();
+        }
         boolean lacksEvidence = row[3].isEmpty() && row[6].equals("false");
         HuntEvidence evidence = new HuntEvidence(lacksEvidence ? 1 : 0, Long.parseLong(row[7]), Long.parseLong(row[8]));
         boolean hasFaults = row.length > FORMER_COLUMNS;
@@ -142,7 +156,8 @@ final class HuntLog implements Closeable {
                 evidence,
                 Long.parseLong(row[9]),
                 missed,
-                hasFaults && row[11].equals("true")));
+                hasFaults && row[11].equals("true"),
+                ending.get()));
     }
 
     /** {@code nemesis=kill&nemesis-interval=3} */

@@ -1,5 +1,6 @@
 package dev.glomers.runner.archive;
 
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.HuntRecord.TestRecord;
 import dev.glomers.runner.support.statistics.PassRate;
 import java.nio.file.Files;
@@ -7,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,19 +44,31 @@ public record HuntRecord(
             BitSet seeds,
             HuntEvidence evidence,
             List<String> missedFaults,
-            boolean hasPass) {
+            boolean hasPass,
+            Map<Ending, Integer> endings) {
+
+        public int count(Ending ending) {
+            return endings.getOrDefault(ending, 0);
+        }
+
         /** Adds a play, whose seed and failure have been entered already. */
         private Tally plus(TestRecord play) {
             HuntEvidence sum = evidence.plus(play.evidence());
             if (play.evidence().testsWithoutEvidence() > 0) {
-                return new Tally(cell, failures, seeds, sum, missedFaults, hasPass);
+                return new Tally(cell, failures, seeds, sum, missedFaults, hasPass, endings);
             }
             boolean isFirstWithEvidence = !hasPass && rate().total() == 1;
             List<String> missed = play.missedFaults().stream()
                     .filter(fault -> isFirstWithEvidence || missedFaults.contains(fault))
                     .toList();
             return new Tally(
-                    cell, failures, seeds, sum, missed, hasPass || !play.hasFailed() || play.passesWithoutFaults());
+                    cell,
+                    failures,
+                    seeds,
+                    sum,
+                    missed,
+                    hasPass || !play.hasFailed() || play.passesWithoutFaults(),
+                    endings);
         }
 
         public int played() {
@@ -67,6 +81,15 @@ public record HuntRecord(
             int decided = played() - (int) evidence.testsWithoutEvidence();
             return new PassRate(decided - failed, decided);
         }
+    }
+
+    /** Whether Glomers has cut a test short. */
+    public enum Ending implements Labeled {
+        PLANNED,
+        /** The ops and faults ended early, and the test was checked as usual. */
+        WOUND_DOWN,
+        /** The test reached its limit of real time, and has no verdict. */
+        TIMED_OUT
     }
 
     public static boolean isHunt(Path directory) {
@@ -97,7 +120,14 @@ public record HuntRecord(
                 .plan()
                 .forEach(cell -> cells.put(
                         cell.id(),
-                        new Tally(cell, new LinkedHashMap<>(), new BitSet(), HuntEvidence.NONE, List.of(), false)));
+                        new Tally(
+                                cell,
+                                new LinkedHashMap<>(),
+                                new BitSet(),
+                                HuntEvidence.NONE,
+                                List.of(),
+                                false,
+                                new EnumMap<>(Ending.class))));
         AtomicLong spentMs = new AtomicLong();
         AtomicLong spentCpuMs = new AtomicLong();
         List<HuntFailure> finds = finds(directory);
@@ -108,6 +138,7 @@ public record HuntRecord(
                 return;
             }
             cell.seeds.set((int) place);
+            cell.endings.merge(play.ending(), 1, Integer::sum);
             spentMs.accumulateAndGet(play.atMs(), Math::max);
             spentCpuMs.accumulateAndGet(play.cpuMs(), Math::max);
             if (play.hasFailed()) {
@@ -137,6 +168,18 @@ public record HuntRecord(
 
     public HuntEvidence evidence() {
         return cells.stream().map(Tally::evidence).reduce(HuntEvidence.NONE, HuntEvidence::plus);
+    }
+
+    /** The warnings of its tests, and those about the hunt itself. */
+    public List<String> describeWarnings() {
+        List<String> warnings = new ArrayList<>(manifest.describeWarnings());
+        int woundDown =
+                cells.stream().mapToInt(cell -> cell.count(Ending.WOUND_DOWN)).sum();
+        if (woundDown > 0) {
+            warnings.add("The ops and faults of " + Plural.of(woundDown, "test")
+                    + " ended early, to leave time for other tests. A longer --budget and timeout allow longer tests.");
+        }
+        return warnings;
     }
 
     public HuntVerdict verdict() {
@@ -200,10 +243,22 @@ public record HuntRecord(
             HuntEvidence evidence,
             long cpuMs,
             List<String> missedFaults,
-            boolean passesWithoutFaults) {
+            boolean passesWithoutFaults,
+            Ending ending) {
         /** A play of an older archive. */
         public TestRecord(String cell, long seed, long atMs, String failure, SortedMap<String, String> conditions) {
-            this(cell, seed, atMs, failure, conditions, failure, HuntEvidence.NONE, 0, List.of(), false);
+            this(
+                    cell,
+                    seed,
+                    atMs,
+                    failure,
+                    conditions,
+                    failure,
+                    HuntEvidence.NONE,
+                    0,
+                    List.of(),
+                    false,
+                    Ending.PLANNED);
         }
 
         public boolean hasFailed() {

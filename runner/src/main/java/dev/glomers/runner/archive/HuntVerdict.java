@@ -1,6 +1,7 @@
 package dev.glomers.runner.archive;
 
 import dev.glomers.bench.support.Enumeration;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.HuntManifest.HuntStop;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -55,6 +56,13 @@ public record HuntVerdict(HuntRecord hunt, @Nullable HuntStop stop) {
         }
         if (cell.played() == 0) {
             return gap("no test has finished", howToContinue());
+        }
+        // What made a test that slow may be a bug, for which the other tests cannot vouch.
+        int timedOut = cell.count(HuntRecord.Ending.TIMED_OUT);
+        if (timedOut > 0) {
+            return gap(
+                    Plural.of(timedOut, "test") + " reached the limit of real time without a verdict",
+                    "raise timeout in the experiment, or hunt with fewer --jobs");
         }
         if (cell.rate().isEmpty()) {
             return gap(

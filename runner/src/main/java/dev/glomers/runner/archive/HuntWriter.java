@@ -63,6 +63,10 @@ public final class HuntWriter {
         BehaviourFile.add(directory, behaviours);
     }
 
+    public synchronized void add(StrikeFile.Row strikes) {
+        StrikeFile.add(directory, strikes);
+    }
+
     public void write(HuntFailure find) {
         ArchiveJson.write(finds().resolve(find.name() + ".json"), find);
     }

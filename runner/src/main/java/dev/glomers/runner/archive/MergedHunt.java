@@ -28,6 +28,7 @@ record MergedHunt(List<HuntRecord> shards) {
             shards.forEach(shard -> shard.plays(writer::add));
             shards.forEach(shard -> BehaviourFile.read(shard.directory(), writer::add));
             shards.forEach(shard -> shard.manifest().warnings().forEach(writer::addWarnings));
+            shards.forEach(shard -> StrikeFile.read(shard, writer::add));
             copyFinds(writer);
             Instant end = last(hunt -> Objects.requireNonNull(hunt.run().end()));
             // If a shard did not try all of its seeds, its reason counts.

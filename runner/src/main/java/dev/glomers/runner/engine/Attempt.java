@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
  * @param directory an empty directory, in which the harness creates {@code store/}
  * @param console the file for the harness's output
  * @param ended lets the next harness start while the store is copied. An engine may call it several times, or never
- * @param hasPassed present if only a test that fails this check has to leave a store
+ * @param search present if only a test that fails has to leave a store
  * @param isReplay whether the store is only compared with that of an earlier run, so that it needs no pictures
  * @param recordsSyscalls whether the store gets records of the nodes' syscalls, if the engine can record them
  * @param onStatus is told about once a second how far the test has come, if the engine knows that
@@ -32,10 +33,18 @@ public record Attempt(
         Path console,
         Duration limit,
         Runnable ended,
-        Optional<Predicate<TestResult>> hasPassed,
+        Optional<Search> search,
         boolean isReplay,
         boolean recordsSyscalls,
         Consumer<TestStatus> onStatus) {
+    /**
+     * What a search for failures decides about the first run of a test, which leaves no store.
+     *
+     * @param hasPassed if not, the test runs again with a store, and with a new time limit
+     * @param mustWindDown whether the ops and faults should end now
+     */
+    public record Search(Predicate<TestResult> hasPassed, BooleanSupplier mustWindDown) {}
+
     /** A first run that records no syscalls, and whose progress nobody watches. */
     public Attempt(String label, String runId, Path directory, Path console, Duration limit, Runnable ended) {
         this(label, runId, directory, console, limit, ended, Optional.empty(), false, false, status -> {});
@@ -51,10 +60,10 @@ public record Attempt(
 
     public Attempt whenEnded(Runnable action) {
         return new Attempt(
-                label, runId, directory, console, limit, action, hasPassed, isReplay, recordsSyscalls, onStatus);
+                label, runId, directory, console, limit, action, search, isReplay, recordsSyscalls, onStatus);
     }
 
-    public Attempt onlyForFailures(Predicate<TestResult> passes) {
+    public Attempt onlyForFailures(Search forFailures) {
         return new Attempt(
                 label,
                 runId,
@@ -62,23 +71,22 @@ public record Attempt(
                 console,
                 limit,
                 ended,
-                Optional.of(passes),
+                Optional.of(forFailures),
                 isReplay,
                 recordsSyscalls,
                 onStatus);
     }
 
     public Attempt asReplay() {
-        return new Attempt(label, runId, directory, console, limit, ended, hasPassed, true, recordsSyscalls, onStatus);
+        return new Attempt(label, runId, directory, console, limit, ended, search, true, recordsSyscalls, onStatus);
     }
 
     public Attempt withSyscallRecords(boolean records) {
-        return new Attempt(label, runId, directory, console, limit, ended, hasPassed, isReplay, records, onStatus);
+        return new Attempt(label, runId, directory, console, limit, ended, search, isReplay, records, onStatus);
     }
 
     public Attempt withStatusListener(Consumer<TestStatus> listener) {
-        return new Attempt(
-                label, runId, directory, console, limit, ended, hasPassed, isReplay, recordsSyscalls, listener);
+        return new Attempt(label, runId, directory, console, limit, ended, search, isReplay, recordsSyscalls, listener);
     }
 
     /** The store of the newest test: {@code store/<workload>/<timestamp>/}. Ignores links such as {@code latest}. */

@@ -6,6 +6,7 @@ import dev.glomers.bench.cli.screen.TestScreen;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.process.TestThreads;
 import dev.glomers.bench.process.tracer.TracerFailure;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.bench.session.output.UnfinishedTest;
 import java.io.IOException;
@@ -31,6 +32,8 @@ final class EmbeddedTest {
     private final StoreDetail detail;
     private final Attempt attempt;
     private volatile @Nullable TestScreen screen;
+    private volatile long endNanos;
+    private volatile boolean isStopped;
 
     /** @param planned is called on the test's thread, and may refuse the test with an exception */
     EmbeddedTest(Supplier<PreparedTest> planned, StoreDetail detail, Attempt attempt) {
@@ -43,6 +46,7 @@ final class EmbeddedTest {
         FutureTask<HarnessOutcome> test = new FutureTask<>(this::runOnThisThread);
         Thread thread = new Thread(test, "bench " + attempt.label());
         thread.setDaemon(true);
+        startTimeLimit();
         thread.start();
         try {
             await(thread);
@@ -67,7 +71,7 @@ final class EmbeddedTest {
 
     /** Waits until the test has ended or its time is up, and meanwhile reports how far it has come. */
     private void await(Thread thread) throws InterruptedException {
-        long endNanos = System.nanoTime() + attempt.limit().toNanos();
+
         while (thread.isAlive() && System.nanoTime() - endNanos < 0) {
             TimeUnit.NANOSECONDS.timedJoin(thread, Math.min(BETWEEN_REPORTS.toNanos(), endNanos - System.nanoTime()));
             if (thread.isAlive()) {
@@ -95,8 +99,11 @@ final class EmbeddedTest {
         try {
             PreparedTest test = attempt.recordsSyscalls() ? planned.get().withSyscallRecords() : planned.get();
             return new HarnessOutcome.Completed(
-                    attempt.hasPassed().isPresent()
-                            ? own.runForFailure(test, attempt.hasPassed().get())
+                    attempt.search().isPresent()
+                            ? own.runForFailure(
+                                    test,
+                                    this::hasPassed,
+                                    attempt.search().get().mustWindDown())
                             : own.run(test));
         } catch (IOException | InterruptedException | RuntimeException | Error e) {
             Optional<Abort> abort = Abort.of(e, directory);
@@ -110,12 +117,23 @@ final class EmbeddedTest {
         }
     }
 
+    private void startTimeLimit() {
+        endNanos = System.nanoTime() + attempt.limit().toNanos();
+    }
+
+    /** Judges the first run of a search's test. One whose nodes we have killed shows nothing, and needs no second run. */
+    private boolean hasPassed(TestResult first) {
+        startTimeLimit();
+        return isStopped || attempt.search().orElseThrow().hasPassed().test(first);
+    }
+
     private Optional<UnfinishedTest> unfinished() {
         return Optional.ofNullable(screen).flatMap(TestScreen::unfinished);
     }
 
     /** Interrupts the bench until it ends, even if this thread is interrupted, too. */
-    private static void stop(Thread thread) {
+    private void stop(Thread thread) {
+        isStopped = true;
         long deadlineNanos = System.nanoTime() + GRACE.toNanos();
         boolean interrupted = false;
         while (thread.isAlive() && System.nanoTime() < deadlineNanos) {

@@ -2,6 +2,7 @@ package dev.glomers.runner.engine;
 
 import dev.glomers.bench.cli.screen.Abort;
 import dev.glomers.bench.cli.screen.ExitCodes;
+import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.output.FinishedTest;
 import dev.glomers.bench.session.output.UnfinishedTest;
@@ -20,6 +21,11 @@ public sealed interface HarnessOutcome {
         return Optional.empty();
     }
 
+    /** The plan as the bench in this JVM has run it, if that is known. */
+    default Optional<TestPlan> plan() {
+        return Optional.empty();
+    }
+
     /** The exit code that {@code maelstrom test} has for this outcome. Empty if the harness did not end by itself. */
     default OptionalInt harnessExitCode() {
         return OptionalInt.empty();
@@ -27,6 +33,11 @@ public sealed interface HarnessOutcome {
 
     /** The bench in this JVM ran the test to its end. That includes a test in which a node crashed. */
     record Completed(FinishedTest test) implements HarnessOutcome {
+        @Override
+        public Optional<TestPlan> plan() {
+            return Optional.of(test.plan());
+        }
+
         public TestResult result() {
             return test.result();
         }
@@ -78,6 +89,11 @@ public sealed interface HarnessOutcome {
         /** For a harness in another process. */
         public TimedOut(Optional<Path> store, Optional<String> lastSeen) {
             this(store, lastSeen, Optional.empty());
+        }
+
+        @Override
+        public Optional<TestPlan> plan() {
+            return test.map(UnfinishedTest::plan);
         }
     }
 

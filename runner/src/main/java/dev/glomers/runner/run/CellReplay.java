@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param comparison empty if the cell did not run twice, or if its second run did not end
  * @param isRequired whether the user has asked for two equal runs
+ * @param whyUnfinished present if the second run did not end
  */
-record CellReplay(Optional<ReplayComparison> comparison, boolean isRequired) {
-    static final CellReplay NONE = new CellReplay(Optional.empty(), false);
+record CellReplay(Optional<ReplayComparison> comparison, boolean isRequired, Optional<String> whyUnfinished) {
+    static final CellReplay NONE = new CellReplay(Optional.empty(), false, Optional.empty());
 
     @Nullable
     ReplayRecord toReplay() {
@@ -27,6 +28,9 @@ record CellReplay(Optional<ReplayComparison> comparison, boolean isRequired) {
     }
 
     private CellResult addTo(CellResult result) {
+        if (whyUnfinished.isPresent()) {
+            return result.with(CellWarning.other(whyUnfinished.get()));
+        }
         boolean hasDiffered = comparison.isPresent()
                 && (!comparison.get().isReproduced()
                         || comparison.get().behavior().isPresent());

@@ -285,7 +285,7 @@ record CellRun(
         if (!isWanted || !CellTask.isRepeatable(cell, engine)) {
             boolean lacksSecondRun =
                     options.runsTwice() && ended.outcome().harnessExitCode().isPresent();
-            return lacksSecondRun ? new CellReplay(Optional.empty(), true) : CellReplay.NONE;
+            return lacksSecondRun ? new CellReplay(Optional.empty(), true, Optional.empty()) : CellReplay.NONE;
         }
         // Nodes may see the path of their store, so the second run gets the directory that the first one had.
         Attempt attempt = newAttempt(cell, directory.resolve(WORK), true).asReplay();
@@ -294,7 +294,10 @@ record CellRun(
             // Ctrl-C may have reached the harness, which would look like a difference.
             throw new InterruptedException();
         }
-        CellReplay replay = new CellReplay(SecondRun.compare(directory.resolve("store"), second), options.runsTwice());
+        CellReplay replay = new CellReplay(
+                SecondRun.compare(directory.resolve("store"), second),
+                options.runsTwice(),
+                SecondRun.whyUnfinished(second, attempt));
         Removal.remove(directory.resolve(WORK));
         return replay;
     }

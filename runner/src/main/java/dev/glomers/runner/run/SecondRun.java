@@ -4,6 +4,7 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.session.divergence.ComparisonText;
 import dev.glomers.bench.session.divergence.ReplayComparison;
 import dev.glomers.runner.archive.ReplayRecord;
+import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.engine.HarnessOutcome;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,6 +38,17 @@ public final class SecondRun {
         return isPossible(second)
                 ? Optional.of(ReplayComparison.merge(firstStore, second.store().orElseThrow()))
                 : Optional.empty();
+    }
+
+    /** The sentence for a second run that has no result; empty if it has one. */
+    public static Optional<String> whyUnfinished(HarnessOutcome second, Attempt attempt) {
+        if (second instanceof HarnessOutcome.Completed || second instanceof HarnessOutcome.Ended) {
+            return Optional.empty();
+        }
+        String end = second instanceof HarnessOutcome.TimedOut
+                ? "was stopped after " + Timing.show(attempt.limit()) + " of real time (timeout)"
+                : "ended without a result";
+        return Optional.of("A second run " + end + ", so it is unknown whether the test reproduces.");
     }
 
     public static ReplayRecord toReplay(ReplayComparison comparison) {

@@ -137,7 +137,20 @@ final class HuntMergeTest {
     void shardsPassTogetherUnlessOneWasInterrupted() {
         Path first = shard(1, 2, SampleHunts.play("a", 1, ""));
         Path second = shard(
-                2, 2, new TestRecord("a", 2, 5, "", new TreeMap<>(), "", HuntEvidence.NONE, 9, List.of("kill"), false));
+                2,
+                2,
+                new TestRecord(
+                        "a",
+                        2,
+                        5,
+                        "",
+                        new TreeMap<>(),
+                        "",
+                        HuntEvidence.NONE,
+                        9,
+                        List.of("kill"),
+                        false,
+                        HuntRecord.Ending.PLANNED));
         assertEquals(
                 HuntVerdict.Result.UNDECIDED, HuntRecord.read(second).verdict().result());
         assertEquals(HuntVerdict.Result.PASSED, merged(first, second).verdict().result());

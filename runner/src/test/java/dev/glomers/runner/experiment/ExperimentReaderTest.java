@@ -108,7 +108,11 @@ final class ExperimentReaderTest {
                 : !option.isList() && option.expected().startsWith("one of ")
                         ? option.expected().substring(7)
                         : option.defaultValue();
-        String example = option == TestOption.NEMESIS_SCRIPT ? "2500 kill n0" : "1";
+        String example = switch (option) {
+            case NEMESIS_SCRIPT -> "2500 kill n0";
+            case NEMESIS_LEDGER -> "bxkq2";
+            default -> "1";
+        };
         String needed = switch (option) {
             case LATENCY -> "";
             case NEMESIS_SCRIPT -> "nemesis: kill";

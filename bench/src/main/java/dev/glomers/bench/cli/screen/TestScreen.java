@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** Prints one test as {@code bench test} does: its progress while it runs, and then its result. */
@@ -68,9 +69,10 @@ public final class TestScreen implements TestProgress {
     }
 
     /** See {@link TestRunner#runForFailure}. */
-    public FinishedTest runForFailure(PreparedTest request, Predicate<TestResult> hasPassed)
+    public FinishedTest runForFailure(
+            PreparedTest request, Predicate<TestResult> hasPassed, BooleanSupplier mustWindDown)
             throws IOException, InterruptedException {
-        return print(runner.runForFailure(request, hasPassed));
+        return print(runner.runForFailure(request, hasPassed, mustWindDown));
     }
 
     private FinishedTest print(FinishedTest test) {

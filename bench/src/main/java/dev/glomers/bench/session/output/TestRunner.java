@@ -7,7 +7,6 @@ import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.bench.session.Session;
 import dev.glomers.bench.session.SessionObserver;
-import dev.glomers.bench.session.SessionSetup;
 import dev.glomers.bench.session.divergence.ReplayComparison;
 import dev.glomers.bench.support.store.Store;
 import java.io.IOException;
@@ -19,6 +18,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +35,7 @@ public final class TestRunner {
     private final StoreDetail detail;
     private final TestProgress progress;
     private volatile @Nullable StoreWriter latest;
+    private volatile @Nullable RunInMemory inMemory;
 
     /** @param workingDirectory the absolute path of the directory in which {@code store/} is created */
     public TestRunner(Path workingDirectory, StoreDetail detail, TestProgress progress) {
@@ -57,10 +58,16 @@ public final class TestRunner {
     /**
      * Runs a test of a hunt, which needs no store if it passes. For thousands of tests, that takes half as long. On the
      * wall clock, where a failure need not happen again, every test has a store.
+     *
+     * @param mustWindDown is asked again and again while the clients run. The returned plan has the time at which it agreed
      */
-    public FinishedTest runForFailure(PreparedTest request, Predicate<TestResult> hasPassed)
+    public FinishedTest runForFailure(
+            PreparedTest planned, Predicate<TestResult> hasPassed, BooleanSupplier mustWindDown)
             throws IOException, InterruptedException {
-        Optional<TestResult> first = request.plan().clock() == Clock.VIRTUAL ? runInMemory(request) : Optional.empty();
+        RunInMemory run = new RunInMemory(planned, mustWindDown);
+        inMemory = run;
+        Optional<TestResult> first = planned.plan().clock() == Clock.VIRTUAL ? run.run() : Optional.empty();
+        PreparedTest request = run.played();
         if (first.filter(hasPassed).isPresent()) {
             progress.operationsCompleted(first.get().coverage());
             return new FinishedTest(request, first.get(), Optional.empty(), Optional.empty());
@@ -72,25 +79,6 @@ public final class TestRunner {
                 second.result(),
                 second.store(),
                 first.map(result -> ReplayComparison.of(result, second.result())));
-    }
-
-    /** A hunt shows the warnings about a user's programs. Our own, which run in this JVM, are spared that cost. */
-    private static final class WarningsOfProcesses implements SessionObserver {
-        @Override
-        public void prepare(SessionSetup setup) {
-            if (setup.plan().hasProcesses()) {
-                setup.findAllWarnings();
-            }
-        }
-    }
-
-    /** Returns empty if the test cannot run. A run with a store then reports the error. */
-    private static Optional<TestResult> runInMemory(PreparedTest request) {
-        try {
-            return Optional.of(Session.run(request.plan(), request.scenario(), new WarningsOfProcesses()));
-        } catch (ScenarioException | UncheckedIOException | OutOfMemoryError e) {
-            return Optional.empty();
-        }
     }
 
     private FinishedTest runWithStore(
@@ -150,8 +138,10 @@ public final class TestRunner {
         return Optional.ofNullable(latest).flatMap(StoreWriter::snapshot);
     }
 
-    /** How far the latest run has come. Empty if it has no store yet. Any thread may call this. */
+    /** How far the latest run has come. Empty if it has not begun. Any thread may call this. */
     public Optional<TestStatus> status() {
-        return Optional.ofNullable(latest).flatMap(StoreWriter::status);
+        return Optional.ofNullable(latest)
+                .flatMap(StoreWriter::status)
+                .or(() -> Optional.ofNullable(inMemory).flatMap(RunInMemory::status));
     }
 }

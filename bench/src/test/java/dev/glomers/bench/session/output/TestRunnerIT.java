@@ -2,6 +2,7 @@ package dev.glomers.bench.session.output;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.explain.Explanation;
@@ -25,6 +26,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How a test ended is a typed value. */
 final class TestRunnerIT {
@@ -85,11 +88,29 @@ final class TestRunnerIT {
                 .with(TestOption.NEMESIS_INTERVAL, "0.2");
 
         FinishedTest test = new TestRunner(directory, StoreDetail.FOR_HUNT, TestProgress.NONE)
-                .runForFailure(PreparedTest.of(plan), result -> !result.hasGrounds());
+                .runForFailure(PreparedTest.of(plan), result -> !result.hasGrounds(), () -> false);
 
         assertFalse(test.result().hasGrounds());
         assertEquals(Optional.empty(), test.store());
         assertEquals(2, starts[0]);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"clock", "messages", "episodes"})
+    void aTestThatWindsDownIsCheckedAndItsPlanRepeatsIt(String timing) throws Exception {
+        String flags =
+                "test -w broadcast --program broadcast --seed 1 --node-count 3 --time-limit 60 --rate 10 --nemesis partition --nemesis-interval 1 --nemesis-timing ";
+        PreparedTest whole = SavedTests.fromCommandLine(List.of((flags + timing).split(" ", -1)), directory);
+        int[] questions = {0};
+
+        FinishedTest test = new TestRunner(directory, StoreDetail.FOR_HUNT, TestProgress.NONE)
+                .runForFailure(whole, result -> false, () -> ++questions[0] > 300);
+
+        PreparedTest stored = SavedTests.load(test.store().orElseThrow().directory(), directory);
+        assertEquals(Status.VALID, test.result().status());
+        assertTrue(test.result().historyOrEmpty().clientOps().count() < 400, "The whole test has about 1,200.");
+        assertTrue(test.replay().orElseThrow().isReproduced());
+        assertEquals(test.plan().values(), stored.plan().values());
     }
 
     @Test

@@ -4,6 +4,8 @@ import static dev.glomers.bench.hunt.Hunt.byName;
 
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.process.SearchBudget;
+import dev.glomers.bench.session.output.TestStatus;
+import dev.glomers.checkers.text.Cut;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.BehaviourFile;
 import dev.glomers.runner.archive.HuntFailure;
@@ -13,6 +15,7 @@ import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.HuntWriter;
 import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.archive.RunManifest;
+import dev.glomers.runner.archive.StrikeFile;
 import dev.glomers.runner.cli.archive.ReportCommand;
 import dev.glomers.runner.cli.common.BarLine;
 import dev.glomers.runner.cli.common.ExitCode;
@@ -351,8 +354,24 @@ public final class HuntCommand extends SearchCommand {
         }
 
         @Override
-        public void triedPairs(String cell, List<String> warnings) {
+        public void warned(String cell, List<String> warnings) {
             writer.addNewWarnings(cell, warnings);
+        }
+
+        @Override
+        public void struck(StrikeFile.Row strikes) {
+            writer.add(strikes);
+        }
+
+        @Override
+        public void running(long seed, TestStatus status, long played, int failed) {
+            String text = counts(played, failed) + "; seed " + seed + ": " + status.text();
+            // A line that wraps could not be erased.
+            line.accept(terminal.isInteractive() ? Cut.at(text, line.getMaxRenderedLength() - 1) : text);
+        }
+
+        private static String counts(long played, int failed) {
+            return Plural.of(played, "test") + ", " + failed + " failed";
         }
 
         @Override
@@ -365,7 +384,7 @@ public final class HuntCommand extends SearchCommand {
         @Override
         public void played(HuntRecord.TestRecord play, long played, int failed) {
             writer.add(play);
-            line.accept(Plural.of(played, "test") + ", " + failed + " failed");
+            line.accept(counts(played, failed));
         }
     }
 }

@@ -19,6 +19,7 @@ import dev.glomers.runner.cli.common.Terminal.Style;
 import dev.glomers.runner.report.command.NextStep;
 import dev.glomers.runner.report.command.RerunCommands;
 import dev.glomers.runner.report.command.TestHints;
+import dev.glomers.runner.report.hunt.Strikes;
 import dev.glomers.runner.run.Timing;
 import dev.glomers.runner.support.TextTable;
 import java.nio.file.Files;
@@ -93,8 +94,10 @@ public record HuntSummary(Terminal terminal) {
     }
 
     public void printResult(HuntRecord hunt) {
-        hunt.manifest().describeWarnings().forEach(text -> terminal.remark("warning", Style.DOUBTFUL, text));
+        hunt.describeWarnings().forEach(text -> terminal.remark("warning", Style.DOUBTFUL, text));
         terminal.println();
+        Optional<Strikes> strikes = hunt.news().isEmpty() ? Strikes.of(hunt) : Optional.empty();
+        strikes.ifPresent(struck -> struck.describe().forEach(terminal::text));
         terminal.println("Tried: " + Plural.of(hunt.played(), "test") + " in "
                 + Timing.show(Duration.ofMillis(hunt.spentMs()))
                 + (!hunt.manifest().isCpuBudget()
@@ -128,8 +131,9 @@ public record HuntSummary(Terminal terminal) {
         if (news.size() == 1) {
             NextStep.of(command(hunt, news.get(0))).lines().forEach(line -> terminal.println(Terminal.printable(line)));
         } else {
-            terminal.text(
-                    "Next: " + next(hunt, curve.filter(BehaviourCurve::isFlat).isPresent()));
+            boolean isRepeating = curve.filter(BehaviourCurve::isFlat).isPresent()
+                    && strikes.filter(Strikes::hasUntriedPoints).isEmpty();
+            terminal.text("Next: " + next(hunt, isRepeating));
         }
     }
 

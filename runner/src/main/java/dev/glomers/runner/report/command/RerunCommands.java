@@ -1,6 +1,7 @@
 package dev.glomers.runner.report.command;
 
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
@@ -129,6 +130,11 @@ public record RerunCommands(String engine, String note, String glomers, String h
         return Optional.of(new RerunCommands(DOCKER_RUN, command.note(isUsersNode), command.line(), ""));
     }
 
+    /** What a hunt has learned can fill a screen, so such a test is better named by its file. */
+    private static boolean isReadable(List<String> words) {
+        return !words.contains("--" + TestOption.NEMESIS_LEDGER.label());
+    }
+
     /** The command that repeats a failed test of a hunt. */
     public static String of(HuntManifest hunt, HuntFailure find, Path directory) {
         RunInvocation start = new RunInvocation(hunt.run(), directory);
@@ -136,6 +142,7 @@ public record RerunCommands(String engine, String note, String glomers, String h
         if (hunt.run().engine().equals("embedded") && find.status() != CellStatus.VALID) {
             return RecordedArguments.of(find.argv())
                     .forGlomers()
+                    .filter(RerunCommands::isReadable)
                     .map(words -> start.command(Launchers.GLOMERS, words))
                     .orElse(TestHints.replay(HuntRecord.findsFolder(directory).resolve(find.name() + ".json")));
         }
@@ -156,6 +163,7 @@ public record RerunCommands(String engine, String note, String glomers, String h
         return RecordedArguments.of(find.argv())
                 .with(flag)
                 .forGlomers()
+                .filter(RerunCommands::isReadable)
                 .map(words -> new RunInvocation(hunt.run(), directory).command(Launchers.GLOMERS, words))
                 .orElseGet(() -> TestHints.command("test", file, List.of(flag)));
     }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code report.html} and {@code report.md} of a hunt, made from its files in the archive. Parts are null without an
- * earlier hunt, a test, conditions that varied, or recorded behaviours.
+ * earlier hunt, a test, conditions that varied, or recorded behaviours and strikes.
  */
 public record HuntReport(
         HuntRecord hunt,
@@ -38,7 +38,8 @@ public record HuntReport(
         @Nullable Picture rates,
         String hint,
         @Nullable Chart space,
-        @Nullable BehaviourCurve behaviours) {
+        @Nullable BehaviourCurve behaviours,
+        @Nullable Strikes strikes) {
     public static final String SPACE = "hunt-space.svg";
     private static final List<Chart.Entry> LEGEND = List.of(
             new Chart.Entry(MarkStyle.ofSeries(1, true), "tests that failed"),
@@ -56,7 +57,8 @@ public record HuntReport(
                 rates(hunt),
                 coverage.hint(),
                 coverage.chart(),
-                BehaviourCurve.of(hunt).orElse(null));
+                BehaviourCurve.of(hunt).orElse(null),
+                Strikes.of(hunt).orElse(null));
         AtomicFile.write(hunt.directory().resolve("report.md"), Markdown.render("hunt.jte", report));
         if (report.space != null) {
             AtomicFile.write(hunt.directory().resolve(SPACE), report.space.file());
@@ -81,7 +83,17 @@ public record HuntReport(
         List<ReportedFailure> finds = hunt.finds().stream()
                 .map(find -> new ReportedFailure(hunt, find))
                 .toList();
-        return Markdown.render("huntSummary.jte", new HuntReport(hunt, null, finds, null, "", null, null));
+        return Markdown.render(
+                "huntSummary.jte",
+                new HuntReport(
+                        hunt,
+                        null,
+                        finds,
+                        null,
+                        "",
+                        null,
+                        null,
+                        Strikes.of(hunt).orElse(null)));
     }
 
     /** The failure rate of each cell, with its 95 % interval. */

@@ -3,12 +3,16 @@ package dev.glomers.runner.search.hunt;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.hunt.PairCoverage;
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.bench.process.os.ProcessCpu;
+import dev.glomers.bench.session.output.TestStatus;
 import dev.glomers.runner.archive.BehaviourFile;
 import dev.glomers.runner.archive.FirstSeeds;
+import dev.glomers.runner.archive.HuntEvidence;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.HuntManifest.HuntStop;
 import dev.glomers.runner.archive.HuntRecord;
+import dev.glomers.runner.archive.StrikeFile;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.engine.HarnessOutcome;
 import dev.glomers.runner.experiment.Cell;
@@ -22,16 +26,18 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
 
 /**
  * Tests all cells with one seed after the other, and archives only the outcomes. On the wall clock, each seed is just
@@ -40,6 +46,9 @@ import java.util.function.Predicate;
 public final class HuntRun {
     /** The CPU time is compared with its budget at most this often. */
     private static final long CPU_CHECK_MS = 1000;
+
+    /** A node that has been busy for this long when the budget ends may be in an endless loop. */
+    private static final long SUSPECT_SECONDS = 10;
 
     private final List<Cell> cells;
     private final Limits limits;
@@ -56,6 +65,12 @@ public final class HuntRun {
     /** By cell, without earlier sessions. */
     private final Map<String, PairCoverage> pairs = new TreeMap<>();
 
+    /** By cell. */
+    private final Map<String, CellLedger> ledgers = new TreeMap<>();
+
+    private final AtomicInteger runningTests = new AtomicInteger();
+    private final BudgetShares shares;
+
     private final Triage triage;
     private HuntStop stop = HuntStop.ALL_TRIED;
     private long startNanos;
@@ -71,6 +86,9 @@ public final class HuntRun {
     private int failed;
 
     private boolean isBudgetSpent;
+    /** The status of each long test that is running, by its place. */
+    private final SortedMap<Long, Running> latest = new TreeMap<>();
+
     /** The tests that have shown a new failure, and are running again for their files or for a replay. */
     private final Set<Long> placesWithNews = new HashSet<>();
 
@@ -98,6 +116,8 @@ public final class HuntRun {
         }
     }
 
+    private record Running(String cell, long seed, TestStatus status) {}
+
     public record Result(HuntStop stop, long played, int failed) {}
 
     /** Called by several threads, one call at a time. */
@@ -119,8 +139,14 @@ public final class HuntRun {
         /** A test has shown behaviours that no test with a lower seed has shown in this session. */
         default void showed(BehaviourFile.Row behaviours) {}
 
-        /** A test of pairs has ended. Its warnings are about other pairs than those of the tests before. */
-        default void triedPairs(String cell, List<String> warnings) {}
+        /** Warnings that add to those of the cell's earlier tests, since they are about other pairs or about a test's end. */
+        default void warned(String cell, List<String> warnings) {}
+
+        /** Comes before the test is {@linkplain #played played}. */
+        default void struck(StrikeFile.Row strikes) {}
+
+        /** Comes about once a second for the oldest test that takes longer. */
+        default void running(long seed, TestStatus status, long played, int failed) {}
 
         /** A test has passed, perhaps with warnings. */
         default void passed(String cell, List<String> warnings) {}
@@ -141,6 +167,8 @@ public final class HuntRun {
         this.watcher = watcher;
         this.triage = new Triage(watcher::whyKnown, limits.until);
         this.pool = new TestPool(engine, limits.jobs);
+        this.shares = new BudgetShares(limits.budget, SearchBudget.stopwatch(), ProcessCpu::total, runningTests::get);
+        this.cells.forEach(cell -> ledgers.put(cell.id(), new CellLedger()));
     }
 
     /** Removes cells that differ only in their repetition or seed, and these parts of the ids. */
@@ -157,9 +185,19 @@ public final class HuntRun {
     public void resume(HuntRecord hunt) {
         hunt.cells().forEach(cell -> before.put(cell.cell().id(), cell.seeds()));
         hunt.finds().forEach(triage::add);
+        StrikeFile.read(hunt, row -> ledgerOf(row.cell()).add(numberOf(row.seed()), row.points()));
         played = hunt.played();
         spentMs = hunt.spentMs();
         spentCpuMs = hunt.spentCpuMs();
+    }
+
+    private CellLedger ledgerOf(String cell) {
+        return Objects.requireNonNull(ledgers.get(cell));
+    }
+
+    /** The position of a seed among those of this part, from 0. */
+    private int numberOf(long seed) {
+        return (int) ((seed - limits.firstSeed) / part.count());
     }
 
     /** The cell of a failure, with the expectations of that test. */
@@ -252,7 +290,8 @@ public final class HuntRun {
     }
 
     private synchronized void endIfOutOfTime() {
-        if (isOutOfTime() && placesWithNews.isEmpty()) {
+        if (isOutOfTime() && placesWithNews.isEmpty() && !pool.isStopped()) {
+            latest.values().forEach(this::warnIfStuck);
             end(HuntStop.OUT_OF_TIME);
         }
     }
@@ -260,15 +299,20 @@ public final class HuntRun {
     private void work() {
         try {
             for (long place = next.getAndIncrement(); place < plays(); place = next.getAndIncrement()) {
-                if (pool.isStopped() || isOutOfTime()) {
-                    return;
-                }
                 Cell cell = cells.get((int) (place % cells.size()));
                 long seed = limits.firstSeed + part.place(place / cells.size());
-                // Each cell needs a test of its own to pass.
-                boolean isFirst = place < cells.size();
-                if (!hasRun(cell, seed) && (isFirst || !repeatsAnother(cell, seed))) {
-                    runTest(place, cell, seed);
+                try {
+                    if (isOver()) {
+                        return;
+                    }
+                    // Each cell needs a test of its own to pass.
+                    boolean isFirst = place < cells.size();
+                    if (!hasRun(cell, seed) && (isFirst || !repeatsAnother(cell, seed))) {
+                        runTest(place, cell, seed);
+                    }
+                } finally {
+                    // No later test may wait for one that never ends.
+                    ledgerOf(cell.id()).add(numberOf(seed), List.of());
                 }
             }
         } catch (InterruptedException e) {
@@ -279,28 +323,78 @@ public final class HuntRun {
         }
     }
 
+    private boolean isOver() {
+        return pool.isStopped() || isOutOfTime();
+    }
+
     private void runTest(long place, Cell cell, long seed) throws InterruptedException {
-        Predicate<TestFailure> isNew = failure -> noteIfNew(place, failure);
-        HuntTestRunner runner = new HuntTestRunner(pool, isNew);
-        pool.inDirectory(directory -> {
-            HuntTestResult test = runner.run(cell, seed, method, directory);
-            // A new bug can look like a known one, but then it also shows without the faults that the known one needs.
-            Optional<HuntTest> control = controlOf(test);
-            boolean passesWithoutFaults = false;
-            if (control.isPresent()) {
-                HuntTestResult second = runner.run(cell, control.get(), directory.resolve("control"));
-                passesWithoutFaults = second.hasPassed();
-                test = second.failed().isEmpty() || isKnown(second) ? test : second;
-            }
-            if (test.failed().filter(found -> isNew.test(found.failure())).isPresent()) {
-                test = runner.findNeededFaults(runner.replay(test, cell, directory), cell, directory);
-            }
-            ended(cell, seed, test, passesWithoutFaults);
-            return test;
-        });
+        HuntTest drawn = HuntTest.of(cell, seed, method);
+        HuntTest planned = drawn.learns() ? drawn.knowing(ledgerOf(cell.id()).awaitFor(numberOf(seed))) : drawn;
+        if (isOver()) {
+            return;
+        }
+        HuntTestRunner runner = new HuntTestRunner(
+                pool,
+                failure -> noteIfNew(place, failure),
+                shares::forTest,
+                status -> running(place, cell, seed, status));
+        runningTests.incrementAndGet();
+        try {
+            pool.inDirectory(directory -> examine(runner, cell, planned, directory));
+        } finally {
+            runningTests.decrementAndGet();
+        }
         synchronized (this) {
             placesWithNews.remove(place);
+            latest.remove(place);
             endIfOutOfTime();
+        }
+    }
+
+    /** Runs a test and what its failure calls for, and counts it. */
+    private HuntTestResult examine(HuntTestRunner runner, Cell cell, HuntTest planned, Path directory)
+            throws IOException, InterruptedException {
+        long seed = planned.test().plan().seed();
+        HuntTestResult test = runner.run(cell, planned, directory);
+        StrikeFile.Row strikes = new StrikeFile.Row(
+                cell.id(), seed, test.reached().strikes(), test.reached().points());
+        if (planned.test().plan().hasProcesses()) {
+            ledgerOf(cell.id()).add(numberOf(seed), strikes.points());
+        }
+        // A new bug can look like a known one, but then it also shows without the faults that the known one needs.
+        Optional<HuntTest> control = controlOf(test);
+        boolean passesWithoutFaults = false;
+        if (control.isPresent()) {
+            HuntTestResult second = runner.run(cell, control.get(), directory.resolve("control"));
+            passesWithoutFaults = second.hasPassed();
+            test = second.failed().isEmpty() || isKnown(second) ? test : second;
+        }
+        if (!test.hasTimedOut()
+                && test.failed()
+                        .filter(found -> runner.needsFiles().test(found.failure()))
+                        .isPresent()) {
+            test = runner.findNeededFaults(runner.replay(test, cell, directory), cell, directory);
+        }
+        ended(cell, strikes, test, passesWithoutFaults);
+        return test;
+    }
+
+    private synchronized void running(long place, Cell cell, long seed, TestStatus status) {
+        latest.put(place, new Running(cell.id(), seed, status));
+        if (latest.firstKey() == place) {
+            watcher.running(seed, status, played, failed);
+        }
+    }
+
+    private void warnIfStuck(Running test) {
+        if (test.status
+                .busyNode()
+                .filter(busy -> busy.seconds() >= SUSPECT_SECONDS)
+                .isPresent()) {
+            watcher.warned(
+                    test.cell,
+                    List.of("seed " + test.seed + ": The budget cut this test off (" + test.status.text()
+                            + "). Continue with --resume and a longer --budget to learn whether the node hangs."));
         }
     }
 
@@ -349,12 +443,14 @@ public final class HuntRun {
                         .anyMatch(other -> HuntTest.of(other, seed, method).isSameTest(planned));
     }
 
-    private void ended(Cell cell, long seed, HuntTestResult test, boolean passesWithoutFaults) throws IOException {
+    private void ended(Cell cell, StrikeFile.Row strikes, HuntTestResult test, boolean passesWithoutFaults)
+            throws IOException {
         reached.addAssertions(test.reached().assertions());
 
         synchronized (this) {
             if (stop != HuntStop.ENOUGH_FOUND) {
-                count(cell, seed, test, passesWithoutFaults);
+                watcher.struck(strikes.withPoints(ledgerOf(cell.id()).toArchive(strikes.points())));
+                count(cell, strikes.seed(), test, passesWithoutFaults);
             }
             // Else, another thread has just reached the limit.
         }
@@ -366,11 +462,23 @@ public final class HuntRun {
         String failure = "";
         String signature = "";
         boolean isWanted = false;
-        if (test.failed().isPresent()) {
+        HuntEvidence evidence = test.evidence();
+        HuntRecord.Ending ending =
+                test.planned().windsDown() ? HuntRecord.Ending.WOUND_DOWN : HuntRecord.Ending.PLANNED;
+        if (test.hasTimedOut() && !isKnown(test)) {
+            evidence = new HuntEvidence(1, evidence.ops(), evidence.okOps());
+            ending = HuntRecord.Ending.TIMED_OUT;
+            watcher.warned(
+                    cell.id(),
+                    List.of("seed " + seed + ": " + test.find().orElseThrow().explanation()));
+        } else if (test.failed().isPresent()) {
             HuntTestResult.Failed failing = test.failed().get();
             Triage.Decision decision = triage.decide(failing.failure());
             if (!decision.unseen().isEmpty()) {
-                report(failing.about(decision.unseen()).asKnown(decision.known().orElse(null)), test.output());
+                report(
+                        failing.toReport(decision.unseen())
+                                .asKnown(decision.known().orElse(null)),
+                        test.output());
             }
             failed += decision.known().isEmpty() ? 1 : 0;
             failure = failing.failure().nameOf(decision.main());
@@ -379,8 +487,31 @@ public final class HuntRun {
         } else if (test.hasPassed()) {
             watcher.passed(cell.id(), test.reached().warnings());
         }
+        countReached(cell, seed, test);
+        long cpuMs = spentCpuMs + test.cpuAtVerdict().toMillis();
+        watcher.played(
+                new HuntRecord.TestRecord(
+                        cell.id(),
+                        seed,
+                        elapsedMs(),
+                        failure,
+                        test.planned().conditions(),
+                        signature,
+                        evidence,
+                        cpuMs,
+                        test.reached().missedFaults(),
+                        passesWithoutFaults,
+                        ending),
+                played,
+                failed);
+        if (isWanted || failed >= limits.failures || sinceNews >= limits.patience) {
+            end(HuntStop.ENOUGH_FOUND);
+        }
+    }
+
+    private void countReached(Cell cell, long seed, HuntTestResult test) {
         if (test.planned().test().plan().workload().sendsPairs()) {
-            watcher.triedPairs(cell.id(), test.reached().warnings());
+            watcher.warned(cell.id(), test.reached().warnings());
             if (test.output().test().outcome() instanceof HarnessOutcome.Completed completed) {
                 pairs.computeIfAbsent(
                                 cell.id(),
@@ -392,24 +523,6 @@ public final class HuntRun {
                 behaviours.add(cell.id(), seed, test.reached().assertions().behaviours());
         if (!news.isEmpty()) {
             watcher.showed(new BehaviourFile.Row(cell.id(), seed, news));
-        }
-        long cpuMs = spentCpuMs + test.cpuAtVerdict().toMillis();
-        watcher.played(
-                new HuntRecord.TestRecord(
-                        cell.id(),
-                        seed,
-                        elapsedMs(),
-                        failure,
-                        test.planned().conditions(),
-                        signature,
-                        test.evidence(),
-                        cpuMs,
-                        test.reached().missedFaults(),
-                        passesWithoutFaults),
-                played,
-                failed);
-        if (isWanted || failed >= limits.failures || sinceNews >= limits.patience) {
-            end(HuntStop.ENOUGH_FOUND);
         }
     }
 

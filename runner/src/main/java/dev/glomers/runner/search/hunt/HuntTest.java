@@ -6,6 +6,8 @@ import dev.glomers.bench.input.PlanFlags;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultEffects;
+import dev.glomers.bench.nemesis.FaultTiming;
+import dev.glomers.bench.nemesis.StrikeCounts;
 import dev.glomers.bench.plan.FaultPlan;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
@@ -25,6 +27,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -63,6 +66,36 @@ public record HuntTest(
         return new HuntTest(test, Collections.emptySortedMap(), cell, false, 1);
     }
 
+    /** Whether the test avoids the points that earlier ones have struck. Tests in this JVM are too cheap to gain by that. */
+    boolean learns() {
+        return isVaried() && test.plan().hasProcesses() && test.plan().faults().timing() == FaultTiming.EPISODES;
+    }
+
+    HuntTest knowing(StrikeCounts strikes) {
+        return strikes.equals(StrikeCounts.NONE)
+                ? this
+                : withPlan(test.plan().with(TestOption.NEMESIS_LEDGER, strikes.text()));
+    }
+
+    /** A test that has the user's own settings runs as long as they say. */
+    boolean mayWindDown() {
+        return isVaried() && test.plan().hasProcesses();
+    }
+
+    boolean windsDown() {
+        return !test.plan().value(TestOption.WIND_DOWN).isEmpty();
+    }
+
+    /** The test with the time at which it has wound down in this run, if it has. */
+    HuntTest asPlayed(TestPlan played) {
+        String seconds = played.value(TestOption.WIND_DOWN);
+        return seconds.isEmpty() ? this : withPlan(test.plan().with(TestOption.WIND_DOWN, seconds));
+    }
+
+    private HuntTest withPlan(TestPlan plan) {
+        return new HuntTest(test.withPlan(plan), conditions, expected, mayTimeOut, load);
+    }
+
     private static double ops(TestPlan plan) {
         return plan.rate() * plan.timeLimitSeconds();
     }
@@ -89,8 +122,7 @@ public record HuntTest(
     Optional<HuntTest> withTimeForBacklog(FailureKind failure) {
         return load <= 1
                 ? Optional.empty()
-                : Recovery.withTimeFor(load, test.plan(), failure)
-                        .map(plan -> new HuntTest(test.withPlan(plan), conditions, expected, mayTimeOut, load));
+                : Recovery.withTimeFor(load, test.plan(), failure).map(this::withPlan);
     }
 
     /** The faults that have affected a node. If the test ended early and left no history, all of its faults may have. */
@@ -107,6 +139,19 @@ public record HuntTest(
                 .distinct()
                 .filter(fault -> !missed.contains(fault))
                 .toList();
+    }
+
+    /** How often each fault took effect, without those that never did. */
+    Map<String, Long> strikesIn(TestResult result) {
+        FaultEffects effects = new FaultEffects(result.historyOrEmpty());
+        Map<String, Long> strikes = new TreeMap<>();
+        for (Fault fault : Fault.values()) {
+            long count = effects.count(fault, test.plan().nodes().size());
+            if (count > 0) {
+                strikes.put(fault.label(), count);
+            }
+        }
+        return strikes;
     }
 
     static List<String> faultsOf(Scenario scenario) {

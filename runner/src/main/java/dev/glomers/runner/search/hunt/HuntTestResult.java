@@ -5,15 +5,19 @@ import dev.glomers.bench.input.SavedStores;
 import dev.glomers.bench.input.StoredPlan;
 import dev.glomers.bench.result.AssertionCoverage;
 import dev.glomers.bench.result.TestResult;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.HuntEvidence;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.NodeStorage;
+import dev.glomers.runner.archive.StrikeFile;
 import dev.glomers.runner.run.WatchedTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.commons.io.file.PathUtils;
 
@@ -30,8 +34,17 @@ public record HuntTestResult(
         Optional<Failed> failed,
         Duration cpuAtVerdict,
         Output output) {
-    /** @param find describes the test by its clearest failure */
-    record Failed(HuntFailure find, TestFailure failure, TestResult test) {
+    /**
+     * @param find describes the test by its clearest failure
+     * @param remarks sentences about further runs of the test; may be empty
+     */
+    record Failed(HuntFailure find, TestFailure failure, TestResult test, String remarks) {
+        /** The same as {@link #about}, with the remarks. */
+        HuntFailure toReport(List<Signature> signatures) {
+            HuntFailure plain = about(signatures);
+            return plain.about(plain.failure(), plain.signatures(), Sentences.more(plain.explanation(), remarks));
+        }
+
         /** The find that describes the test by these of its failures. */
         HuntFailure about(List<Signature> signatures) {
             Signature main = signatures.get(0);
@@ -48,6 +61,11 @@ public record HuntTestResult(
         return failed.map(Failed::find);
     }
 
+    /** Whether Glomers stopped the test at its limit of real time, which says nothing about the nodes. */
+    boolean hasTimedOut() {
+        return find().filter(find -> find.status() == CellStatus.TIMED_OUT).isPresent();
+    }
+
     boolean hasPassed() {
         return failed.isEmpty() && evidence.testsWithoutEvidence() == 0;
     }
@@ -57,8 +75,13 @@ public record HuntTestResult(
         return failed.map(each -> each.failure.signatures()).orElse(List.of());
     }
 
+    HuntTestResult withRemark(String sentence) {
+        return with(
+                failed.map(old -> new Failed(old.find, old.failure, old.test, (old.remarks + " " + sentence).strip())));
+    }
+
     HuntTestResult withFind(HuntFailure find) {
-        return with(failed.map(old -> new Failed(find, old.failure, old.test)));
+        return with(failed.map(old -> new Failed(find, old.failure, old.test, old.remarks)));
     }
 
     /** The result with only these of its failures, of which there must be one. */
@@ -66,7 +89,7 @@ public record HuntTestResult(
         Failed old = failed.orElseThrow();
         HuntFailure find = old.about(kept);
         TestFailure failure = new TestFailure(find.cell(), find.failure(), kept, old.failure.faults());
-        return with(Optional.of(new Failed(find, failure, old.test)));
+        return with(Optional.of(new Failed(find, failure, old.test, old.remarks)));
     }
 
     private HuntTestResult with(Optional<Failed> other) {
@@ -77,8 +100,18 @@ public record HuntTestResult(
      * What happened in the test beside its verdict.
      *
      * @param missedFaults the faults of the cell that have affected no node
+     * @param strikes how often each fault took effect
      */
-    public record Reached(List<String> missedFaults, AssertionCoverage assertions, List<String> warnings) {}
+    public record Reached(
+            List<String> missedFaults, Map<String, Long> strikes, AssertionCoverage assertions, List<String> warnings) {
+
+        List<StrikeFile.Count> points() {
+            return assertions.points().entries().stream()
+                    .map(each -> new StrikeFile.Count(
+                            each.point(), each.group(), each.fault().label(), each.struck()))
+                    .toList();
+        }
+    }
 
     /** The files of the test. They exist until the test's directory is removed. */
     public record Output(WatchedTest test, Path console) {

@@ -4,6 +4,8 @@ import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.process.os.ProcessCpu;
 import dev.glomers.bench.result.FailureKind;
+import dev.glomers.bench.result.TestResult;
+import dev.glomers.bench.session.output.TestStatus;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.runner.archive.CellStatus;
@@ -28,23 +30,33 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
  * Runs single tests of a hunt on a {@link TestPool}, and records their failures.
  *
  * @param needsFiles whether a failed test is worth the second run that writes its files
+ * @param mustWindDown takes the timeout of a test that begins. See {@link BudgetShares#forTest}
+ * @param onStatus is told about once a second how far a run has come
  */
-public record HuntTestRunner(TestPool pool, Predicate<TestFailure> needsFiles) {
+public record HuntTestRunner(
+        TestPool pool,
+        Predicate<TestFailure> needsFiles,
+        Function<Duration, BooleanSupplier> mustWindDown,
+        Consumer<TestStatus> onStatus) {
     /** The name of a failure that vanished in a second run. */
     static final String NOT_REPRODUCIBLE = "not-reproducible";
 
+    private static final Function<Duration, BooleanSupplier> NEVER = timeout -> () -> false;
+
     public HuntTestRunner(TestPool pool) {
-        this(pool, failure -> true);
+        this(pool, failure -> true, NEVER, status -> {});
     }
 
     /**
@@ -62,12 +74,12 @@ public record HuntTestRunner(TestPool pool, Predicate<TestFailure> needsFiles) {
         HuntTestResult first = runOnce(cell, planned, directory);
         Optional<HuntTest> patient = first.failed()
                 .filter(failed -> failed.find().isVirtual() && needsFiles.test(failed.failure()))
-                .flatMap(failed -> planned.withTimeForBacklog(FailureKind.of(failed.test())));
+                .flatMap(failed -> first.planned().withTimeForBacklog(FailureKind.of(failed.test())));
         if (patient.isEmpty()) {
             return first;
         }
         HuntTestResult second = withoutFiles().runOnce(cell, patient.get(), directory.resolve("patient"));
-        if (second.failed().isEmpty()) {
+        if (second.failed().isEmpty() || second.hasTimedOut()) {
             return second;
         }
         List<Signature> lasting = first.signatures().stream()
@@ -86,9 +98,11 @@ public record HuntTestRunner(TestPool pool, Predicate<TestFailure> needsFiles) {
         if (calm.isEmpty() || faults.isEmpty() || !find.mayReproduce() || find.status() == CellStatus.VALID) {
             return first;
         }
-        List<Signature> remaining = withoutFiles()
-                .runOnce(cell, calm.get(), directory.resolve("calm"))
-                .signatures();
+        HuntTestResult second = withoutFiles().runOnce(cell, calm.get(), directory.resolve("calm"));
+        if (second.hasTimedOut()) {
+            return first.withRemark("A run without faults timed out, so it is unknown whether the failure needs them.");
+        }
+        List<Signature> remaining = second.signatures();
         Map<String, List<String>> needed = new TreeMap<>();
         first.signatures().stream()
                 .filter(each -> !remaining.contains(each))
@@ -96,32 +110,68 @@ public record HuntTestRunner(TestPool pool, Predicate<TestFailure> needsFiles) {
         return first.withFind(find.withFaults(needed));
     }
 
+    /** For a variation of a failed test, which must last as long as that did. */
     private HuntTestRunner withoutFiles() {
-        return new HuntTestRunner(pool, failure -> false);
+        return new HuntTestRunner(pool, failure -> false, NEVER, onStatus);
     }
+
+    private Attempt attempt(Cell cell, long seed, Path directory) throws IOException {
+        return Attempt.in(directory, cell.id() + ",seed=" + seed, "hunt", Timing.limit(cell, pool.engine()))
+                .withStatusListener(onStatus);
+    }
+
+    /** The result of a test's run in memory, and the CPU time of the hunt until then. */
+    private record FirstRun(TestResult result, Duration cpu) {}
 
     private HuntTestResult runOnce(Cell cell, HuntTest planned, Path directory)
             throws IOException, InterruptedException {
-        Engine engine = pool.engine();
-        long seed = planned.test().plan().seed();
-        Attempt attempt = Attempt.in(directory, cell.id() + ",seed=" + seed, "hunt", Timing.limit(cell, engine));
-        AtomicReference<Duration> cpuAtVerdict = new AtomicReference<>();
-        if (CellTask.isVirtual(cell, engine) && isSettledByTheVerdict(planned.expected())) {
-            attempt = attempt.onlyForFailures(result -> {
-                cpuAtVerdict.compareAndSet(null, ProcessCpu.ofFinishedWork());
-                return result.hasFoundNothing()
-                        || result.lacksEvidence()
-                        || planned.excuses(FailureKind.of(result))
-                        || !needsFiles.test(TestFailure.of(
-                                planned, Grading.of(planned.expected().expectations(), CellResult.of(result))));
-            });
+        Attempt attempt = attempt(cell, planned.test().plan().seed(), directory);
+        AtomicReference<FirstRun> first = new AtomicReference<>();
+        if (CellTask.isVirtual(cell, pool.engine()) && isSettledByTheVerdict(planned.expected())) {
+            Predicate<TestResult> hasPassed = result -> {
+                first.set(new FirstRun(result, ProcessCpu.ofFinishedWork()));
+                return !isWorthFiles(planned, result);
+            };
+            attempt = attempt.onlyForFailures(new Attempt.Search(
+                    hasPassed, (planned.mayWindDown() ? mustWindDown : NEVER).apply(attempt.limit())));
         }
         WatchedTest test = pool.run(cell, planned.test(), attempt);
-        Duration cpu = Objects.requireNonNullElseGet(cpuAtVerdict.get(), ProcessCpu::ofFinishedWork);
-        CellResult result = test.result(cell, attempt);
+        HuntTest played = test.outcome().plan().map(planned::asPlayed).orElse(planned);
+        FirstRun inMemory = first.get();
+        if (inMemory != null && test.outcome() instanceof HarnessOutcome.TimedOut) {
+            // Only the run for the files has timed out, so the failure stands.
+            return withRemarkOn(
+                    test.outcome(),
+                    attempt,
+                    judge(cell, played, test, attempt, CellResult.of(inMemory.result()), inMemory.cpu()));
+        }
+        Duration cpu = inMemory == null ? ProcessCpu.ofFinishedWork() : inMemory.cpu();
+        return judge(cell, played, test, attempt, test.result(cell, attempt), cpu);
+    }
+
+    private boolean isWorthFiles(HuntTest planned, TestResult result) {
+        return !result.hasFoundNothing()
+                && !result.lacksEvidence()
+                && !planned.excuses(FailureKind.of(result))
+                && needsFiles.test(
+                        TestFailure.of(planned, Grading.of(planned.expected().expectations(), CellResult.of(result))));
+    }
+
+    /** Adds to a failure that its second run has no result, if that is so. */
+    private static HuntTestResult withRemarkOn(HarnessOutcome second, Attempt attempt, HuntTestResult first) {
+        return SecondRun.whyUnfinished(second, attempt).map(first::withRemark).orElse(first);
+    }
+
+    private HuntTestResult judge(
+            Cell cell, HuntTest planned, WatchedTest test, Attempt attempt, CellResult result, Duration cpu) {
+        Engine engine = pool.engine();
+        long seed = planned.test().plan().seed();
         HuntTestResult.Output output = new HuntTestResult.Output(test, attempt.console());
         HuntTestResult.Reached reached = new HuntTestResult.Reached(
-                planned.missedFaults(result.test()), result.test().coverage(), planned.warningsOf(result.test()));
+                planned.missedFaults(result.test()),
+                planned.strikesIn(result.test()),
+                result.test().coverage(),
+                planned.warningsOf(result.test()));
         Grading grading = Grading.of(planned.expected(), result, test.disturbance());
         boolean hasPassed = !planned.isFailure(grading);
         Optional<ReplayRecord> replay = test.outcome() instanceof HarnessOutcome.Completed completed
@@ -146,7 +196,7 @@ public record HuntTestRunner(TestPool pool, Predicate<TestFailure> needsFiles) {
                 ? new TestFailure(cell.id(), NOT_REPRODUCIBLE, List.of(Signature.of(NOT_REPRODUCIBLE)), List.of())
                 : TestFailure.of(planned, grading);
         HuntTestResult.Failed failed =
-                new HuntTestResult.Failed(replay.map(find::withReplay).orElse(find), failure, result.test());
+                new HuntTestResult.Failed(replay.map(find::withReplay).orElse(find), failure, result.test(), "");
         return new HuntTestResult(planned, reached, evidence(result, true), Optional.of(failed), cpu, output);
     }
 
@@ -169,13 +219,12 @@ public record HuntTestRunner(TestPool pool, Predicate<TestFailure> needsFiles) {
         if (find.replay() != null || !find.isVirtual() || !SecondRun.isAdvisable(outcome)) {
             return first;
         }
-        Attempt attempt =
-                Attempt.in(directory.resolve("replay"), find.name(), "hunt", Timing.limit(cell, pool.engine()));
+        Attempt attempt = attempt(cell, find.seed(), directory.resolve("replay"));
         WatchedTest second = pool.run(cell, first.planned().test(), attempt.asReplay());
         HuntFailure replayed = SecondRun.compare(outcome.store().orElseThrow(), second.outcome())
                 .map(comparison -> find.withReplay(SecondRun.toReplay(comparison)))
                 .orElse(find);
-        return first.withFind(replayed);
+        return withRemarkOn(second.outcome(), attempt, first.withFind(replayed));
     }
 
     /** Whether a valid test always passes, whatever its metrics are. */

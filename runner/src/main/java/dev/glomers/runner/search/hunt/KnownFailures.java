@@ -125,7 +125,9 @@ public final class KnownFailures {
                         cell, SavedTests.load(file, Path.of("").toAbsolutePath())))
                 .orElseGet(() -> HuntTest.of(cell, entry.seed().orElseThrow(), method));
         Grading grading = played(test);
+        // Without what its hunt had learned, a seed gives another test, whose pass shows no fix.
         if (!grading.hasPassed()
+                || test.learns()
                 || entry.seed()
                         .filter(seed -> failsWithOtherMethod(cell, seed, method))
                         .isPresent()) {

@@ -104,7 +104,8 @@ final class ResultAgreementIT {
 
     @Test
     void aValidTestOfAHuntHasItsCoverageWithoutAStore() throws Exception {
-        Attempt attempt = Attempt.in(directory, "cell", "hunt", LIMIT).onlyForFailures(TestResult::isValid);
+        Attempt attempt = Attempt.in(directory, "cell", "hunt", LIMIT)
+                .onlyForFailures(new Attempt.Search(TestResult::isValid, () -> false));
         HarnessOutcome outcome = run(task("echo", "asserting.py", ""), attempt);
 
         TestResult result =

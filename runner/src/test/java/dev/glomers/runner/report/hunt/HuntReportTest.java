@@ -12,12 +12,14 @@ import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.HuntWriter;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleHunts;
+import dev.glomers.runner.archive.StrikeFile;
 import dev.glomers.runner.cli.common.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,7 +70,17 @@ final class HuntReportTest {
     @Test
     void aTestWithoutEvidenceIsNoPass() throws IOException {
         HuntRecord.TestRecord starved = new HuntRecord.TestRecord(
-                "a", 1, 5, "", new TreeMap<>(), "", new HuntEvidence(1, 40, 2), 900, List.of(), false);
+                "a",
+                1,
+                5,
+                "",
+                new TreeMap<>(),
+                "",
+                new HuntEvidence(1, 40, 2),
+                900,
+                List.of(),
+                false,
+                HuntRecord.Ending.PLANNED);
         Path hunt = SampleHunts.write(
                 Archive.open(folder), SampleHunts.manifest(SampleCells.START, null, "a"), List.of(starved));
 
@@ -83,7 +95,17 @@ final class HuntReportTest {
     void aCellWithoutEvidenceIsNoPassBesideOneThatPasses() throws IOException {
         List<HuntRecord.TestRecord> tests = List.of(
                 new HuntRecord.TestRecord(
-                        "a", 1, 5, "", new TreeMap<>(), "", new HuntEvidence(1, 40, 2), 900, List.of(), false),
+                        "a",
+                        1,
+                        5,
+                        "",
+                        new TreeMap<>(),
+                        "",
+                        new HuntEvidence(1, 40, 2),
+                        900,
+                        List.of(),
+                        false,
+                        HuntRecord.Ending.PLANNED),
                 new HuntRecord.TestRecord("b", 1, 6, "", new TreeMap<>()));
         Path hunt =
                 SampleHunts.write(Archive.open(folder), SampleHunts.manifest(SampleCells.START, null, "a", "b"), tests);
@@ -119,7 +141,17 @@ final class HuntReportTest {
 
     private static HuntRecord.TestRecord missing(long seed, String... faults) {
         return new HuntRecord.TestRecord(
-                "a", seed, 5, "", new TreeMap<>(), "", HuntEvidence.NONE, 9, List.of(faults), false);
+                "a",
+                seed,
+                5,
+                "",
+                new TreeMap<>(),
+                "",
+                HuntEvidence.NONE,
+                9,
+                List.of(faults),
+                false,
+                HuntRecord.Ending.PLANNED);
     }
 
     private HuntRecord hunt(List<HuntRecord.TestRecord> tests, String... cells) {
@@ -143,9 +175,61 @@ final class HuntReportTest {
     }
 
     @Test
+    void aTestThatTimedOutIsNoPassBesideOneThatPasses() throws IOException {
+        HuntRecord.TestRecord slow = new HuntRecord.TestRecord(
+                "a",
+                2,
+                5,
+                "",
+                new TreeMap<>(),
+                "",
+                new HuntEvidence(1, 0, 0),
+                9,
+                List.of(),
+                false,
+                HuntRecord.Ending.TIMED_OUT);
+
+        assertUndecidedEverywhere(hunt(List.of(missing(1), slow), "a"), "limit of real time");
+    }
+
+    @Test
+    void theStrikesOfEachFinishedTestCountOnceAndUntriedPointsComeFirst() throws IOException {
+        HuntWriter writer = HuntWriter.start(Archive.open(folder), SampleHunts.manifest(SampleCells.START, null, "a"));
+        List<StrikeFile.Count> counts = List.of(
+                new StrikeFile.Count("db syncs log", "db syncs", "kill", 2),
+                new StrikeFile.Count("db syncs log", "db syncs", "pause", 0),
+                new StrikeFile.Count("db writes <img>", "db writes", "kill", 0));
+        Files.writeString(writer.directory().resolve("strikes.jsonl"), "null\n{}\n{\"cell\":");
+        for (long seed : List.of(1L, 2L, 2L, 3L)) {
+            writer.add(new StrikeFile.Row("a", seed, Map.of("kill", 3L), counts));
+        }
+        writer.add(missing(1));
+        writer.add(missing(2));
+        writer.release();
+
+        Strikes strikes = Strikes.of(HuntRecord.read(writer.directory())).orElseThrow();
+
+        assertEquals(Map.of("kill", 6L), strikes.faults());
+        assertEquals(
+                List.of(Map.of("kill", 0L), Map.of("kill", 4L, "pause", 0L)),
+                strikes.points().stream().map(Strikes.PointRow::strikes).toList());
+        assertTrue(page(writer.directory()).contains("db writes &lt;img&gt;"));
+    }
+
+    @Test
     void eachFaultMustStrikeInSomeTestWithEvidence() throws IOException {
         HuntRecord.TestRecord starved = new HuntRecord.TestRecord(
-                "a", 1, 5, "", new TreeMap<>(), "", new HuntEvidence(1, 40, 2), 9, List.of(), false);
+                "a",
+                1,
+                5,
+                "",
+                new TreeMap<>(),
+                "",
+                new HuntEvidence(1, 40, 2),
+                9,
+                List.of(),
+                false,
+                HuntRecord.Ending.PLANNED);
 
         assertUndecidedEverywhere(
                 hunt(List.of(starved, missing(2, "kill", "pause"), missing(3, "kill")), "a"),

@@ -15,8 +15,10 @@ import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.HuntManifest;
 import dev.glomers.runner.archive.HuntManifest.HuntStop;
+import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.HuntRecord.TestRecord;
 import dev.glomers.runner.engine.Engine;
+import dev.glomers.runner.engine.HarnessOutcome;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
 import dev.glomers.runner.experiment.NodeSpec;
@@ -47,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class HuntRunIT {
     private static final Duration LONG = Duration.ofMinutes(5);
+    private static final HarnessOutcome TIMED_OUT = new HarnessOutcome.TimedOut(Optional.empty(), Optional.empty());
 
     /** An engine with which every seventh seed is invalid, and seeds from 1000 on never end. */
     private static Engine seventhFails() {
@@ -240,13 +243,7 @@ final class HuntRunIT {
 
     @Test
     void aSpentBudgetWaitsForATestThatHasShownANewFailure() {
-        TestResult invalid = Session.run(
-                new TestDraft()
-                        .workload("echo")
-                        .node(new NodeSpec.Program("unique-ids", List.of()).choice())
-                        .describe(Path.of(""))
-                        .plan(),
-                Optional.empty());
+        TestResult invalid = invalidResult();
         CountDownLatch hasFailed = new CountDownLatch(1);
         CountDownLatch hasFirstEnded = new CountDownLatch(1);
         Engine engine = new FakeEngine(true, (task, attempt, store) -> {
@@ -254,7 +251,7 @@ final class HuntRunIT {
                 hasFailed.await();
                 return FakeEngine.ended(store, 0, "{:valid? true}");
             }
-            assertFalse(attempt.hasPassed().orElseThrow().test(invalid));
+            assertFalse(attempt.search().orElseThrow().hasPassed().test(invalid));
             hasFailed.countDown();
             // The second run, which writes the files of the failure, outlasts the first test.
             hasFirstEnded.await();
@@ -273,6 +270,59 @@ final class HuntRunIT {
                 new HuntRun(engine, List.of(cell("a")), limits, HuntPart.WHOLE, HuntManifest.SEEDS, found).execute();
 
         assertEquals(new HuntRun.Result(HuntStop.OUT_OF_TIME, 2, 1), result);
+    }
+
+    private static Found huntOneSeed(Engine engine, Found found) {
+        var unused = new HuntRun(
+                        engine, List.of(cell("a")), limits(1, 1, LONG, 1, 1), HuntPart.WHOLE, HuntManifest.SEEDS, found)
+                .execute();
+        return found;
+    }
+
+    @Test
+    void aTestThatTimesOutNeitherFailsNorPassesUnlessThatIsKnown() {
+        Engine engine = new FakeEngine(true, (task, attempt, store) -> TIMED_OUT);
+        Found accepting = new Found();
+        accepting.known.add("timed-out");
+
+        Found found = huntOneSeed(engine, new Found());
+
+        assertEquals(List.of(), found.finds);
+        assertEquals(HuntRecord.Ending.TIMED_OUT, found.plays.get(0).ending());
+        assertEquals(1, found.plays.get(0).evidence().testsWithoutEvidence());
+        assertEquals("known", huntOneSeed(engine, accepting).finds.get(0).known());
+    }
+
+    @Test
+    void aFailureStandsIfItsReplayHasNoResult() {
+        Engine engine = new FakeEngine(true, (task, attempt, store) -> FakeEngine.ended(store, 1, "{:valid? false}"));
+
+        assertInvalidWithoutSecondRun(huntOneSeed(engine, new Found()).finds.get(0));
+    }
+
+    @Test
+    void aFailureStandsIfTheRunForItsFilesTimesOut() {
+        Engine engine = new FakeEngine(true, (task, attempt, store) -> {
+            assertFalse(attempt.search().orElseThrow().hasPassed().test(invalidResult()));
+            return TIMED_OUT;
+        });
+
+        assertInvalidWithoutSecondRun(huntOneSeed(engine, new Found()).finds.get(0));
+    }
+
+    private static void assertInvalidWithoutSecondRun(HuntFailure find) {
+        assertEquals(CellStatus.INVALID, find.status());
+        assertTrue(find.explanation().contains("unknown whether the test reproduces"), find.explanation());
+    }
+
+    private static TestResult invalidResult() {
+        return Session.run(
+                new TestDraft()
+                        .workload("echo")
+                        .node(new NodeSpec.Program("unique-ids", List.of()).choice())
+                        .describe(Path.of(""))
+                        .plan(),
+                Optional.empty());
     }
 
     @Test

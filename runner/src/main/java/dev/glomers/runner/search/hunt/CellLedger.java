@@ -1,0 +1,81 @@
+package dev.glomers.runner.search.hunt;
+
+import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.nemesis.PointLedger;
+import dev.glomers.bench.nemesis.StrikeCounts;
+import dev.glomers.runner.archive.StrikeFile;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Carries the points that the tests of one cell have struck to its later tests. A test learns from the first two thirds of
+ * the tests before it, and waits for these. So what it learns does not depend on timing or on the number of jobs, and yet
+ * more and more tests can run at once. Tests are numbered from 0 within their shard. Thread-safe.
+ */
+final class CellLedger {
+    private final BitSet ended = new BitSet();
+    private final NavigableMap<Integer, List<PointLedger.Entry>> strikesByTest = new TreeMap<>();
+
+    /** The pairs of a point and a fault that this session has archived. */
+    private final Set<List<String>> listed = new HashSet<>();
+
+    /** The strikes of the first {@link #summedTests} tests. */
+    private PointLedger sum = PointLedger.EMPTY;
+
+    private int summedTests;
+
+    /** Notes that a test has ended or is left out. Only the first call for a test counts. */
+    synchronized void add(int test, List<StrikeFile.Count> counts) {
+        if (ended.get(test)) {
+            return;
+        }
+        for (StrikeFile.Count count : counts) {
+            Optional<Fault> fault = Fault.of(count.fault());
+            if (count.struck() > 0 && fault.isPresent()) {
+                strikesByTest
+                        .computeIfAbsent(test, first -> new ArrayList<>())
+                        .add(new PointLedger.Entry(count.point(), count.group(), fault.get(), 0, count.struck()));
+            }
+        }
+        ended.set(test);
+        notifyAll();
+    }
+
+    /** What this test may know. Each earlier test must be {@linkplain #add added} at some time, however the hunt ends. */
+    synchronized StrikeCounts awaitFor(int test) throws InterruptedException {
+        int known = (int) (2L * test / 3);
+        while (ended.nextClearBit(0) < known) {
+            wait();
+        }
+        if (known < summedTests) {
+            // A later test has asked first.
+            return between(0, known).strikes();
+        }
+        sum = sum.plus(between(summedTests, known));
+        summedTests = known;
+        return sum.strikes();
+    }
+
+    private PointLedger between(int first, int end) {
+        return new PointLedger(strikesByTest.subMap(first, end).values().stream()
+                .flatMap(List::stream)
+                .toList());
+    }
+
+    /** Leaves out what a test has only passed, if the archive has it from another test. */
+    synchronized List<StrikeFile.Count> toArchive(List<StrikeFile.Count> counts) {
+        List<StrikeFile.Count> kept = new ArrayList<>();
+        for (StrikeFile.Count count : counts) {
+            if (listed.add(List.of(count.point(), count.fault())) || count.struck() > 0) {
+                kept.add(count);
+            }
+        }
+        return kept;
+    }
+}
