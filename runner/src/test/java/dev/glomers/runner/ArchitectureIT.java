@@ -76,6 +76,7 @@ final class ArchitectureIT {
             "picture.Spacetime",
             // Finding, keeping and examining a failure.
             "hunt..",
+            "nemesis.{FaultTiming,PointLedger,StrikeCounts}",
             "process.SearchBudget",
             "process.os.ProcessCpu",
             "regression",

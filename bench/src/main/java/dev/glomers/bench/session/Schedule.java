@@ -401,7 +401,7 @@ final class Schedule {
      * recover, and the final ops follow, as in <a
      * href="https://github.com/jepsen-io/maelstrom/blob/main/src/maelstrom/core.clj">maelstrom.core</a>.
      */
-    Generator generator(Workload workload, Faults created) {
+    Generator generator(Workload workload, Faults created, WindDown windDown) {
         if (script != null) {
             return script.generator(workload.rule(), created.finalGenerator(), Workloads.RECOVERY_SECONDS);
         }
@@ -415,6 +415,7 @@ final class Schedule {
                 Generators.any(
                         times.fork("any"),
                         List.of(Generators.nemesis(faultOps), Generators.clients(onRunningNodes(ops)))));
+        main = windDown.limit(main, () -> false);
         if (workload.finalGenerator().isEmpty()) {
             return main;
         }
