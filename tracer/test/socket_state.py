@@ -103,8 +103,26 @@ def harmless_attempts():
         print(error.errno)
 
 
+def unused_timestamps():
+    udp = s.socket(type=s.SOCK_DGRAM)
+    udp.setsockopt(s.SOL_SOCKET, SO_TIMESTAMP, 1)
+    udp.bind(("127.0.0.1", 7000))
+    return udp
+
+
 def timestamps():
-    s.socket(type=s.SOCK_DGRAM).setsockopt(s.SOL_SOCKET, SO_TIMESTAMP, 1)
+    udp = unused_timestamps()
+    udp.sendto(b"x", udp.getsockname())
+    udp.recvmsg(1, 64)
+
+
+def awaited_timestamps():
+    udp = unused_timestamps()
+    if os.fork():
+        udp.recvmsg(1, 64)
+    else:
+        os.sched_yield()
+        udp.sendto(b"x", udp.getsockname())
 
 
 def timestamp_ioctl():

@@ -15,12 +15,12 @@ if [[ ! -x /usr/bin/python3 ]] || ! unshare -rn true 2>/dev/null; then
   exit
 fi
 
-for name in options netlink unbound_listener shared_port shared_multipath_port proc_files harmless_attempts; do
+for name in options netlink unbound_listener shared_port shared_multipath_port proc_files harmless_attempts unused_timestamps; do
   first=$(node -w $name)
   expect "$name: no warning" 'ended 0' "$(grep -E '^(doubt|ended|log)' <<<"$first")"
   expect "$name: the same twice" "$first" "$(node -w $name)"
 done
-for name in timestamps timestamp_ioctl cookie socket_diagnostics; do
+for name in timestamps awaited_timestamps timestamp_ioctl cookie socket_diagnostics; do
   expect "$name: a warning" $'doubt state\nended 0' "$(node -w $name | grep -E '^(doubt|ended|log)')"
 done
 if command -v ss >/dev/null; then

@@ -11,6 +11,9 @@
 // epoll.
 void on_signalfd(struct thread *t);
 
+// Handles a setsockopt that turns SO_TIMESTAMP on.
+void on_timestamp_option(struct thread *t);
+
 // Handles socket, and reports a kind of socket that shows real state.
 void on_socket(struct thread *t);
 

@@ -2,6 +2,7 @@
 #include "syscalls/handlers.h"
 
 #include "base/proc.h"
+#include "core/causes.h"
 #include "core/descriptors.h"
 #include "core/memory.h"
 #include "core/resume.h"
@@ -39,6 +40,24 @@ void on_signalfd(struct thread *t) {
     resume_thread(t);
 }
 
+// DNS servers ask for timestamps on sockets that get no packet in most tests, so only a read shows real state.
+static bool uses_timestamps;
+
+void on_timestamp_option(struct thread *t) {
+    uses_timestamps = true;
+    shared->traces_reads = 1;
+    resume_thread(t);
+}
+
+static bool may_read_timestamp(struct thread *t, int fd) {
+    if (!uses_timestamps || (syscall_number(t) != SYS_recvmsg && syscall_number(t) != SYS_recvmmsg)) return false;
+    int copy = try_copy_fd(t->process, fd), is_on = 0;
+    if (copy < 0) return true;
+    getsockopt(copy, SOL_SOCKET, SO_TIMESTAMP_OLD, &is_on, &(socklen_t){sizeof is_on});
+    close(copy);
+    return is_on;
+}
+
 // Returns when a read times out because of SO_RCVTIMEO, or NEVER.
 static nanos read_deadline(struct thread *t, int fd) {
     struct {
@@ -70,6 +89,7 @@ void on_read(struct thread *t) {
                                                                                             : 0;
     bool waits_for_all = (flags & (MSG_WAITALL | MSG_DONTWAIT | MSG_OOB | MSG_ERRQUEUE)) == MSG_WAITALL
                          && syscall_number(t) != SYS_recvmmsg && !is_nonblocking(t->process, fd);
+    if ((found || waits_for_all) && may_read_timestamp(t, fd)) note_real_state(t);
     if (waits_for_all && receive_all(t, (int) flags, read_deadline(t, fd))) return;
     if (found && found != POLLHUP) return shared->traces_reads ? read_with_credentials(t) : resume_thread(t);
     if (!(flags & MSG_DONTWAIT) && !is_nonblocking(t->process, fd))

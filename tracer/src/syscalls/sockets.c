@@ -72,7 +72,8 @@ void on_setsockopt(struct thread *t) {
     check_socket_option(level, option);
     if (level == SOL_SOCKET && (option == SO_RCVTIMEO || option == SO_RCVTIMEO_NEW || option == SO_PASSCRED))
         shared->traces_reads = 1;
-    if (is_real_option(level, option) && !turns_option_off(t)) execute_with_warning(t);
+    if (level == SOL_SOCKET && option == SO_TIMESTAMP_OLD && !turns_option_off(t)) on_timestamp_option(t);
+    else if (is_real_option(level, option) && !turns_option_off(t)) execute_with_warning(t);
     else if (!set_socket_option(t)) resume_thread(t);
 }
 

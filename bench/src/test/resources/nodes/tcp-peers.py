@@ -175,8 +175,8 @@ def tcp_info():
 
 
 def timestamps():
-    so_timestamp = 29
-    socket.socket().setsockopt(SOL_SOCKET, so_timestamp, 1)
+    so_timestampns = 35
+    socket.socket().setsockopt(SOL_SOCKET, so_timestampns, 1)
 
 
 def run(name):
