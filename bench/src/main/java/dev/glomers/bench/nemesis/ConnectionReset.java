@@ -1,6 +1,7 @@
 package dev.glomers.bench.nemesis;
 
 import dev.glomers.bench.nemesis.FaultDefinition.NoEffect;
+import dev.glomers.bench.nemesis.FaultParameters.Parameter;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.generator.Generators;
@@ -19,6 +20,9 @@ import java.util.Set;
  * {@code :not-connected}.
  */
 final class ConnectionReset implements FaultDefinition {
+    /** Only the targets' ends are reset, which leaves the connections half-open. */
+    private static final Parameter ONE_SIDED = Parameter.flag("one-sided");
+
     private static final Keyword RESET = Keyword.of("reset");
     private static final Keyword NOT_CONNECTED = Keyword.of("not-connected");
 
@@ -36,21 +40,38 @@ final class ConnectionReset implements FaultDefinition {
                 ops -> Generators.stagger(seed.fork("interval"), test.intervalSeconds(), ops),
                 seed,
                 draw -> targets.draw(victims.isLimited(fault), draw),
-                (op, done) -> done.accept(reset(test.network(), victims.links(fault), targets.of(op.value()))));
+                (op, done) -> done.accept(reset(
+                        test.network(),
+                        victims.links(fault),
+                        targets.of(FaultParameters.target(op.value())),
+                        FaultParameters.of(op.value()).isSet(ONE_SIDED))));
     }
 
-    private static Map<String, Keyword> reset(Network network, List<Victims.Link> links, List<String> hit) {
+    private static Map<String, Keyword> reset(
+            Network network, List<Victims.Link> links, List<String> hit, boolean isOneSided) {
         Set<String> reset = network.connections()
                 .reset((one, other) -> links.stream().anyMatch(link -> link.joins(one, other))
-                        && (hit.contains(one) || hit.contains(other)));
+                        && (hit.contains(one) || (!isOneSided && hit.contains(other))));
         Map<String, Keyword> results = new LinkedHashMap<>();
         hit.forEach(id -> results.put(id, reset.contains(id) ? RESET : NOT_CONNECTED));
         return results;
     }
 
     @Override
+    public List<Parameter> parameters() {
+        return List.of(ONE_SIDED);
+    }
+
+    @Override
+    public List<FaultParameters> simpler(FaultParameters parameters) {
+        return List.of(FaultParameters.NONE);
+    }
+
+    @Override
     public AimedOp aim(Fault fault, Aim aim) {
-        return aim.atNodes(fault, kind -> kind);
+        boolean isOneSided = !aim.test().hasEarlierModel() && aim.random().nextInt(3) == 0;
+        FaultParameters parameters = isOneSided ? FaultParameters.NONE.with(ONE_SIDED, true) : FaultParameters.NONE;
+        return aim.atNodes(fault, parameters::valueFor);
     }
 
     @Override

@@ -149,7 +149,7 @@ public final class Connections {
     void cutPower(String id) {
         poweredOff.add(id);
         programs.remove(id);
-        endpointsOn(id).forEach(hasEarlierModel ? TcpEndpoint::vanish : TcpEndpoint::losePower);
+        endpointsOn(id).forEach(hasEarlierModel ? TcpEndpoint::vanish : TcpEndpoint::forget);
     }
 
     /** Lets a power failure also erase the segments that have left the machine, as releases up to 1.3 did. */
@@ -230,13 +230,21 @@ public final class Connections {
     /**
      * Resets these connections at once, even through a partition. Returns the machines that had one. A connection that
      * is not established yet is refused.
+     *
+     * @param isHit takes the machine of an end and that of its peer. If only one end is hit, the other is not told
      */
     public Set<String> reset(BiPredicate<String, String> isHit) {
         Set<String> hit = new TreeSet<>();
         for (TcpEndpoint endpoint : List.copyOf(endpoints.values())) {
-            if (isHit.test(idInFaults(endpoint.machine()), idInFaults(endpoint.peerMachine()))) {
+            String own = idInFaults(endpoint.machine());
+            String peer = idInFaults(endpoint.peerMachine());
+            if (isHit.test(own, peer)) {
                 hit.add(endpoint.machine());
-                endpoint.reset();
+                if (isHit.test(peer, own)) {
+                    endpoint.reset();
+                } else {
+                    endpoint.resetAlone();
+                }
             }
         }
         return hit;

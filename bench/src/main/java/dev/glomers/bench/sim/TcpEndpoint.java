@@ -287,6 +287,18 @@ final class TcpEndpoint {
         abort(isConnecting() ? Kind.REFUSED : Kind.RESET);
     }
 
+    /** Aborts only this end. The peer still gets the segments in flight, and a reset once it sends something. */
+    void resetAlone() {
+        if (isEstablished && peer.isEstablished && isOpen()) {
+            forget();
+            tellProgram(Kind.RESET);
+        } else {
+            // A handshake cannot stay half-open, because both kernels would retransmit their parts of it.
+            reset();
+            peer.reset();
+        }
+    }
+
     private void abort(Kind error) {
         boolean wasOpen = isOpen();
         vanish();
@@ -296,7 +308,7 @@ final class TcpEndpoint {
     }
 
     /** Forgets the connection, and tells nobody. The segments that have left the machine travel on. */
-    void losePower() {
+    void forget() {
         rememberedUntilNanos = 0;
         connections.unregister(this);
         unacknowledged.abandon();

@@ -71,6 +71,10 @@ reset:
     - >-
       Both ends of each TCP connection between a target and another node get `ECONNRESET`, and data in flight is lost.
       The nodes can reconnect at once. Nodes without TCP connections are not affected.
+    - >-
+      In hunts, a third of the resets reach only the target. Its data in flight still arrives, perhaps after that of its
+      next connection. The peer keeps a **half-open connection** until it sends something, so a peer that only reads,
+      without a timeout or keepalive, waits forever.
   scenario: |
     1000 start-reset n0
     1000 stop-reset

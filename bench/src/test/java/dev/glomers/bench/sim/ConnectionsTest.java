@@ -222,6 +222,18 @@ class ConnectionsTest {
     }
 
     @Test
+    void thePeerLearnsOfAOneSidedResetOnlyWhenItSends() throws Exception {
+        connect();
+        send(CLIENT, SERVER, "in flight");
+        assertEquals("[n0]", connections.reset((own, peer) -> own.equals("n0")).toString());
+        runUntil(1_000);
+        assertEquals(List.of("50 n0 reset", "60 n1 in flight"), news());
+        send(SERVER, CLIENT, "to nobody");
+        runUntil(2_000);
+        assertEquals(List.of("1020 n1 reset"), news());
+    }
+
+    @Test
     void whoWaitsForAConnectionIsRefusedAtAReset() throws Exception {
         partition.drop("n0", "n1");
         send(CLIENT, SERVER, Kind.CONNECT);
