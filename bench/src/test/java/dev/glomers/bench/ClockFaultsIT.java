@@ -31,7 +31,7 @@ class ClockFaultsIT {
                 2300 start n0
                 """;
 
-        BenchRun run = DiskRuns.scenarioWith(directory, "--date auto", events, STORE, order);
+        BenchRun run = DiskRuns.scenario(directory, events, STORE, order);
 
         assertEquals(lost, run.result("workload", "lost-count"), run::toString);
     }
@@ -48,7 +48,7 @@ class ClockFaultsIT {
                 2300 start n0
                 """;
 
-        BenchRun run = DiskRuns.scenarioWith(directory, "--date auto", events, STORE, order, "sync");
+        BenchRun run = DiskRuns.scenario(directory, events, STORE, order, "sync");
 
         assertEquals(lost, run.result("workload", "lost-count"), run::toString);
     }

@@ -116,7 +116,16 @@ class StartDateIT {
                 ScenarioDate.applyTo(plan(command + " --date 2040-01-01"), Scenario.read(file))
                         .date());
 
+        // A user's own scenario runs like any new test.
         Files.writeString(file, command + "\n");
+        assertEquals(plan.date(), plan("test --scenario scenario.txt").date());
+        assertEquals(
+                plan.date(), ScenarioDate.applyTo(plan, Scenario.read(file)).date());
+
+        Files.writeString(file, command + "\n#: bug lost-element\n");
+        assertEquals(StartDate.UNRECORDED, plan("test --scenario scenario.txt").date());
+
+        Files.writeString(file, command + "\n\n# Events: time in ms, who, what.\n");
         assertEquals(
                 StartDate.UNRECORDED, SavedTests.load(file, directory).plan().date());
         assertEquals(

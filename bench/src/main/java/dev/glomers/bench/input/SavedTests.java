@@ -81,7 +81,8 @@ public final class SavedTests {
             throw new InvalidTestException(file + ", in the line \"test\": " + e.getMessage());
         }
         scenario.seed().ifPresent(draft::seed);
-        return draft.overrideWith(overrides.forSavedTest())
+        boolean isSaved = WrittenBy.mayBeEarlierRelease(ScenarioFile.textOf(scenario, workingDirectory));
+        return draft.overrideWith(isSaved ? overrides.forSavedTest() : overrides)
                 .describe(workingDirectory)
                 .withScenario(scenario)
                 .withNotes(flags.notes());

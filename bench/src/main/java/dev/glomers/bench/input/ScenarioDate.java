@@ -17,7 +17,9 @@ public final class ScenarioDate {
         }
         String date = writtenIn(scenario);
         if (date.isEmpty()) {
-            return StartDate.unrecordedIn(plan);
+            boolean isSaved =
+                    scenario.plan().isPresent() || WrittenBy.mayBeEarlierRelease(ScenarioFile.textOf(scenario));
+            return isSaved ? StartDate.unrecordedIn(plan) : plan;
         }
         TestOption.DATE.mistake(date).ifPresent(mistake -> OptionFlags.refuse(TestOption.DATE, mistake));
         return date.equals(StartDate.AUTO) ? StartDate.chooseFor(plan) : plan.with(TestOption.DATE, date);

@@ -58,8 +58,13 @@ public final class ScenarioFile {
 
     /** The text, with its comments, of the file from which a scenario was read. Empty for any other scenario. */
     public static String textOf(Scenario scenario) {
+        return textOf(scenario, Path.of(""));
+    }
+
+    /** The same for a scenario whose name starts in this directory. */
+    static String textOf(Scenario scenario, Path workingDirectory) {
         try {
-            Path file = Path.of(scenario.name());
+            Path file = workingDirectory.resolve(scenario.name());
             if (!Files.isRegularFile(file) || Files.size(file) > MAX_COMMENTED_BYTES) {
                 return "";
             }

@@ -16,21 +16,31 @@ public enum WrittenBy {
 
     private static final String PREFIX = "#: " + SETTING + " ";
 
+    /** Releases up to 1.3.0 did not name themselves, but their scenarios have this heading above the events. */
+    private static final String HEADING = "# Events: time in ms, who, what.";
+
+    private static final String OF_REGRESSION_TEST = "#: bug ";
+
     static String line() {
         return PREFIX + BuildId.CURRENT;
     }
 
-    /** Releases up to 1.3.0 did not name themselves, but their scenarios have a heading above the events. */
+    /** Whether a release up to 1.3.0 may have written the scenario with this text. An empty text is an unknown one. */
+    static boolean mayBeEarlierRelease(String text) {
+        return text.isEmpty()
+                || (!text.contains(PREFIX) && (text.contains(HEADING) || text.contains(OF_REGRESSION_TEST)));
+    }
+
     public static WrittenBy ofScenario(Scenario scenario) {
         String text = ScenarioFile.textOf(scenario);
         if (text.lines().anyMatch(line()::equals)) {
             return THIS_BUILD;
         }
         // A regression test belongs to its user, and has variations of its own.
-        if (text.contains("#: bug ")) {
+        if (text.contains(OF_REGRESSION_TEST)) {
             return USER;
         }
-        return text.contains(PREFIX) || text.contains("# Events: time in ms, who, what.") ? ANOTHER_BUILD : USER;
+        return text.contains(PREFIX) || text.contains(HEADING) ? ANOTHER_BUILD : USER;
     }
 
     /** Empty if the directory has no store with a plan. */

@@ -287,8 +287,8 @@ public record TestPlan(
     }
 
     /**
-     * Whether the test runs in the model of releases up to 1.3, on which their stored failures depend. There, only the
-     * syncs of a simulated disk take time, and a power failure erases TCP segments in flight. The date identifies such
+     * Whether the test runs in the model of releases up to 1.3, on which their stored failures depend. There, faults and the
+     * disk have fewer outcomes, which docs/reference/machine.md lists. The date identifies such
      * a test, because it stays with the test through every replay, shrink and variation.
      */
     public boolean hasEarlierModel() {
