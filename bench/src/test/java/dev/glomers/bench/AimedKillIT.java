@@ -49,6 +49,7 @@ class AimedKillIT {
                 "truncate | {:before-change 2} | 2.10 s, after the truncation of set.json and before a write to set.json",
                 "truncate-and-crash | {:before-change 2} | 2.10 s, after the truncation of set.json and before a write",
                 "delete-then-rename | {:before-change 4} | 2.10 s, after the deletion of set.json and before the rename",
+                "delete-then-rename | {:at \"renames to set.json\"} | 2.10 s, after the deletion of set.json and before",
                 "rewrite-at-init | {:before-change 2, :restart true} | 2.00 s, after the truncation of set.json and"
             })
     void theFailureNamesTheCallsOnBothSidesOfTheKill(String way, String parameters, String words) {
@@ -56,6 +57,25 @@ class AimedKillIT {
 
         assertTrue(run.exitCode() != 0, run::toString);
         assertSays(run, "n0 was killed at " + words);
+    }
+
+    @Test
+    void aPointThatNeverComesIsAWarningThatNamesOthers() {
+        BenchRun run = DiskRuns.scenario(directory, killDuringSecondAdd("{:at \"deletes set.json\"}"), STORE, "rename");
+
+        assertEquals(0, run.exitCode(), run::toString);
+        assertSays(run, "\"renames to set.json\"");
+    }
+
+    @Test
+    void anotherFaultCanStrikeAtAMessageAndTheFailureNamesIt() {
+        String events =
+                "100 start-power-failure n0 {:at \"sends add_ok\"}\n500 client 0 add 1\n3000 stop-power-failure\n";
+
+        BenchRun run = DiskRuns.scenario(directory, events, STORE, "rename");
+
+        assertEquals(1, run.exitCode(), run::toString);
+        assertSays(run, "struck at the point \"sends add_ok\"");
     }
 
     @Test

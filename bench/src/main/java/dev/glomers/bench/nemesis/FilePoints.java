@@ -25,6 +25,7 @@ final class FilePoints implements NodeDisk.Listener {
     private final Map<Point, Integer> countsInUpdate = new LinkedHashMap<>();
     private final Set<String> synced = new TreeSet<>();
     private long lastNanos;
+    private int changesInStart;
     private boolean isInStart = true;
 
     FilePoints(String node, String role, EventLoop loop, Visit.Listener listener) {
@@ -37,6 +38,7 @@ final class FilePoints implements NodeDisk.Listener {
     @Override
     public void starts() {
         isInStart = true;
+        changesInStart = 0;
         countsInUpdate.clear();
     }
 
@@ -66,12 +68,14 @@ final class FilePoints implements NodeDisk.Listener {
             countsInUpdate.clear();
         }
         lastNanos = loop.nowNanos();
-        if ((kind == Point.Kind.SYNC || kind == Point.Kind.IN_SYNC) && synced.size() < MAX_FILES) {
+        boolean isSync = kind == Point.Kind.SYNC || kind == Point.Kind.IN_SYNC;
+        if (isSync && synced.size() < MAX_FILES) {
             synced.add(shape);
         }
         Point first = new Point(role, kind, shape, 1);
         Point point = first.withOccurrence(countsInUpdate.merge(first, 1, Integer::sum));
-        return listener.strikes(new Visit(node, point, isInStart, isDiagnostic(shape), delayNanos));
+        int change = isInStart && !isSync ? ++changesInStart : 0;
+        return listener.strikes(new Visit(node, point, isInStart, change, isDiagnostic(shape), delayNanos));
     }
 
     /** A node that syncs its data shows which files it does not care about. */

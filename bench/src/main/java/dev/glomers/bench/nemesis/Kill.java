@@ -90,6 +90,11 @@ final class Kill implements NodeFault {
         return FaultParameters.NONE.with(BEFORE_CHANGE, 2L + seed.below(CHANGES_PER_RECOVERY - 1));
     }
 
+    /** Restarts a node, and kills it again before this change of its start. */
+    static FaultParameters inStart(long change) {
+        return FaultParameters.NONE.with(BEFORE_CHANGE, change).with(RESTART, true);
+    }
+
     /** Draws the number of the change before which a kill strikes. All positions in a long update are equally likely. */
     static long drawChange(List<Integer> updateLengths, Seed seed) {
         int length = drawLength(updateLengths, seed.fork("update"));

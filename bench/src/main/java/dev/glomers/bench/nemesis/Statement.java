@@ -9,8 +9,6 @@ import java.util.stream.Collectors;
 
 /** What a node asks of another one: SQL, a command for Redis, an HTTP request, or bytes in an unknown protocol. */
 public record Statement(String text) {
-    static final Statement UNREADABLE = new Statement("data");
-
     private static final int MAX_LENGTH = 130;
     private static final Pattern VERB = Pattern.compile("[A-Za-z]+");
     private static final Pattern TABLE = Pattern.compile("(?i)\\b(?:FROM|INTO|UPDATE) ([A-Za-z_.]+)");
@@ -22,6 +20,8 @@ public record Statement(String text) {
     private static final Pattern BLANKS = Pattern.compile("[^!-~]+");
     private static final Pattern LITERAL = Pattern.compile("'[^']*+'?");
     private static final Pattern WORD = Pattern.compile("\\b[A-Za-z_]++\\b");
+
+    static final Statement UNREADABLE = new Statement("data");
 
     public Statement {
         text = BLANKS.matcher(QUOTES.matcher(text).replaceAll(""))

@@ -45,6 +45,8 @@ final class Strikes {
 
     private static final int WAITS_PER_PATIENT_ONE = 3;
 
+    private static final int WAITS_PER_KILL_IN_START = 6;
+
     /** A point is expected again if it has come within a part of the longest wait, from a 4th to a 32nd. */
     private static final int MIN_MEMORY_SHIFT = 2;
 
@@ -59,6 +61,7 @@ final class Strikes {
     private final LeaderGuess leader;
     private final RandomGenerator random;
     private final PointTally tally;
+    private final EarlyPoints early = new EarlyPoints();
     private final Map<String, List<Fault>> faultsByNode = new TreeMap<>();
 
     /** The pairs of the latest visit. */
@@ -90,6 +93,7 @@ final class Strikes {
         Phase phase = visit.isInStart() ? Phase.RECOVERY : phases.getOrDefault(visit.node(), Phase.WORK);
         current = tally.see(
                 visit, roleOf(visit), phase, faultsByNode.getOrDefault(visit.node(), List.of()), test.nowNanos());
+        early.see(visit, current);
     }
 
     /** A leader reaches most points before its followers do, and would take all their strikes. */
@@ -113,8 +117,9 @@ final class Strikes {
      */
     void await(
             List<Fault> faults, List<String> nodes, Phase phase, long maxWaitNanos, Consumer<Optional<AimedOp>> done) {
-        if (test.trigger().isEmpty()) {
-            test.loop().schedule(0, () -> done.accept(Optional.empty()));
+        Optional<AimedOp> inStart = faults.contains(Fault.KILL) ? drawKillInStart(nodes, phase) : Optional.empty();
+        if (inStart.isPresent() || test.trigger().isEmpty()) {
+            test.loop().schedule(0, () -> done.accept(inStart));
             return;
         }
         Supplier<Stream<Pair>> rivals =
@@ -135,6 +140,17 @@ final class Strikes {
                             phases.clear();
                             done.accept(chosen);
                         });
+    }
+
+    /** Such a kill costs two starts, so it becomes less likely as its point is tried. */
+    private Optional<AimedOp> drawKillInStart(List<String> nodes, Phase phase) {
+        int waitsPerKill = phase == Phase.RECOVERY ? 2 : WAITS_PER_KILL_IN_START;
+        return early.leastTried(nodes.stream()
+                        .filter(node -> test.node(node).isRunning())
+                        .toList())
+                .filter(change ->
+                        random.nextLong(waitsPerKill * (1 + change.pair().strikes())) == 0)
+                .map(change -> early.killAt(change, test.loop()));
     }
 
     private boolean strikes(Visit visit, List<Fault> faults, Predicate<Pair> deserves) {

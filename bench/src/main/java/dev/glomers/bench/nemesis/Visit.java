@@ -4,10 +4,11 @@ package dev.glomers.bench.nemesis;
  * A node is at a {@link Point}.
  *
  * @param isInStart whether the node has sent nothing yet since its start
+ * @param changeInStart counts the changes of files in that time from 1, and is 0 for any other event
  * @param isMinor whether the event most likely changes no data, such as a query or a line in a diagnostic log
  * @param delayNanos how much later a fault must begin to strike there; {@link #TOO_LATE} if none can
  */
-record Visit(String node, Point point, boolean isInStart, boolean isMinor, long delayNanos) {
+record Visit(String node, Point point, boolean isInStart, int changeInStart, boolean isMinor, long delayNanos) {
     static final long TOO_LATE = -1;
 
     /** The event's own task must end first. */

@@ -338,7 +338,7 @@ public final class Spacetime {
         return withFaults(words(stories), scene, findings);
     }
 
-    /** Adds how rolling restarts ended. A failure that is about no single value also says where its kills have struck. */
+    /** Adds how rolling restarts ended, and where faults have struck. */
     private static List<String> withFaults(List<String> stories, Scene scene, List<Finding> findings) {
         List<String> all = new ArrayList<>(stories);
         if (!findings.isEmpty()) {
@@ -346,10 +346,9 @@ public final class Spacetime {
                 DiskEvidence.aimedKills(scene.history()).ifPresent(all::add);
             }
             // A screen shows only the first story.
-            Optional<String> restarts = RestartStory.of(scene.history(), findings.get(0));
-            if (restarts.isPresent()) {
-                all.add(0, all.isEmpty() ? restarts.get() : all.remove(0) + " " + restarts.get());
-            }
+            Stream.of(RestartStory.of(scene.history(), findings.get(0)), PointStory.of(scene.history()))
+                    .flatMap(Optional::stream)
+                    .forEach(more -> all.add(0, all.isEmpty() ? more : all.remove(0) + " " + more));
         }
         return all;
     }

@@ -29,6 +29,11 @@ public interface OpRule {
         return List.of();
     }
 
+    /** Whether the workload gives each op one of its active keys, and replaces these over time. */
+    default boolean isKeyed() {
+        return false;
+    }
+
     /** Whether a client may send this final op again, because a repetition writes nothing new. */
     default boolean isRepeatable(String f) {
         return false;
