@@ -2,6 +2,7 @@ package dev.glomers.bench.hunt;
 
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultTiming;
+import dev.glomers.bench.nemesis.Opening;
 import dev.glomers.bench.plan.NetworkMode;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
@@ -15,7 +16,8 @@ import java.util.random.RandomGenerator;
  *
  * <ul>
  *   <li>A <em>sparse</em> test has few ops and many faults, for bugs of failover and recovery. The first one is as long
- *       as the user's test. Later ones are longer, so that they pay for one start.
+ *       as the user's test. Later ones are longer, so that they pay for one start, unless their {@link Opening} is
+ *       meant for a young system.
  *   <li>A <em>dense</em> test is short and has many ops, for bugs that need concurrent requests.
  *   <li>A <em>calm</em> test has many long transactions and no faults, for bugs of isolation. Locks and deadlocks already
  *       hold up the clients, so that a test with faults completes too few transactions to pay for its start.
@@ -35,6 +37,9 @@ final class ServerSwarm implements Hunt {
 
     /** With fewer ops per second, episodes mostly wait for them. */
     private static final double MIN_RATE = 5;
+
+    /** Its ops are cheap, and it needs many in one life to reach rare work, such as a compaction. */
+    private static final double MIN_RATE_OF_ONE_NODE = 20;
 
     /** A calm test is this many times as long as the user's, so that clients can sit out many deadlocks. */
     private static final int CALM_GROWTH = 8;
@@ -121,11 +126,12 @@ final class ServerSwarm implements Hunt {
 
     private static TestPlan sparse(TestPlan usual, int position) {
         long usualSeconds = usual.timeLimitSeconds();
-        long growth = position < 3 ? 1 : position < CYCLE ? 2 : 4;
+        long growth = position < 3 || Opening.of(usual.seed()) == Opening.YOUNG ? 1 : position < CYCLE ? 2 : 4;
         long enoughSeconds = Math.round(
                 usual.faults().warmupSeconds() + MAX_INTERVALS * usual.faults().intervalSeconds());
         long seconds = Math.max(usualSeconds, Math.min(growth * usualSeconds, enoughSeconds));
-        long spreadRate = Math.round(Math.max(MIN_RATE, usual.rate() * usualSeconds / seconds));
+        double minRate = usual.nodes().size() == 1 ? MIN_RATE_OF_ONE_NODE : MIN_RATE;
+        long spreadRate = Math.round(Math.max(minRate, usual.rate() * usualSeconds / seconds));
         TestPlan plan = usual.with(TestOption.TIME_LIMIT, seconds);
         plan = spreadRate < usual.rate() ? plan.with(TestOption.RATE, spreadRate) : plan;
         plan = position == 1

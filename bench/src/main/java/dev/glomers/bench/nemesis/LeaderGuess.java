@@ -11,7 +11,8 @@ import java.util.TreeMap;
 /**
  * Guesses the leader. That is the last node that has claimed the role in its log. Without a claim, the traffic tells: a
  * leader talks to all followers, and a follower mostly to the leader, so the leader takes part in more of the latest
- * messages than any other node. Only messages that arrive count.
+ * messages than any other node. Only messages that arrive count. In a tie, as always between two nodes, the one that
+ * has last acknowledged a write leads.
  */
 final class LeaderGuess {
     /** This is enough for several rounds of heartbeats, and little enough to forget a former leader soon. */
@@ -25,6 +26,8 @@ final class LeaderGuess {
     private final String claim;
     private Optional<String> claimant = Optional.empty();
 
+    private String lastWriter = "";
+
     /** @param claim the text that a new leader logs; empty if there is none */
     LeaderGuess(List<String> nodes, String claim) {
         this.claim = claim;
@@ -35,6 +38,10 @@ final class LeaderGuess {
         if (!claim.isEmpty() && counts.containsKey(node) && line.contains(claim)) {
             claimant = Optional.of(node);
         }
+    }
+
+    void acknowledgedWrite(String node) {
+        lastWriter = node;
     }
 
     /** Whether a text for claims was given, but no node has logged it. */
@@ -66,13 +73,13 @@ final class LeaderGuess {
         return claimant.filter(candidates::contains).or(() -> busiest(candidates));
     }
 
-    /** The first of the busiest of these nodes. Empty if none of them has talked to another node. */
+    /** The busiest of these nodes. Empty if none of them has talked to another node. */
     private Optional<String> busiest(List<String> candidates) {
         String leader = null;
         int most = 0;
         for (String node : candidates) {
             int count = counts.getOrDefault(node, 0);
-            if (count > most) {
+            if (count > most || count > 0 && count == most && node.equals(lastWriter)) {
                 leader = node;
                 most = count;
             }

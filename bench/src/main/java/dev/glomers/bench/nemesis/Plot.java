@@ -1,160 +1,192 @@
 package dev.glomers.bench.nemesis;
 
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
- * An episode of random steps. It draws how many faults it has, whether they overlap, and what each step waits for. Most
- * choices are independent, except in two cases:
- *
- * <ul>
- *   <li>In a <em>failover</em>, a fault of the leader lasts until the other nodes have taken over.
- *   <li>In a <em>relay</em>, the next failover begins as soon as the last fault has ended. Each new majority then
- *       depends on a node that is still catching up, and that node soon leads.
- * </ul>
+ * The course of a test in episodes. After the {@link Opening}, it chooses the first fault of each {@link Episode}, and
+ * lets the system recover and work in between.
  */
-final class Plot implements Episode {
-    private static final int MAX_FAULTS = 4;
+final class Plot {
+    /** With fewer ops before the first fault, a test that never recovers from it has too little evidence for a verdict. */
+    private static final int FIRST_SUCCESSES = 8;
 
-    /** After three failovers, the first leader has missed writes, caught up and led again. */
-    private static final int MIN_FAULTS_OF_RELAY = 3;
+    private static final int MAX_WRITES_OF_YOUTH = 3;
 
-    /** The pace of an episode is the interval, or a half, a quarter, an eighth or a sixteenth of it. */
-    private static final int PACES = 5;
-
-    /** About as long as a message takes. */
-    private static final long SOON_NANOS = 2_000_000;
+    /** The most ops of a stretch of work. A checkpoint or a compaction needs some calm, and can make damage permanent. */
+    private static final int MAX_OPS = 32;
 
     private final Stage stage;
-    private final List<Fault> kinds;
-    private final List<Fault> failoverKinds;
-    private final long intervalNanos;
-    private final Cues cues;
+    private final Waits waits;
+    private final Pacing pacing;
     private final RandomGenerator random;
-    private final boolean isRelay;
+    private final Opening opening;
+    private final Deck<Fault> faults;
+    private final Episode.Decks decks;
 
-    /** The scale of the waits that do not depend on the system's timeouts. */
-    private final long paceNanos;
-
-    private int faultsLeft;
-    private LastStep last = LastStep.NONE;
-
-    /** The nodes whose fault has ended last. */
-    private List<String> recovering = List.of();
-
-    private enum LastStep {
-        NONE,
-        BEGAN_FAILOVER,
-        BEGAN_OTHER_FAULT,
-        ENDED_FAULT
-    }
-
-    /** @param failoverKinds the faults that can begin the episode with a failover; empty for an episode without one */
-    Plot(Stage stage, List<Fault> kinds, List<Fault> failoverKinds) {
+    Plot(Stage stage, Opening opening) {
         this.stage = stage;
-        this.kinds = kinds;
-        this.failoverKinds = failoverKinds;
-        this.intervalNanos = stage.intervalNanos;
-        this.cues = stage.cues;
+        this.waits = new Waits(stage);
+        this.pacing = stage.pacing;
         this.random = stage.random;
-        this.isRelay = !failoverKinds.isEmpty() && random.nextBoolean();
-        this.paceNanos = intervalNanos >> random.nextInt(PACES);
-        this.faultsLeft = random.nextInt(isRelay ? MIN_FAULTS_OF_RELAY : 1, MAX_FAULTS + 1);
+        this.opening = opening;
+        this.faults = new Deck<>(random);
+        this.decks = new Episode.Decks(new Deck<>(random), new Deck<>(random));
     }
 
-    /** Draws a number from 1 to this one. Each order of magnitude is equally likely. */
-    static int upTo(int max, RandomGenerator random) {
-        return (int) StrictMath.pow(max + 1.0, random.nextDouble());
+    /** Goes on until the test ends. */
+    void play() {
+        prologue().thenChoose(() -> episode(true)).play(this::playNextEpisode);
     }
 
-    @Override
-    public boolean isOver() {
-        return faultsLeft == 0 && !stage.hasFaults();
+    private void playNextEpisode() {
+        recovery().thenChoose(this::calm).thenChoose(() -> episode(false)).play(this::playNextEpisode);
     }
 
-    @Override
-    public void awaitStep(Consumer<AimedOp> chosen) {
-        Runnable done = soon(() -> chosen.accept(choose()));
-        switch (last) {
-            case NONE -> awaitOpening(done);
-            case BEGAN_FAILOVER -> stage.awaitTakeover(done);
-            case BEGAN_OTHER_FAULT -> awaitReaction(done);
-            case ENDED_FAULT -> awaitRecovery(done);
-        }
-    }
-
-    private AimedOp choose() {
-        boolean isFailover = isRelay || last == LastStep.NONE && !failoverKinds.isEmpty();
-        List<Fault> possible = (isFailover ? failoverKinds : kinds)
-                .stream().filter(stage::canBegin).toList();
-        boolean mayOverlap = faultsLeft > 0 && !isRelay && !possible.isEmpty();
-        if (stage.hasFaults() && !(mayOverlap && random.nextBoolean())) {
-            last = LastStep.ENDED_FAULT;
-            AimedOp end = stage.endAny();
-            recovering = end.nodes();
-            return end;
-        }
-        faultsLeft--;
-        last = isFailover ? LastStep.BEGAN_FAILOVER : LastStep.BEGAN_OTHER_FAULT;
-        Fault fault = stage.deck.draw(possible);
-        return isFailover ? stage.beginAt(stage.leader(fault, recovering), fault) : stage.begin(fault);
-    }
-
-    /** Waits for a moment in the work of a healthy system. The last thing that has happened is an acknowledgement. */
-    private void awaitOpening(Runnable done) {
-        switch (random.nextInt(8)) {
-            case 0, 1 -> done.run();
-            case 2, 3, 4 -> cues.awaitOpInFlight(intervalNanos / 2, done);
-            case 5, 6 -> cues.awaitAnyKind(paceNanos, done);
-            default -> cues.awaitRareKinds(1, paceNanos, done);
-        }
-    }
-
-    private Runnable soon(Runnable step) {
-        return () -> cues.later(random.nextBoolean() ? 0 : random.nextLong(SOON_NANOS), step);
-    }
-
-    /** Waits until the system reacts to a fault or has got over it, or not that long. */
-    private void awaitReaction(Runnable done) {
-        List<String> nodes = stage.test.victims().all();
-        long stopped = nodes.stream().filter(stage::isStopped).count();
-        if (stopped == nodes.size()) {
-            // No node can react, so most of these outages are short.
-            cues.awaitTime(random.nextLong(paceNanos + 1), done);
-            return;
-        }
-        switch (random.nextInt(8)) {
-            case 0, 1, 2 -> {
-                if (stopped > 0 && 2 * stopped <= nodes.size()) {
-                    stage.awaitTakeover(done);
-                } else {
-                    cues.awaitRareKinds(1, paceNanos, done);
-                }
+    /** Builds up the state that the first fault meets. */
+    private Script prologue() {
+        long patience = pacing.lengthNanos() / 2;
+        return switch (opening) {
+            case FAILOVER -> waits.successes(FIRST_SUCCESSES, patience);
+            case YOUNG, FOLLOWERS -> {
+                // A cluster must have formed first.
+                int writes = stage.upTo(MAX_WRITES_OF_YOUTH + 1) - (stage.isCluster() ? 0 : 1);
+                yield writes == 0
+                        ? Script.NOTHING
+                        : waits.successes(1, patience).then(waits.writes(writes - 1, pacing.beatNanos()));
             }
-            case 3, 4 -> cues.awaitRareKinds(upTo(8, random), intervalNanos / 2, done);
-            default -> awaitAnything(done);
-        }
+            case AGED -> waits.successes(FIRST_SUCCESSES, patience).then(workUntil(patience / random.nextInt(1, 4)));
+        };
     }
 
-    /** Mostly waits for some point within a recovery, such as catching up. A relay mostly goes on before it. */
-    private void awaitRecovery(Runnable done) {
-        if (isRelay && random.nextInt(4) > 0) {
-            cues.awaitTime(0, done);
-        } else if (isRelay || random.nextBoolean()) {
-            cues.awaitRareKinds(upTo(32, random), intervalNanos / 2, done);
-        } else {
-            awaitAnything(done);
-        }
+    private Script workUntil(long elapsedNanos) {
+        return Script.NOTHING.thenChoose(() -> pacing.elapsedNanos() >= Math.min(elapsedNanos, pacing.lengthNanos())
+                ? Script.NOTHING
+                : waits.work(MAX_OPS).then(workUntil(elapsedNanos)));
     }
 
-    private void awaitAnything(Runnable done) {
-        switch (random.nextInt(5)) {
-            case 0 -> cues.awaitTime(0, done);
-            case 1 -> cues.awaitAnyKind(paceNanos, done);
-            case 2 -> cues.awaitOpInFlight(paceNanos, done);
-            case 3 -> cues.awaitSuccesses(upTo(8, random), op -> true, 2 * paceNanos, done);
-            default -> cues.awaitTime(random.nextLong(2 * paceNanos + 1), done);
+    /** Waits until ops succeed again, which the system's timeouts decide. Ends faults of the background that prevent it. */
+    private Script recovery() {
+        boolean hasBackground = !stage.active(Stage::isOfBackground).isEmpty();
+        long patience = hasBackground ? 4 * pacing.intervalNanos() : pacing.lengthNanos() / 2;
+        return stage.demand(Demand.USUAL)
+                .then(waits.successes(stage.nodes().size(), patience))
+                .thenChoose(() -> stage.cues.hasTimedOut() && hasBackground
+                        ? stage.endAll(Stage::isOfBackground).thenChoose(this::recovery)
+                        : Script.NOTHING);
+    }
+
+    /** A cluster can have other faults until the test can afford a restart. A single node just works. */
+    private Script calm() {
+        boolean hasCheapFaults =
+                stage.isCluster() && !kinds(fault -> !fault.needsRestart()).isEmpty();
+        Script work = waits.work(MAX_OPS);
+        return hasCheapFaults ? work : work.then(workUntil(pacing.elapsedNanos() + pacing.untilRestartNanos()));
+    }
+
+    private Script episode(boolean isFirst) {
+        Script switches = Script.NOTHING;
+        boolean hasOnlyBackground = kinds(fault -> true).isEmpty();
+        for (Fault fault : stage.kinds(Stage::isOfBackground)) {
+            if (random.nextBoolean() || isFirst && hasOnlyBackground) {
+                switches = switches.then(
+                        stage.canBegin(fault)
+                                ? stage.begin(stage.aim(fault, Optional.empty()))
+                                : stage.endAll(fault::equals));
+            }
         }
+        return hasOnlyBackground
+                ? switches.then(waits.time(random.nextLong(pacing.intervalNanos() + 1)))
+                : switches.thenChoose(isFirst ? this::firstEpisode : this::laterEpisode);
+    }
+
+    private Script firstEpisode() {
+        List<Fault> stops =
+                kinds(fault -> Stage.stopsNodes(fault) && stage.victims(fault).size() > 1);
+        // A failover would take up all of a short test.
+        boolean canFailOver = !stops.isEmpty() && pacing.lengthNanos() >= 3 * pacing.intervalNanos();
+        if (opening == Opening.FAILOVER && canFailOver) {
+            // After a partition, the old leader still serves its clients.
+            return failover(stops.contains(Fault.PARTITION) ? Fault.PARTITION : draw(stops::contains));
+        }
+        if (opening == Opening.AGED && canFailOver) {
+            return failover(draw(stops::contains));
+        }
+        if (opening == Opening.YOUNG || opening == Opening.FOLLOWERS && !stage.isCluster()) {
+            Fault fault = draw(Fault::needsRestart);
+            return stage.hasPoints(fault, Strikes.Phase.FIRST_USE)
+                    ? atPoint(fault, Optional.empty(), Strikes.Phase.FIRST_USE)
+                    : episodeOf(fault, Optional.empty()).play();
+        }
+        return laterEpisode();
+    }
+
+    private Script laterEpisode() {
+        boolean mayRestart = pacing.untilRestartNanos() == 0;
+        if (opening == Opening.FOLLOWERS && stage.isCluster() && pacing.elapsedNanos() < pacing.lengthNanos() / 2) {
+            Fault fault = draw(kind -> Stage.isCrash(kind) == mayRestart);
+            return strike(fault, Optional.of(stage.follower(fault, List.of())));
+        }
+        Fault fault = draw(kind -> mayRestart || !kind.needsRestart());
+        Optional<String> serving = stage.cues.node().filter(stage.victims(fault)::contains);
+        if (fault == Fault.PAUSE && stage.isCluster() && serving.isPresent() && random.nextBoolean()) {
+            return stall(serving.get());
+        }
+        return strike(fault, random.nextInt(4) == 0 ? Optional.of(stage.leader(fault, List.of())) : Optional.empty());
+    }
+
+    /** Most faults strike at a point. The others can hit several nodes or one link, at a moment that has no name. */
+    private Script strike(Fault fault, Optional<String> node) {
+        return stage.hasPoints(fault, Strikes.Phase.WORK) && random.nextInt(4) > 0
+                ? atPoint(fault, node, Strikes.Phase.WORK)
+                : waits.moment().thenChoose(() -> episodeOf(fault, node).play());
+    }
+
+    private Script atPoint(Fault fault, Optional<String> node, Strikes.Phase phase) {
+        return stage.atPoint(
+                fault,
+                node.map(List::of).orElse(stage.victims(fault)),
+                phase,
+                op -> Episode.of(stage, waits, decks, op).play(),
+                () -> episodeOf(fault, node).play());
+    }
+
+    private Script failover(Fault fault) {
+        return waits.moment()
+                .thenChoose(() -> episodeOf(fault, Optional.of(stage.leader(fault, List.of())))
+                        .playWithTakeover());
+    }
+
+    /** Pauses a node within an op that runs alone, and so holds its locks. Among others, it would mostly wait for them. */
+    private Script stall(String node) {
+        return stage.demand(Demand.USUAL.sparing(Aim.without(stage.nodes(), List.of(node))))
+                .then(waits.successes(2, pacing.intervalNanos() / 2))
+                .then(waits.opInFlight())
+                .thenChoose(() -> Episode.of(stage, waits, decks, stage.aimNow(Fault.PAUSE, node))
+                        .playWithTakeover());
+    }
+
+    private Episode episodeOf(Fault fault, Optional<String> node) {
+        return Episode.of(stage, waits, decks, stage.aim(fault, node));
+    }
+
+    private List<Fault> kinds(Predicate<Fault> matches) {
+        return stage.kinds(matches.and(fault -> !Stage.isOfBackground(fault)));
+    }
+
+    /** Draws one of the preferred kinds of faults, or any kind if the test has none of them. */
+    private Fault draw(Predicate<Fault> isPreferred) {
+        List<Fault> preferred = kinds(isPreferred);
+        return faults.draw(preferred.isEmpty() ? kinds(fault -> true) : preferred, this::cards);
+    }
+
+    /** A single node has no peer that could overtake it, and the restarts of a cluster come with sequels anyway. */
+    private int cards(Fault fault) {
+        if (stage.isCluster()) {
+            return fault.needsRestart() ? 1 : 2;
+        }
+        return fault.has(FaultTrait.RESTARTS_NODES) ? 3 : 1;
     }
 }

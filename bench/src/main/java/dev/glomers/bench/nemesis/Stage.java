@@ -1,82 +1,123 @@
 package dev.glomers.bench.nemesis;
 
+import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.generator.Plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** What an {@link Episode} acts on. It knows the active faults, and creates the ops that begin and end them. */
+/** What an {@link Episode} acts on. It knows the active faults, aims new ones, and begins and ends them. */
 final class Stage {
-    final FaultContext test;
+    /** Carries out what an episode has decided. */
+    interface Controls {
+        /** @param completed runs before any client gets its next op */
+        Script perform(AimedOp op, Runnable completed);
+
+        Script demand(Demand demand);
+    }
+
     final Cues cues;
-    final FaultDeck deck;
+    final Pacing pacing;
     final RandomGenerator random;
 
-    /** The order of magnitude of the system's timeouts. */
-    final long intervalNanos;
-
+    private final FaultContext test;
+    private final List<Fault> kinds;
     private final LeaderGuess leader;
+    private final Controls controls;
+    private final Strikes strikes;
 
     /** Oldest first. A kill or a pause of several nodes has an entry for each. */
     private final List<AimedOp> active = new ArrayList<>();
 
-    private Predicate<String> isSpared = node -> false;
-
     Stage(
             FaultContext test,
+            List<Fault> kinds,
             Cues cues,
-            FaultDeck deck,
+            Pacing pacing,
             LeaderGuess leader,
-            long intervalNanos,
+            Controls controls,
             RandomGenerator random) {
         this.test = test;
+        this.kinds = kinds;
         this.cues = cues;
-        this.deck = deck;
+        this.pacing = pacing;
         this.leader = leader;
-        this.intervalNanos = intervalNanos;
+        this.controls = controls;
         this.random = random;
+        this.strikes = new Strikes(test, leader, kinds, random);
     }
 
     /** Whether the other nodes no longer hear from the targets of this fault. */
     static boolean stopsNodes(Fault fault) {
-        return endsByNode(fault) || fault.has(FaultTrait.PARTITIONS) || fault.has(FaultTrait.TAKES_NODES_DOWN);
+        return endsByNode(fault) || fault.has(FaultTrait.PARTITIONS) || isCrash(fault);
+    }
+
+    static boolean isCrash(Fault fault) {
+        return fault.has(FaultTrait.TAKES_NODES_DOWN);
+    }
+
+    /** Loss, duplicates and delays need time to have an effect, so they outlast episodes. */
+    static boolean isOfBackground(Fault fault) {
+        return fault.reach() == FaultReach.MESSAGES;
     }
 
     private static boolean endsByNode(Fault fault) {
         return fault.has(FaultTrait.ENDS_BY_NODE);
     }
 
-    boolean hasFaults() {
-        return !active.isEmpty();
+    /** Draws a number from 1 to this one. Each order of magnitude is equally likely. */
+    int upTo(int max) {
+        return (int) StrictMath.pow(max + 1.0, random.nextDouble());
+    }
+
+    <T> T oneOf(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    Seed seed() {
+        return new Seed(random.nextLong());
+    }
+
+    List<Fault> kinds(Predicate<Fault> matches) {
+        return kinds.stream().filter(matches).toList();
+    }
+
+    List<String> nodes() {
+        return test.victims().all();
+    }
+
+    List<String> victims(Fault fault) {
+        return test.victims().of(fault);
+    }
+
+    boolean isCluster() {
+        return nodes().size() > 1;
+    }
+
+    /** The ops that have begun the active faults of these kinds. */
+    List<AimedOp> active(Predicate<Fault> matches) {
+        return active.stream().filter(op -> matches.test(op.fault())).toList();
     }
 
     boolean canBegin(Fault fault) {
-        return endsByNode(fault) || !isActive(fault);
-    }
-
-    private boolean isActive(Fault fault) {
-        return active.stream().anyMatch(op -> op.fault() == fault);
+        return endsByNode(fault) || active(fault::equals).isEmpty();
     }
 
     boolean isStopped(String node) {
-        return active.stream()
-                .anyMatch(op -> stopsNodes(op.fault()) && op.nodes().contains(node));
+        return isHit(node, Stage::stopsNodes);
     }
 
-    /** Keeps the clients' requests away from these nodes, until the next call. */
-    void spare(Predicate<String> nodes) {
-        isSpared = nodes;
-    }
-
-    boolean getsRequests(String node) {
+    boolean isHit(String node, Predicate<Fault> matches) {
         for (AimedOp op : active) {
-            if (op.fault().has(FaultTrait.TAKES_NODES_DOWN) && op.nodes().contains(node)) {
-                return false;
+            if (matches.test(op.fault()) && op.nodes().contains(node)) {
+                return true;
             }
         }
-        return !isSpared.test(node);
+        return false;
     }
 
     /** The most likely leader among the nodes that the fault may hit. The exceptions count only if others are left. */
@@ -85,80 +126,114 @@ final class Stage {
         return leader.among(choices).orElse(choices.get(0));
     }
 
-    /** A random node that the fault may hit. The exceptions count only if others are left. */
-    String anyNode(Fault fault, List<String> exceptions) {
-        return choices(fault, exceptions).get(0);
+    /** A random node that the fault may hit. It is the leader or an exception only if no other is left. */
+    String follower(Fault fault, List<String> exceptions) {
+        List<String> choices = choices(fault, exceptions);
+        List<String> followers = Aim.without(choices, List.of(leader(fault, exceptions)));
+        return (followers.isEmpty() ? choices : followers).get(0);
     }
 
     private List<String> choices(Fault fault, List<String> exceptions) {
-        List<String> candidates = test.victims().of(fault);
-        List<String> others = Aim.without(candidates, exceptions);
-        return Targets.shuffled(others.isEmpty() ? candidates : others, random);
+        List<String> others = Aim.without(victims(fault), exceptions);
+        return Targets.shuffled(others.isEmpty() ? victims(fault) : others, random);
     }
 
-    /** Draws the op that begins a fault, without counting that fault as active. */
+    /** Draws the op that begins a fault. That op may wait for a point. */
     AimedOp aim(Fault fault, Optional<String> only) {
-        List<String> affected =
-                active.stream().flatMap(op -> op.nodes().stream()).toList();
+        List<String> affected = active(kind -> !isOfBackground(kind)).stream()
+                .flatMap(op -> op.nodes().stream())
+                .toList();
         return fault.definition().aim(fault, new Aim(test, leader, random, cues.node(), affected, only));
     }
 
-    AimedOp begin(Fault fault) {
-        return begin(aim(fault, Optional.empty()));
-    }
-
-    AimedOp beginAt(String node, Fault fault) {
-        return begin(aim(fault, Optional.of(node)));
-    }
-
-    AimedOp begin(AimedOp op) {
-        Fault fault = op.fault();
-        cues.faultBegins();
-        if (!endsByNode(fault)) {
-            active.add(op);
-            return op;
+    /** Draws an op that stops or restarts a node at once. */
+    AimedOp aimNow(Fault fault, String node) {
+        if (fault.has(FaultTrait.PARTITIONS)) {
+            return aim(fault, Optional.of(node));
         }
-        for (String node : op.nodes()) {
-            active.removeIf(other -> other.fault() == fault && other.nodes().contains(node));
-            active.add(new AimedOp(fault, op.plan(), Optional.empty(), List.of(node)));
-        }
-        return op;
+        boolean tears = fault.has(FaultTrait.CUTS_POWER) && random.nextBoolean();
+        return op(fault, tears ? FaultParameters.NONE.withDrawnSeed(seed()) : FaultParameters.NONE, List.of(node));
     }
 
-    /** Ends a random fault. Half of the time, killed and paused nodes come back one by one. */
-    AimedOp endAny() {
-        AimedOp begun = active.remove(random.nextInt(active.size()));
-        return end(begun, isActive(begun.fault()) && random.nextBoolean());
-    }
-
-    AimedOp endOldest() {
-        AimedOp begun = active.remove(0);
-        return end(begun, isActive(begun.fault()));
-    }
-
-    /** The last op of a kind of fault is always for all nodes. */
-    private AimedOp end(AimedOp begun, boolean isOneByOne) {
-        Fault fault = begun.fault();
-        if (isOneByOne) {
-            FaultTarget node = new FaultTarget.Nodes(begun.nodes());
-            return new AimedOp(fault, Plan.nemesis(fault.ends(), Targets.ONE), Optional.of(node), begun.nodes());
-        }
-        active.removeIf(op -> op.fault() == fault);
-        Plan plan = Plan.nemesis(fault.ends(), endsByNode(fault) ? Targets.ALL : null);
-        return new AimedOp(fault, plan, Optional.empty(), begun.nodes());
+    /** Whether a fault can be aimed at points. Those of a first use or a recovery need not have been seen yet. */
+    boolean hasPoints(Fault fault, Strikes.Phase phase) {
+        return phase == Strikes.Phase.WORK
+                ? strikes.canAim(fault)
+                : isCrash(fault) && test.trigger().isPresent();
     }
 
     /**
-     * Waits until the system has noticed the faults, and the other nodes have then acknowledged writes. So the faults
-     * outlast the system's own timeouts and leases, whatever these are, and the stopped nodes miss something.
+     * Waits until one of these nodes is at a point at which the fault has been tried least.
+     *
+     * @param struck must begin its op at once
+     * @param missed follows if no such point comes in time
      */
-    void awaitTakeover(Runnable done) {
-        awaitWritesElsewhere(3 * intervalNanos, done);
+    Script atPoint(
+            Fault fault,
+            List<String> nodes,
+            Strikes.Phase phase,
+            Function<AimedOp, Script> struck,
+            Supplier<Script> missed) {
+        return done -> strikes.await(
+                List.of(fault),
+                nodes,
+                phase,
+                pacing.patienceNanos(phase),
+                op -> op.map(struck).orElseGet(missed).play(done));
     }
 
-    void awaitWritesElsewhere(long timeoutNanos, Runnable done) {
-        Predicate<Episodes.ClientOp> isElsewhere = op -> op.mayWrite() && !isStopped(op.node());
-        cues.awaitRareKinds(
-                1, intervalNanos / 2, () -> cues.awaitSuccesses(Plot.upTo(4, random), isElsewhere, timeoutNanos, done));
+    static AimedOp op(Fault fault, FaultParameters parameters, List<String> nodes) {
+        Object value = parameters.valueFor(nodes.size() == 1 ? Targets.ONE : Targets.MAJORITY);
+        return AimedOp.of(fault, value, new FaultTarget.Nodes(nodes), nodes);
+    }
+
+    Script demand(Demand demand) {
+        return controls.demand(demand);
+    }
+
+    /** Is over when the fault has struck. Until then, its nodes get requests, or they might never reach its point. */
+    Script begin(AimedOp op) {
+        return controls.perform(op, () -> activate(op));
+    }
+
+    private void activate(AimedOp op) {
+        Fault fault = op.fault();
+        if (!isOfBackground(fault)) {
+            cues.faultBegins();
+        }
+        if (fault.needsRestart()) {
+            pacing.countRestarts(Math.max(1, op.nodes().size()));
+        }
+        if (!endsByNode(fault)) {
+            active.add(op);
+            return;
+        }
+        for (String node : op.nodes()) {
+            active.removeIf(other -> other.fault() == fault && other.nodes().contains(node));
+            active.add(op(fault, FaultParameters.NONE, List.of(node)));
+        }
+    }
+
+    /** Ends the fault that this op has begun, unless it is over. The last op of a kind of fault is for all nodes. */
+    Script end(AimedOp begun) {
+        Fault fault = begun.fault();
+        List<String> nodes = begun.nodes();
+        return Script.NOTHING.thenChoose(() -> {
+            if (!active.removeIf(op -> op.fault() == fault && nodes.containsAll(op.nodes()))) {
+                return Script.NOTHING;
+            }
+            if (active(fault::equals).isEmpty()) {
+                Plan plan = Plan.nemesis(fault.ends(), endsByNode(fault) ? Targets.ALL : null);
+                return controls.perform(new AimedOp(fault, plan, Optional.empty(), nodes), () -> {});
+            }
+            Plan plan = Plan.nemesis(fault.ends(), Targets.ONE);
+            return controls.perform(
+                    new AimedOp(fault, plan, Optional.of(new FaultTarget.Nodes(nodes)), nodes), () -> {});
+        });
+    }
+
+    Script endAll(Predicate<Fault> matches) {
+        return Script.NOTHING.thenChoose(
+                () -> active(matches).stream().map(this::end).reduce(Script.NOTHING, Script::then));
     }
 }

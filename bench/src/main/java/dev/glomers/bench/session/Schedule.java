@@ -12,6 +12,7 @@ import dev.glomers.bench.nemesis.Faults;
 import dev.glomers.bench.nemesis.Faults.Nemesis;
 import dev.glomers.bench.nemesis.Membership;
 import dev.glomers.bench.nemesis.MessageTriggers;
+import dev.glomers.bench.nemesis.Opening;
 import dev.glomers.bench.nemesis.PointLedger;
 import dev.glomers.bench.nemesis.PointTrigger;
 import dev.glomers.bench.nemesis.StrikeCounts;
@@ -60,9 +61,6 @@ import org.jspecify.annotations.Nullable;
  * {@link Driver} decides the operations and faults while the test runs.
  */
 final class Schedule {
-    /** A Maelstrom node that takes longer than this to answer {@code init} is the adapter of a server. */
-    private static final Duration SLOW_START = Duration.ofMillis(100);
-
     private final TestPlan plan;
     private final Seed seed;
     private final EventLoop loop;
@@ -132,16 +130,20 @@ final class Schedule {
                 ? new MessageTriggers(loop, plan.victims(), random.intervalSeconds(), seed.fork("moments"))
                 : null;
         boolean hasEpisodes = random.timing() == FaultTiming.EPISODES && faultScript == null && !random.isEmpty();
-        this.episodes = hasEpisodes
-                ? new Episodes(
-                        loop,
-                        random.kinds(),
-                        plan.victims(),
-                        nanos(random.intervalSeconds()),
-                        nanos(plan.timeLimitSeconds() - warmupSeconds()),
-                        random.leaderLog(),
-                        seed.fork("episodes"))
-                : null;
+        this.episodes =
+                hasEpisodes ? new Episodes(loop, plan.victims(), episodeSettings(), seed.fork("episodes")) : null;
+    }
+
+    private Episodes.Settings episodeSettings() {
+        return new Episodes.Settings(
+                plan.faults().kinds(),
+                Opening.of(plan.seed()),
+                nanos(plan.faults().intervalSeconds()),
+                nanos(plan.timeLimitSeconds() - warmupSeconds()),
+                plan.hasServers()
+                        && plan.clock() == TestPlan.Clock.VIRTUAL
+                        && plan.workload().clientProgram().isEmpty(),
+                plan.faults().leaderLog());
     }
 
     private static long nanos(double seconds) {
@@ -334,22 +336,9 @@ final class Schedule {
             created.nemesis().invoke(op, done);
         };
         Nemesis triggered = triggers == null ? noted : triggers.of(noted);
-        Nemesis nemesis = episodes == null
-                ? triggered
-                : episodes.of(noted, Objects.requireNonNull(faultContext), this::restartCost);
+        Nemesis nemesis = episodes == null ? triggered : episodes.of(noted, Objects.requireNonNull(faultContext));
         return (op, done) -> nemesis.invoke(
                 faultScript == null ? op : faultScript.aimed(op), value -> done.accept(completion(value)));
-    }
-
-    /**
-     * How many other faults cost as much CPU time as a restart. The estimate uses only virtual time, so that the test
-     * stays a function of its plan. A single node has no failovers, so its restarts are what is worth paying for.
-     */
-    private int restartCost() {
-        if (!plan.hasProcesses() || plan.nodes().size() == 1) {
-            return 1;
-        }
-        return plan.hasServers() || originNanos > SLOW_START.toNanos() ? 3 : 2;
     }
 
     private static Completion completion(Object value) {
@@ -412,10 +401,10 @@ final class Schedule {
         Generator ops = paced(times.fork("rate"), workload.generator());
         Generator main = Generators.timeLimit(
                 plan.timeLimitSeconds(),
+                episodes == null ? () -> 0 : episodes::extensionNanos,
                 Generators.any(
-                        times.fork("any"),
-                        List.of(Generators.nemesis(faultOps), Generators.clients(onRunningNodes(ops)))));
-        main = windDown.limit(main, () -> false);
+                        times.fork("any"), List.of(Generators.nemesis(faultOps), Generators.clients(steered(ops)))));
+        main = windDown.limit(main, () -> episodes != null && episodes.isInOvertime());
         if (workload.finalGenerator().isEmpty()) {
             return main;
         }
@@ -443,11 +432,9 @@ final class Schedule {
                 : Generators.stagger(times, 1 / plan.rate(), ops);
     }
 
-    /** A request to a node that is down would block its client until it times out, long after the node is back. */
-    private Generator onRunningNodes(Generator ops) {
-        Episodes nemesis = episodes;
-        ClientAssignment clients = plan.clients();
-        return nemesis == null ? ops : Generators.sparing(client -> nemesis.spares(clients.nodeOfClient(client)), ops);
+    private Generator steered(Generator ops) {
+        boolean isFromYaml = plan.workload().definition().isPresent();
+        return episodes == null ? ops : episodes.steering(ops, plan.clients()::nodeOfClient, isFromYaml);
     }
 
     /** Warnings about parts of the scenario or the plan that had no effect. */

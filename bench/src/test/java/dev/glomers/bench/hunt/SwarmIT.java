@@ -97,7 +97,7 @@ class SwarmIT {
     @Test
     void sparseTestsOfServersGrowLongerWithoutMoreOpsInEachHundredSeeds() {
         for (long first : List.of(0L, 2026122900L)) {
-            List<String> loads = LongStream.of(1, 3, 9, 97)
+            List<String> loads = LongStream.of(1, 3, 9, 99)
                     .mapToObj(position -> ofServers(first + position, ""))
                     .map(plan -> plan.timeLimitSeconds() + " s at " + plan.value(TestOption.RATE))
                     .toList();

@@ -139,7 +139,7 @@ class EpisodesIT {
         }
 
         assertTrue(killsBetweenSuccesses.size() >= 5, killsBetweenSuccesses::toString);
-        assertTrue(killsBetweenSuccesses.stream().allMatch(kills -> kills <= 4), killsBetweenSuccesses::toString);
+        assertTrue(killsBetweenSuccesses.stream().allMatch(kills -> kills <= 12), killsBetweenSuccesses::toString);
     }
 
     /** The followers refuse requests from the time at which they miss a heartbeat until their election timeout. */
@@ -163,8 +163,8 @@ class EpisodesIT {
     }
 
     @Test
-    void theFirstFaultIsolatesTheLeaderUntilTheOthersHaveTakenOver() {
-        for (long seed = 1; seed <= 5; seed++) {
+    void everyFifthTestFirstIsolatesTheLeaderUntilTheOthersHaveTakenOver() {
+        for (long seed = 1; seed <= 21; seed += 5) {
             History history = Simulation.of("echo", () -> EpisodesIT::startWithTimeout)
                     .nodes(3)
                     .rate(10)
@@ -226,7 +226,7 @@ class EpisodesIT {
 
     @Test
     void someFaultsMoveOnToAnotherNodeTwiceWithoutABreak() {
-        List<Op> ops = run(plan(3, 60, "partition")).nemesisOps();
+        List<Op> ops = run(plan(3, 120, "partition")).nemesisOps();
         int inARow = 0;
         int most = 0;
         // Each partition has two ops for its beginning and two for its end.
@@ -269,51 +269,49 @@ class EpisodesIT {
     }
 
     private static void assertTells(String story, String pattern) {
-        assertTrue(Pattern.compile(pattern).matcher(story).find(), story);
+        assertTrue(Pattern.compile(pattern).matcher(story).find(), pattern + " in " + story);
     }
 
     @Test
-    void theClusterMustRelyOnAFollowerThatHasCaughtUpInALullOrCrashedMeanwhile() {
+    void aClusterGetsEachKindOfSequel() {
         String story = story(
-                run(plan(3, 120, "partition", "kill")),
+                run(plan(3, 300, "partition", "kill")),
                 Map.of("start-partition", "P", "stop-partition", "p", "kill", "K", "start", "k"));
 
         // n2 is the leader. A dot stands for ops that have succeeded.
-        assertTells(story, "P0\\.pP1\\.pP2\\.p");
-        assertTells(story, "P0\\.pP2\\.?K0pP1k\\.p");
-    }
-
-    /** Refuses all requests in every other half of a second. */
-    private static void startUnreliably(Node node) {
-        node.on(
-                "echo",
-                request -> node.reply(
-                        request,
-                        node.nowNanos() / Duration.ofMillis(500).toNanos() % 2 == 1
-                                ? Json.body("error").put("code", 11)
-                                : Json.body("echo_ok").set("echo", Fields.any(request, "echo"))));
+        String rotation = "P0\\.pP1\\.pP2\\.p";
+        String returnInIsolation = "K(\\d)\\.?P\\1k\\.p";
+        String peersRestartAndVictimCrashes = "P(\\d)\\.K\\d\\dk\\.p\\.?K\\1";
+        String successorCrashes = "P2\\.K[01]\\.?k\\.?p";
+        for (String pattern : List.of(rotation, returnInIsolation, peersRestartAndVictimCrashes, successorCrashes)) {
+            assertTells(story, pattern);
+        }
     }
 
     @Test
-    void thePowerOftenFailsRightAfterTheRetryOfAnOpThatADiskErrorHasMadeFail() {
-        History history = Simulation.of("echo", () -> EpisodesIT::startUnreliably)
-                .nodes(1)
-                .rate(10)
-                .timeLimit(Duration.ofSeconds(60))
-                .nemesis("disk-error", "power-failure")
-                .nemesisInterval(Duration.ofSeconds(1))
-                .nemesisTiming(FaultTiming.EPISODES)
-                .seed(1)
-                .run()
-                .history();
-        StringBuilder outcomes = new StringBuilder();
-        for (Op op : history) {
-            outcomes.append(op.isClient() ? op.type() : op.f()).append(' ');
-        }
+    void thePowerOftenFailsAfterADiskErrorAndBeforeTheNextWrite() {
+        String story = story(
+                run(plan(1, 60, "disk-error", "power-failure")),
+                Map.of(
+                        "start-disk-error",
+                        "E",
+                        "stop-disk-error",
+                        "e",
+                        "start-power-failure",
+                        "F",
+                        "stop-power-failure",
+                        "f"));
 
-        // Each op of the nemesis stands twice in a history.
-        String glitch = "FAIL stop-disk-error stop-disk-error (INVOKE FAIL )*INVOKE OK start-power-failure";
-        assertTrue(Pattern.compile(glitch).matcher(outcomes).results().count() >= 5, outcomes::toString);
+        assertTrue(Pattern.compile("eF").matcher(story).results().count() >= 5, story);
+    }
+
+    @Test
+    void theClockIsSetBackAcrossARestartAndClientsThenWrite() {
+        String story = story(
+                run(plan(1, 60, "kill", "clock-jump")),
+                Map.of("kill", "K", "start", "k", "start-clock-jump", "C", "stop-clock-jump", "c"));
+
+        assertTells(story, "K0C0k\\.c");
     }
 
     @ParameterizedTest

@@ -46,7 +46,9 @@ record FollowUpOps(Seed seed, RequestOrder order, SortedMap<Integer, Plan> due, 
     private Step followUp(int thread, Context context) {
         SortedMap<Integer, Plan> rest = new TreeMap<>(due);
         Plan plan = Objects.requireNonNull(rest.remove(thread));
-        return plan.fill(context.with(context.threads().only(thread)), new FollowUpOps(seed, order, rest, ops));
+        // A client that the nemesis spares must not keep what it got for longer.
+        return plan.fill(
+                context.with(context.threads().freed(thread).only(thread)), new FollowUpOps(seed, order, rest, ops));
     }
 
     @Override

@@ -4,10 +4,13 @@ import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.generator.Context;
 import dev.glomers.bench.workload.generator.Generator;
 import dev.glomers.bench.workload.generator.Generators;
+import dev.glomers.bench.workload.generator.Mix;
 import dev.glomers.bench.workload.generator.Step;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Takes each op from a random request, unless the previous one names the next in {@code with}.
@@ -19,6 +22,8 @@ import java.util.Optional;
 record RequestMix(Seed seed, List<Request> requests, List<Generator> generators, Optional<String> rival)
         implements Generator {
 
+    private static final int NONE = -1;
+
     static Generator of(Seed seed, List<Request> requests, List<Generator> generators) {
         return requests.isEmpty() ? Generators.none() : new RequestMix(seed, requests, generators, Optional.empty());
     }
@@ -27,7 +32,10 @@ record RequestMix(Seed seed, List<Request> requests, List<Generator> generators,
     public Step next(Context context) {
         int turn = rival.isPresent()
                 ? requests.stream().map(Request::name).toList().indexOf(rival.get())
-                : seed.below(generators.size());
+                : context.mix().map(this::draw).orElseGet(() -> seed.below(generators.size()));
+        if (turn == NONE) {
+            return Step.pending();
+        }
         // A rival brings none of its own, so that two requests can name each other.
         Optional<String> next =
                 rival.isPresent() ? Optional.empty() : requests.get(turn).with();
@@ -36,5 +44,30 @@ record RequestMix(Seed seed, List<Request> requests, List<Generator> generators,
             advanced.set(turn, rest);
             return new RequestMix(seed.next(), requests, advanced, next);
         });
+    }
+
+    /** The index of a generator, or {@link #NONE} if the mix allows no request. */
+    private int draw(Mix mix) {
+        List<String> names = requests.stream().map(Request::name).toList();
+        List<String> lots = new ArrayList<>();
+        for (String name : names.stream().distinct().toList()) {
+            lots.addAll(Collections.nCopies(mix.weight(name, effect(requests.get(names.indexOf(name)))), name));
+        }
+        if (lots.isEmpty()) {
+            return NONE;
+        }
+        String drawn = seed.oneOf(lots);
+        return seed.fork("copy")
+                .oneOf(IntStream.range(0, names.size())
+                        .filter(i -> names.get(i).equals(drawn))
+                        .boxed()
+                        .toList());
+    }
+
+    private static Mix.Effect effect(Request request) {
+        if (request.isReadOnly()) {
+            return Mix.Effect.READ;
+        }
+        return request.value().draw(new Seed(0), 0, 0, 0) == null ? Mix.Effect.MAINTENANCE : Mix.Effect.WRITE;
     }
 }

@@ -6,12 +6,15 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Creates and combines generators. They work like those with the same names in {@code jepsen.generator}. */
@@ -89,7 +92,12 @@ public final class Generators {
 
     /** Ends a time after the first op. */
     public static Generator timeLimit(double seconds, Generator generator) {
-        return new TimeLimit(nanos(seconds), -1, generator);
+        return timeLimit(seconds, () -> 0, generator);
+    }
+
+    /** The same, with an extension that can change while the test runs. */
+    public static Generator timeLimit(double seconds, LongSupplier extensionNanos, Generator generator) {
+        return new TimeLimit(nanos(seconds), extensionNanos, -1, generator);
     }
 
     /** Runs generators one after the other. Each begins when all threads are free. */
@@ -117,9 +125,9 @@ public final class Generators {
         return new OnThreads(false, generator);
     }
 
-    /** Gives no ops to the clients for whose thread the condition holds at the moment. */
-    public static Generator sparing(IntPredicate isSpared, Generator generator) {
-        return new Sparing(isSpared, generator);
+    /** Gives no ops to the clients whose thread is spared at the moment, and passes the current mix on. */
+    public static Generator steered(IntPredicate isSpared, Supplier<Optional<Mix>> mix, Generator generator) {
+        return new Steered(isSpared, mix, generator);
     }
 
     public static Generator nemesis(Generator generator) {
@@ -207,7 +215,8 @@ public final class Generators {
     }
 
     /** {@code cutoffNanos} is below zero until the first op. */
-    private record TimeLimit(long limitNanos, long cutoffNanos, Generator generator) implements Generator {
+    private record TimeLimit(long limitNanos, LongSupplier extensionNanos, long cutoffNanos, Generator generator)
+            implements Generator {
         @Override
         public Step next(Context context) {
             Step step = generator.next(context);
@@ -215,8 +224,8 @@ public final class Generators {
                 return step;
             }
             long cutoff = cutoffNanos < 0 ? emit.plan().timeNanos() + limitNanos : cutoffNanos;
-            return emit.plan().timeNanos() < cutoff
-                    ? new Step.Emit(emit.plan(), new TimeLimit(limitNanos, cutoff, emit.generator()))
+            return emit.plan().timeNanos() < cutoff + extensionNanos.getAsLong()
+                    ? new Step.Emit(emit.plan(), new TimeLimit(limitNanos, extensionNanos, cutoff, emit.generator()))
                     : Step.exhausted();
         }
 
@@ -228,7 +237,12 @@ public final class Generators {
 
         @Override
         public Generator update(Context context, Op op) {
-            return updated(this, generator, context, op, after -> new TimeLimit(limitNanos, cutoffNanos, after));
+            return updated(
+                    this,
+                    generator,
+                    context,
+                    op,
+                    after -> new TimeLimit(limitNanos, extensionNanos, cutoffNanos, after));
         }
     }
 
@@ -296,16 +310,19 @@ public final class Generators {
         }
     }
 
-    private record Sparing(IntPredicate isSpared, Generator generator) implements Generator {
+    private record Steered(IntPredicate isSpared, Supplier<Optional<Mix>> mix, Generator generator)
+            implements Generator {
         @Override
         public Step next(Context context) {
             Threads threads = context.threads().sparing(isSpared);
-            return generator.next(context.with(threads)).then(rest -> new Sparing(isSpared, rest));
+            return generator
+                    .next(new Context(context.timeNanos(), threads, mix.get()))
+                    .then(rest -> new Steered(isSpared, mix, rest));
         }
 
         @Override
         public Generator update(Context context, Op op) {
-            return updated(this, generator, context, op, after -> new Sparing(isSpared, after));
+            return updated(this, generator, context, op, after -> new Steered(isSpared, mix, after));
         }
     }
 

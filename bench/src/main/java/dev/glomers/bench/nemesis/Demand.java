@@ -1,0 +1,37 @@
+package dev.glomers.bench.nemesis;
+
+import dev.glomers.bench.support.Seed;
+import dev.glomers.bench.workload.generator.Mix;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the clients send during a part of an episode. They always send the follow-up of a request, such as the release of
+ * a lock.
+ *
+ * @param mix empty for the weights of the workload
+ * @param sparedNodes those that get no requests
+ * @param allowsWrites if not, a workload that cannot follow the mix sends nothing
+ */
+record Demand(Optional<Mix> mix, List<String> sparedNodes, boolean allowsWrites) {
+    static final Demand USUAL = new Demand(Optional.empty(), List.of(), true);
+    static final Demand SILENCE = only(List.of());
+    static final Demand READS = only(List.of(Mix.Effect.READ));
+    static final Demand NO_WRITES = only(List.of(Mix.Effect.READ, Mix.Effect.MAINTENANCE));
+
+    private static final int FAVORED_WEIGHT = 4;
+
+    private static Demand only(List<Mix.Effect> effects) {
+        return new Demand(Optional.of((request, effect) -> effects.contains(effect) ? 1 : 0), List.of(), false);
+    }
+
+    /** Favors a random half of the requests, however rare they usually are. */
+    static Demand skewed(Seed seed) {
+        Mix mix = (request, effect) -> seed.fork(request).below(2) == 0 ? FAVORED_WEIGHT : 1;
+        return new Demand(Optional.of(mix), List.of(), true);
+    }
+
+    Demand sparing(List<String> nodes) {
+        return new Demand(mix, nodes, allowsWrites);
+    }
+}

@@ -1,0 +1,176 @@
+package dev.glomers.bench.nemesis;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * What happens when the fault of an {@link Episode} ends. A fault often leaves damage that the next write or a peer would
+ * repair, so most sequels keep that repair away, or strike again before it.
+ */
+enum Sequel {
+    /** The clients go on as usual. */
+    RETURN,
+    /** The clients only read for a while. */
+    ONLY_READS,
+    /** The victim crashes while it recovers or catches up, often several times in a row. */
+    CRASH_IN_RECOVERY,
+    /** It recovers, and crashes before the next write. */
+    CRASH_BEFORE_WRITE,
+    /** It crashes after it has put a few writes on top of what it has recovered. */
+    CRASH_AFTER_WRITES,
+    /** It comes back without its peers, and has only its own state to serve from. */
+    ISOLATION,
+    /** The leader stops as the victim returns, so the cluster depends on a node that is behind. */
+    HANDOVER,
+    /** The victim catches up in a lull. Then a follower and the leader stop in turn, so it must pass on what it got. */
+    ROTATION;
+
+    private static final int MAX_CRASHES_IN_RECOVERY = 6;
+    private static final int MAX_READS = 32;
+    private static final int FEW_OPS = 6;
+
+    /** How likely this sequel is after an interlude; 0 if it does not fit. */
+    int cards(Episode episode, Interlude interlude) {
+        Fault fault = episode.fault();
+        if (this != RETURN && this != ONLY_READS && (faults(episode).isEmpty() || interlude == Interlude.LONG_OUTAGE)) {
+            return 0;
+        }
+        boolean mayDamageFiles = fault.has(FaultTrait.AFFECTS_STORAGE);
+        boolean needsRecovery = fault.needsRestart() || interlude.hasTakeover();
+        return switch (this) {
+            case RETURN -> needsRecovery || mayDamageFiles ? 1 : 6;
+            case ONLY_READS -> needsRecovery ? 2 : 0;
+            case CRASH_IN_RECOVERY -> interlude == Interlude.PEERS_RESTART ? 12 : needsRecovery ? 2 : 0;
+            case CRASH_BEFORE_WRITE -> mayDamageFiles && !episode.leavesPeers() ? 6 : needsRecovery ? 1 : 0;
+            case CRASH_AFTER_WRITES -> needsRecovery || fault.has(FaultTrait.NEEDS_MACHINE) ? 2 : 0;
+            case ISOLATION -> mayDamageFiles ? 6 : 1;
+            case HANDOVER -> 3;
+            case ROTATION ->
+                interlude == Interlude.TAKEOVER && episode.stage().nodes().size() > 2 ? 5 : 0;
+        };
+    }
+
+    /** The kinds of faults with which this sequel can go on. */
+    private List<Fault> faults(Episode episode) {
+        return switch (this) {
+            case RETURN, ONLY_READS -> List.of();
+            case CRASH_IN_RECOVERY -> episode.furtherAtVictim(Stage::isCrash);
+            case CRASH_BEFORE_WRITE, CRASH_AFTER_WRITES -> {
+                // After a kill, the page cache would still have what a faulty disk lacks.
+                List<Fault> cuts = episode.furtherAtVictim(kind -> kind.has(FaultTrait.CUTS_POWER));
+                yield episode.fault() == Fault.DISK_ERROR && !cuts.isEmpty()
+                        ? cuts
+                        : episode.furtherAtVictim(kind -> Stage.isCrash(kind) || kind == Fault.ROLLING_RESTART);
+            }
+            case ISOLATION ->
+                episode.furtherAtVictim(
+                        kind -> kind == Fault.PARTITION && kind != episode.fault() && episode.leavesPeers());
+            case HANDOVER, ROTATION -> {
+                // A restart is expensive, and would wipe out what the catching up has left in memory.
+                List<Fault> cheap = episode.furtherAtPeers(kind -> Stage.stopsNodes(kind) && !kind.needsRestart());
+                yield cheap.isEmpty() ? episode.furtherAtPeers(Stage::stopsNodes) : cheap;
+            }
+        };
+    }
+
+    /** Ends the episode's fault, and plays all that follows. */
+    Script script(Episode episode) {
+        Stage stage = episode.stage();
+        Waits waits = episode.waits();
+        if (this == ONLY_READS) {
+            int reads = stage.isCluster() ? Integer.MAX_VALUE : FEW_OPS + stage.upTo(MAX_READS);
+            // Reads at other nodes do not show that the victim has rejoined.
+            return endAmid(Demand.READS, episode).then(waits.successes(reads, waits.recoveryNanos()));
+        }
+        // A fault that the interlude has added may have taken the place of the sequel's own.
+        List<Fault> kinds = faults(episode);
+        if (kinds.isEmpty()) {
+            return endAmid(Demand.USUAL, episode);
+        }
+        Fault kind = stage.oneOf(kinds);
+        return switch (this) {
+            case RETURN, ONLY_READS -> throw new IllegalStateException(this + " has no fault");
+            case CRASH_IN_RECOVERY -> crashInRecovery(episode, kind, stage.upTo(MAX_CRASHES_IN_RECOVERY));
+            case CRASH_BEFORE_WRITE ->
+                endAmid(Demand.NO_WRITES, episode)
+                        .then(waits.successes(
+                                stage.random.nextInt(1, FEW_OPS),
+                                op -> op.node().equals(episode.victim()),
+                                waits.recoveryNanos()))
+                        .thenChoose(() -> episode.followedBy(stage.aimNow(kind, episode.victim()))
+                                .play());
+            case CRASH_AFTER_WRITES ->
+                endAmid(Demand.USUAL, episode)
+                        .then(stage.isCluster() ? waits.time(waits.recoveryNanos()) : Script.NOTHING)
+                        .then(waits.writes(stage.upTo(FEW_OPS), stage.pacing.intervalNanos()))
+                        .thenChoose(() -> episode.followedBy(stage.aim(kind, Optional.of(episode.victim())))
+                                .play());
+            case ISOLATION -> isolate(episode, kind);
+            case HANDOVER -> handOver(episode, kind, List.of(episode.victim()));
+            case ROTATION ->
+                endAmid(Demand.SILENCE, episode)
+                        .then(waits.time(waits.recoveryNanos()))
+                        .thenChoose(() -> rotate(episode, kind));
+        };
+    }
+
+    /** Half of the time, one of several killed or paused nodes is back before the others. */
+    private static Script endAmid(Demand demand, Episode episode) {
+        Stage stage = episode.stage();
+        List<AimedOp> parts = stage.active(episode.fault()::equals);
+        Script early = parts.size() > 1 && stage.random.nextBoolean()
+                ? stage.end(stage.oneOf(parts)).then(episode.waits().reaction(8))
+                : Script.NOTHING;
+        return stage.demand(demand).then(early).then(episode.end());
+    }
+
+    private static Script crashInRecovery(Episode episode, Fault kind, int times) {
+        Stage stage = episode.stage();
+        Function<AimedOp, Script> crash = op -> {
+            Episode next = episode.followedBy(op);
+            return next.begin()
+                    .thenChoose(() ->
+                            times > 1 ? crashInRecovery(next, kind, times - 1) : next.continueWith(Interlude.BRIEF));
+        };
+        String victim = episode.victim();
+        return episode.end()
+                .thenChoose(() -> stage.hasPoints(kind, Strikes.Phase.RECOVERY)
+                        ? stage.atPoint(kind, List.of(victim), Strikes.Phase.RECOVERY, crash, () -> Script.NOTHING)
+                        : episode.waits()
+                                .reaction(32)
+                                .thenChoose(() -> crash.apply(stage.aim(kind, Optional.of(victim)))));
+    }
+
+    /** The isolation lasts until the victim acknowledges a write on its own, or has had the time to decide on that. */
+    private static Script isolate(Episode episode, Fault partition) {
+        Stage stage = episode.stage();
+        String victim = episode.victim();
+        Episode next = episode.followedBy(stage.aimNow(partition, victim));
+        return next.begin()
+                .then(endAmid(Demand.USUAL, episode))
+                .then(episode.waits()
+                        .successes(
+                                1, op -> op.mayWrite() && op.node().equals(victim), 3 * stage.pacing.intervalNanos()))
+                .thenChoose(() -> next.continueWith(Interlude.BRIEF));
+    }
+
+    /** @param laggards the nodes that must not be taken for the leader */
+    private static Script handOver(Episode episode, Fault kind, List<String> laggards) {
+        Stage stage = episode.stage();
+        return episode.end()
+                .then(stage.random.nextInt(4) == 0 ? episode.waits().reaction(32) : Script.NOTHING)
+                .thenChoose(() -> episode.followedBy(stage.aimNow(kind, stage.leader(kind, laggards)))
+                        .playWithTakeover());
+    }
+
+    private static Script rotate(Episode episode, Fault kind) {
+        Stage stage = episode.stage();
+        String follower = stage.follower(kind, episode.op().nodes());
+        Episode next = episode.followedBy(stage.aimNow(kind, follower));
+        return next.begin()
+                .then(stage.demand(Demand.USUAL))
+                .then(episode.waits().takeover())
+                .then(handOver(next, kind, List.of(episode.victim(), follower)));
+    }
+}
