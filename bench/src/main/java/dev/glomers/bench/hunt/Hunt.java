@@ -36,7 +36,7 @@ public interface Hunt {
         hunts.put("swarm", SWARM);
         hunts.put("aimed", AIMED);
         for (HuntTechnique technique : HuntTechnique.values()) {
-            hunts.put(technique.name().toLowerCase(Locale.ROOT), technique);
+            hunts.put(technique.name().toLowerCase(Locale.ROOT).replace('_', '-'), technique);
         }
         return hunts;
     }
@@ -64,7 +64,8 @@ public interface Hunt {
                 HuntTechnique.PIECES,
                 HuntTechnique.PREEMPTIONS,
                 HuntTechnique.TRANSACTIONS,
-                HuntTechnique.BURSTS);
+                HuntTechnique.BURSTS,
+                HuntTechnique.FRESH_KEYS);
 
         @Override
         public TestPlan play(TestPlan usual, long number) {

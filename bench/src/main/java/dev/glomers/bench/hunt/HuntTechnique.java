@@ -60,7 +60,9 @@ enum HuntTechnique implements Hunt {
     TRANSACTIONS(HuntTechnique::withLongerTransactions),
     /** Starts several ops at the same moment, so that they overlap even in a server that needs no virtual time. */
     BURSTS((usual, random) ->
-            ServerSwarm.hasRealServers(usual) && usual.concurrency() > 1 ? usual.with(TestOption.BURSTS, true) : usual);
+            ServerSwarm.hasRealServers(usual) && usual.concurrency() > 1 ? usual.with(TestOption.BURSTS, true) : usual),
+    /** Replaces the only key after a few writes, so that first uses of a key collide all through a test. */
+    FRESH_KEYS(HuntTechnique::withFreshKeys);
 
     private final BiFunction<TestPlan, RandomGenerator, TestPlan> variation;
 
@@ -98,6 +100,22 @@ enum HuntTechnique implements Hunt {
             return usual;
         }
         return usual.with(TestOption.MAX_TXN_LENGTH, random.nextInt(6, 11));
+    }
+
+    /** Keeps what the user has chosen. */
+    private static TestPlan withFreshKeys(TestPlan usual, RandomGenerator random) {
+        boolean fits = ServerSwarm.hasRealServers(usual)
+                && usual.concurrency() > 1
+                && usual.settings().load().keys().equals(Keys.DEFAULT)
+                && usual.workload()
+                        .create(usual.forWorkload(new Seed(usual.seed())))
+                        .rule()
+                        .isKeyed();
+        return fits
+                ? usual.with(TestOption.KEY_COUNT, 1)
+                        .with(TestOption.MAX_WRITES_PER_KEY, random.nextInt(2, 6))
+                        .with(TestOption.BURSTS, true)
+                : usual;
     }
 
     /** Draws a number that is equally likely to be below and above the geometric mean. */

@@ -121,7 +121,8 @@ final class ServerSwarm implements Hunt {
                         HuntTechnique.LATENCIES,
                         HuntTechnique.LATECOMERS,
                         HuntTechnique.PIECES,
-                        HuntTechnique.BURSTS));
+                        HuntTechnique.BURSTS,
+                        HuntTechnique.FRESH_KEYS));
     }
 
     private static TestPlan sparse(TestPlan usual, int position) {

@@ -15,7 +15,6 @@ import dev.glomers.bench.nemesis.MessageTriggers;
 import dev.glomers.bench.nemesis.Opening;
 import dev.glomers.bench.nemesis.PointLedger;
 import dev.glomers.bench.nemesis.PointTrigger;
-import dev.glomers.bench.nemesis.StrikeCounts;
 import dev.glomers.bench.plan.FaultPlan;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.races.HeldThread;
@@ -103,7 +102,7 @@ final class Schedule {
         this.driver = driver;
         this.preemptions = new Preemptions(loop);
         this.behaviours = new BehaviourLog(plan.nodes());
-        this.points = new PointTrigger(StrikeCounts.NONE);
+        this.points = new PointTrigger(plan.faults().ledger());
         List<String> services = new ArrayList<>(Services.IDS);
         services.addAll(new Hosts(plan).mocks());
         this.scenario =
