@@ -35,11 +35,12 @@ final class Pairs {
 
     Pairs(RequestGraph graph, long seed, long timeLimitSeconds) {
         this.graph = graph;
-        this.seed = seed;
+        // A single run has the seed 0, and deserves the most promising pairs too.
+        this.seed = seed == 0 ? 1 : seed;
         // Most rules are about actions on what exists already. Edits and plain creations have fewer.
         List<RoundClient.Outline> writes = graph.writes().stream()
                 .sorted(Comparator.comparing((RoundClient.Outline write) -> -write.weight())
-                        .thenComparing(write -> write.needs().isEmpty())
+                        .thenComparing(this::needsNoResource)
                         .thenComparing(Pairs::addressesItem))
                 .toList();
         for (int i = 0; i < writes.size(); i++) {
@@ -73,13 +74,13 @@ final class Pairs {
         if (write.varies()) {
             all.put(
                     new Pair(twice, true, ""),
-                    addressesItem(write) && !write.needs().isEmpty() ? Closeness.SAME_PARENT : Closeness.SAME_REQUEST);
+                    addressesItem(write) && !needsNoResource(write) ? Closeness.SAME_PARENT : Closeness.SAME_REQUEST);
         }
         for (String need : write.needs()) {
             if (!graph.get(need).isRead()
                     && graph.ownSetUpOf(write.name(), need).size()
                             < setUp(write).size()) {
-                all.put(new Pair(twice, false, need), Closeness.SAME_RESOURCE);
+                all.put(new Pair(twice, false, need), isSession(need) ? Closeness.DISTANT : Closeness.SAME_RESOURCE);
             }
             // A read that overlaps with a write can leave the old value in a cache.
             graph.reads().stream()
@@ -88,8 +89,29 @@ final class Pairs {
                     .min(Comparator.comparing(
                                     (RoundClient.Outline read) -> !read.target().equals(write.target()))
                             .thenComparing(read -> !addressesItem(read)))
-                    .ifPresent(read -> all.put(Pair.of(read.name(), write.name()), Closeness.SAME_PARENT));
+                    .ifPresent(read -> all.put(Pair.of(read.name(), write.name()), closenessOfRead(read, write)));
         }
+    }
+
+    /** One write for each URL shows whether it has a cache that goes stale. */
+    private Closeness closenessOfRead(RoundClient.Outline read, RoundClient.Outline write) {
+        if (addressesItem(read) && read.target().equals(write.target())) {
+            boolean isFirst = all.entrySet().stream()
+                    .noneMatch(each -> each.getValue() == Closeness.SAME_REQUEST
+                            && each.getKey().requests().contains(read.name()));
+            return isFirst ? Closeness.SAME_REQUEST : Closeness.SAME_PARENT;
+        }
+        return isSession(resourceOf(read)) ? Closeness.DISTANT : Closeness.SAME_PARENT;
+    }
+
+    /** Whether it only serves the set-up of all writes, as the login of a round's user does. That says little about any of them. */
+    private boolean isSession(String request) {
+        return graph.get(request).weight() == 0
+                && graph.writes().stream().allMatch(write -> setUp(write).contains(request));
+    }
+
+    private boolean needsNoResource(RoundClient.Outline write) {
+        return write.needs().stream().allMatch(this::isSession);
     }
 
     static boolean addressesItem(RoundClient.Outline request) {
@@ -117,6 +139,9 @@ final class Pairs {
         }
         if (Collections.disjoint(setUp(one), setUp(other))) {
             return Optional.empty();
+        }
+        if (setUp(one).stream().filter(setUp(other)::contains).allMatch(this::isSession)) {
+            return Optional.of(Closeness.DISTANT);
         }
         boolean isNested =
                 setUp(one).contains(resourceOf(other)) || setUp(other).contains(resourceOf(one));

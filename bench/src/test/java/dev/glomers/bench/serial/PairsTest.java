@@ -83,6 +83,23 @@ class PairsTest {
         assertTrue(first.get(0).ofTest().size() > next.size());
     }
 
+    @Test
+    void aSingleRunStartsWithActionsAndCachesAlsoIfAllRequestsNeedALogin() {
+        RequestGraph graph = graph("""
+                workload:
+                  requests:
+                    user: {http: POST /users, weight: 0}
+                    room: {http: POST /rooms, after: user}
+                    edit: {http: PUT /rooms/$room.id}
+                    book: {http: POST /rooms/$room.id/book}
+                    get: {read-only: true, http: GET /rooms/$room.id}
+                  check: serial
+                """);
+        List<Pair> first = new Pairs(graph, 0, 18).ofTest();
+        assertEquals(Pair.of("book", "book"), first.get(0));
+        assertTrue(first.contains(Pair.of("get", "edit")), first::toString);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "weight: 0, after: pay, a cycle: order needs product needs pay needs order",
