@@ -132,6 +132,44 @@ def procedures():
            "/GetNoteInfo": {"get": item}, "/ListNotes": {"get": {}}}, create)
 
 
+def named():
+    groups = {}
+
+    def rule(request, body, rows):
+        if not request.path.startswith("/groups/"):
+            return None
+        name, _, part = request.path[len("/groups/"):].partition("/")
+        if request.command == "POST" and not part:
+            return (409, {}) if name in groups else (201, groups.setdefault(name, []))
+        if name not in groups or request.command == "DELETE" and body not in groups[name]:
+            return 404, {}
+        if part:
+            (groups[name].append if request.command == "POST" else groups[name].remove)(body)
+        return 200, groups[name]
+
+    addition = {"requestBody": content({"properties": {"text": TEXT}})}
+    serve({"/groups/{name}": {"get": {}, "post": {}}, "/groups/{name}/tags": {"post": addition, "delete": {}}}, rule)
+
+
+def numbered():
+    paths = {path.replace("{id}", "{index}"): item for path, item in collection("/issues", *NAME).items()}
+    paths["/issues/{index}"]["parameters"][0]["name"] = "index"
+    serve(paths, lambda request, body, rows: body.update(number=len(rows) + 1) if request.command == "POST" else None)
+
+
+def flags():
+    def rule(request, body, rows):
+        if "write" not in body:
+            return None
+        _, _, number, action = request.path.split("/")
+        if body["write"]:
+            rows[int(number) - 1]["write"] = True if action == "allow" else None
+        return 200, {}
+
+    change = {"post": {"requestBody": content({"properties": {"write": {"type": "boolean"}}})}}
+    serve({**collection("/notes", *NAME), "/notes/{id}/allow": change, "/notes/{id}/deny": change}, rule)
+
+
 def large():
     others = [f"/report{number}" for number in range(20)] + ["/notes/{id}/history", "/archive/notes"]
     serve({**collection("/notes", *NAME), **{path: {"get": {}} for path in others}})

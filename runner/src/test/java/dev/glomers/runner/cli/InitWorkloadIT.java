@@ -85,6 +85,9 @@ final class InitWorkloadIT {
         pages       | absent: 400
         upsert      | http: PUT /files/$file-name
         procedures  | POST /UpdateNote?id=$note.id
+        named       | tests 3 of 3
+        numbered    | PATCH /issues/$issue.number
+        flags       | tests 4 of 4
         silent      | tests 2 of 2
         unnamed     | {from_id: $purse.id, to_id: $other-purse.id}
         undescribed | {ttl: 300, kind: native}

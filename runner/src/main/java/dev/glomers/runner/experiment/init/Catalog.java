@@ -1,6 +1,8 @@
 package dev.glomers.runner.experiment.init;
 
 import dev.glomers.runner.experiment.api.Operation;
+import dev.glomers.runner.experiment.api.Procedure;
+import dev.glomers.runner.experiment.api.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -65,16 +67,24 @@ final class Catalog {
     List<Operation> producers(String noun, Operation consumer) {
         return about(noun, consumer)
                 .filter(each -> each.pattern().endsWith("{}")
-                        ? each.method().equals("PUT")
+                        ? mayCreateAtItsPath(each)
                         : each.method().equals("POST"))
                 .filter(each ->
                         Procedure.of(each.path()).map(Procedure::creates).orElse(true))
                 // An action on an order returns that order, and does not create one.
                 .filter(each -> isNamed(each, noun)
                         || Words.literals(each.path()).stream().map(Words::key).noneMatch(Words.key(noun)::equals))
-                .sorted(Comparator.comparing(each -> each.method().equals("PUT")))
+                .sorted(Comparator.comparing(each -> each.pattern().endsWith("{}") && !isCreation(each)))
                 .limit(3)
                 .toList();
+    }
+
+    /** A POST to an item, as to {@code /users/{name}}, more likely updates it if the collection has a POST too. */
+    private boolean mayCreateAtItsPath(Operation operation) {
+        String collection = operation.pattern().replaceFirst("/\\{}$", "");
+        return operation.method().equals("PUT")
+                || isCreation(operation)
+                || operation.method().equals("POST") && find("POST", collection).isEmpty();
     }
 
     /** The operations that may list the things of this name, the likeliest first. */
@@ -113,9 +123,11 @@ final class Catalog {
         if (procedure.isPresent()) {
             return operation.isWriting() && procedure.get().creates();
         }
+        if (operation.pattern().endsWith("{}")) {
+            return operation.method().equals("POST") && operation.statuses().contains(201);
+        }
         List<String> literals = Words.literals(operation.path());
         return operation.method().equals("POST")
-                && !operation.pattern().endsWith("{}")
                 && (byPattern.containsKey(operation.pattern() + "/{}")
                         || !literals.isEmpty() && !literals.get(0).equals(Words.noun(operation.path())));
     }

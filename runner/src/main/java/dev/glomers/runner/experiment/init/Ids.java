@@ -1,6 +1,7 @@
 package dev.glomers.runner.experiment.init;
 
 import dev.glomers.runner.experiment.api.Schema;
+import dev.glomers.runner.experiment.api.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -14,6 +15,9 @@ import java.util.TreeMap;
 final class Ids {
     /** The names of identifying fields, the likeliest first. */
     static final String WORDS = "id|uuid|uid|pk|number|slug|key|code|sku|login|username|name|token";
+
+    /** The names for an item's number within its parent. No read tells that from the id as long as the two are equal. */
+    private static final List<String> ORDINALS = List.of("number", "index", "iid", "num", "no", "nr", "seq");
 
     private static final int MAX_DEPTH = 3;
     private static final int MAX_GUESSES = 4;
@@ -61,6 +65,9 @@ final class Ids {
         List<String> usual = List.of(WORDS.split("\\|", -1));
         List<String> wanted = new ArrayList<>(List.of(own, Words.singular(name).replaceFirst(".*-", "")));
         usual.forEach(word -> wanted.add(own + word));
+        if (Words.endsWith(name, String.join("|", ORDINALS))) {
+            wanted.addAll(ORDINALS);
+        }
         int exactNames = wanted.size();
         wanted.add(Words.key(noun) + "id");
         wanted.addAll(usual);
@@ -75,6 +82,10 @@ final class Ids {
                 return;
             }
             int whole = wanted.indexOf(Words.key(String.join("-", place)));
+            if (whole < 0 && place.size() == 1 && Words.endsWith(place.get(0), noun + "-id")) {
+                // The id of a key may be called accessKeyId.
+                whole = exactNames;
+            }
             int position = whole >= 0 ? whole : wanted.indexOf(Words.key(Trees.field(place)));
             boolean hasOtherType =
                     value instanceof Number ? schema.is("string") && !own.endsWith("id") : schema.is("integer");

@@ -2,6 +2,7 @@ package dev.glomers.runner.experiment.init;
 
 import dev.glomers.runner.experiment.api.Operation;
 import dev.glomers.runner.experiment.api.Schema;
+import dev.glomers.runner.experiment.api.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -2,6 +2,7 @@ package dev.glomers.runner.experiment.init;
 
 import dev.glomers.runner.experiment.api.Operation;
 import dev.glomers.runner.experiment.api.Parameter;
+import dev.glomers.runner.experiment.api.Words;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

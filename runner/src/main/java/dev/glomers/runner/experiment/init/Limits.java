@@ -1,5 +1,6 @@
 package dev.glomers.runner.experiment.init;
 
+import dev.glomers.runner.experiment.api.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.glomers.runner.experiment.init;
 
 import dev.glomers.runner.experiment.api.Operation;
+import dev.glomers.runner.experiment.api.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -2,6 +2,7 @@ package dev.glomers.runner.experiment.init;
 
 import dev.glomers.runner.experiment.api.Operation;
 import dev.glomers.runner.experiment.api.Schema;
+import dev.glomers.runner.experiment.api.Words;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -44,8 +45,12 @@ final class Numbers {
                 && Words.has(field.name(), SUPPLIES + "|" + FUNDS + "|quantity|qty|credit|point|seat");
     }
 
+    static boolean isFunding(Operation operation) {
+        return Words.has(Words.noun(operation.path()), FUNDING);
+    }
+
     private static Optional<Integer> byMeaning(String name, Operation operation, boolean isConsumer) {
-        if (Words.has(name, FUNDS) || Words.has(name, QUANTITIES) && Words.has(Words.noun(operation.path()), FUNDING)) {
+        if (Words.has(name, FUNDS) || Words.has(name, QUANTITIES) && isFunding(operation)) {
             return Optional.of(100);
         } else if (Words.has(name, "price|cost")) {
             return Optional.of(40);

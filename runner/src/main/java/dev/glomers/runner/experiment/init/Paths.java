@@ -3,6 +3,7 @@ package dev.glomers.runner.experiment.init;
 import dev.glomers.runner.experiment.api.Operation;
 import dev.glomers.runner.experiment.api.Parameter;
 import dev.glomers.runner.experiment.api.Source;
+import dev.glomers.runner.experiment.api.Words;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -147,8 +148,11 @@ final class Paths {
                 if (producer == null) {
                     continue;
                 }
-                if (operation.pattern().equals(item.pattern()) && !Templates.isUnique(producer.path())) {
-                    // This PUT does not choose a name, and so its own path leads to the item.
+                // POST /orders/{product} does not have the path of /orders/{id}.
+                boolean hasSamePath = operation.pattern().equals(item.pattern())
+                        && (producer.is("PUT") || operation.path().startsWith(item.path));
+                if (hasSamePath && !Templates.isUnique(producer.path())) {
+                    // This write does not choose a name, and so its own path leads to the item.
                     return List.of(producer.path().replaceFirst("/$", ""));
                 }
                 List<String> guesses =

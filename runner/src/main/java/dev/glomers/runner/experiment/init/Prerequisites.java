@@ -1,14 +1,18 @@
 package dev.glomers.runner.experiment.init;
 
+import dev.glomers.runner.experiment.api.Words;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Guesses which other writes give a request the state that it needs, as a payment does for a refund. */
 record Prerequisites(Target target, Writes writes) {
     private static final int MAX_GUESSES = 4;
+    private static final String UNDOING = "delete|remove|deny|revoke|release|cancel|leave|return|detach|un[a-z]{3,}";
 
     /** Gets the actions on a request's innermost resource to work, even if the user has not chosen them. */
     void tryActionsFor(Request request) {
@@ -45,11 +49,37 @@ record Prerequisites(Target target, Writes writes) {
         likeliest.forEach(name -> sequences.add(List.of(name)));
         sequences.add(likeliest.stream().limit(2).toList());
         sequences.add(likeliest);
-        return sequences.stream()
-                .filter(names -> !names.isEmpty())
+        return Stream.concat(
+                        related.stream()
+                                .filter(other -> mayUndo(request, other))
+                                .limit(2)
+                                .map(other -> withBodyOf(other, request)),
+                        sequences.stream().filter(names -> !names.isEmpty()).map(request::following))
                 .distinct()
-                .map(request::following)
                 .toList();
+    }
+
+    /** A removal has the fields of the addition. Descriptions often lack the body of a DELETE. */
+    private static boolean mayUndo(Request request, Request other) {
+        Set<String> ours = Trees.children(request.body().orElse("")).keySet();
+        Set<String> theirs = Trees.children(other.body().orElse("")).keySet();
+        if (ours.isEmpty()) {
+            return request.is("DELETE")
+                    && other.is("POST")
+                    && !theirs.isEmpty()
+                    && request.path().equals(other.path());
+        }
+        return ours.equals(theirs) && Words.has(request.operation().name(), UNDOING);
+    }
+
+    /** The request after another, with the very values that the other has sent. */
+    private Request withBodyOf(Request other, Request request) {
+        Object body = Trees.mapTexts(
+                other.body().orElseThrow(),
+                text -> Templates.variables(text).equals(Set.of("unique"))
+                        ? target.draft().capture(other, "name", text)
+                        : text);
+        return request.with(List.of(Request.BODY), body).following(List.of(other.name()));
     }
 
     private boolean canPrecede(Request other, Request request) {
@@ -66,7 +96,9 @@ record Prerequisites(Target target, Writes writes) {
 
     private Comparator<Request> byLikelihood(Request request) {
         Optional<Refusal> refusal = writes.failure(request.operation()).map(response -> Refusal.of(request, response));
-        return Comparator.comparing((Request each) -> -Words.closeness(request.operation(), each.operation()))
+        boolean lacksFunds = refusal.filter(Refusal::isForLackOfFunds).isPresent();
+        return Comparator.comparing((Request each) -> !(lacksFunds && Numbers.isFunding(each.operation())))
+                .thenComparing(each -> -Words.closeness(request.operation(), each.operation()))
                 .thenComparing(each -> refusal.filter(text -> text.mentionsPathOf(each.operation()))
                         .isEmpty())
                 .thenComparing(each -> target.catalog().isCreation(each.operation()) && !target.isConsumer(each))

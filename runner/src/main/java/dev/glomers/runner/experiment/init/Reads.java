@@ -1,6 +1,8 @@
 package dev.glomers.runner.experiment.init;
 
 import dev.glomers.runner.experiment.api.Operation;
+import dev.glomers.runner.experiment.api.Procedure;
+import dev.glomers.runner.experiment.api.Words;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,8 +2,10 @@ package dev.glomers.runner.experiment.init;
 
 import dev.glomers.runner.experiment.api.Operation;
 import dev.glomers.runner.experiment.api.Parameter;
+import dev.glomers.runner.experiment.api.Procedure;
 import dev.glomers.runner.experiment.api.Schema;
 import dev.glomers.runner.experiment.api.Source;
+import dev.glomers.runner.experiment.api.Words;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

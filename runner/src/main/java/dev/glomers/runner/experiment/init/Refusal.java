@@ -3,6 +3,7 @@ package dev.glomers.runner.experiment.init;
 import dev.glomers.bench.client.template.ValuePath;
 import dev.glomers.checkers.text.Cut;
 import dev.glomers.runner.experiment.api.Operation;
+import dev.glomers.runner.experiment.api.Words;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -47,11 +48,18 @@ record Refusal(int status, String message) {
     }
 
     boolean mentions(Field field) {
-        String name = Words.singular(field.name()).replaceFirst("-id$", "");
+        String resource = Ids.stem(field.name());
+        String name = resource.isEmpty() ? Words.singular(field.name()) : resource;
         // These words introduce the name of another field.
         String text =
                 message.replaceAll("(?i)\\b(key|field|property) (?=['\"`])|request body|(?m)^(loc )?body$|/body/", "");
-        return !name.isEmpty() && Words.has(text, name.replace("-", "-?") + "|" + Words.of(field.name()));
+        return !name.isEmpty()
+                && Words.has(
+                        text, name.replace("-", "-?") + "|" + Words.of(field.name()) + "|" + Words.key(field.name()));
+    }
+
+    boolean isForLackOfFunds() {
+        return status == 402 || Words.has(message, "insufficient|enough|fund|balance|credit");
     }
 
     boolean mentionsPathOf(Operation operation) {

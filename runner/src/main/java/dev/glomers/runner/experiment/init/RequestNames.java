@@ -1,6 +1,8 @@
 package dev.glomers.runner.experiment.init;
 
 import dev.glomers.runner.experiment.api.Operation;
+import dev.glomers.runner.experiment.api.Procedure;
+import dev.glomers.runner.experiment.api.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +24,7 @@ final class RequestNames {
         boolean isItem = operation.pattern().endsWith("{}");
         String last = isItem || literals.isEmpty() ? noun : literals.get(0);
         String parent = literals.size() > 1 ? Words.singular(literals.get(1)) : "own";
-        boolean isCreation = request.is("POST") ? !isItem : Templates.isUnique(request.path());
+        boolean isCreation = request.is("POST") && !isItem || Templates.isUnique(request.path());
         if (request.is("POST") && operation.pattern().matches(".*}[/:][^/{]+") && !Words.isPlural(last)) {
             return List.of(last + "-" + parent);
         }

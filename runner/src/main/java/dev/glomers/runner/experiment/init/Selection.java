@@ -5,6 +5,7 @@ import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.checkers.text.Cut;
 import dev.glomers.runner.experiment.api.Api;
 import dev.glomers.runner.experiment.api.Operation;
+import dev.glomers.runner.experiment.api.Words;
 import dev.glomers.runner.support.UserError;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -87,7 +88,9 @@ record Selection(Api api, boolean isRecorded, Hints hints, List<String> resource
 
     /** Lower for shallow operations on items that can be created and read, and that much of the API is about. */
     private static int rank(Operation operation, Catalog catalog) {
-        String pattern = catalog.isCreation(operation) ? operation.pattern() + "/{}" : operation.pattern();
+        String pattern = catalog.isCreation(operation) && !operation.pattern().endsWith("{}")
+                ? operation.pattern() + "/{}"
+                : operation.pattern();
         String item = pattern.substring(0, pattern.lastIndexOf('}') + 1);
         boolean isReadable = !item.isEmpty() && catalog.find("GET", item).isPresent();
         boolean isCreatable = !catalog.producers(Words.noun(item), operation).isEmpty();

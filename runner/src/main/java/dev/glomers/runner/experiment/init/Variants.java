@@ -1,5 +1,6 @@
 package dev.glomers.runner.experiment.init;
 
+import dev.glomers.runner.experiment.api.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -36,6 +37,10 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
             addSecondTab(write, round);
             addOptionalReferences(write, limits);
         }
+        Request opposite = withOppositeFlags(write);
+        if (!draft().tests(write.operation()) && !opposite.equals(write)) {
+            keepFirst(1, Stream.of(Map.entry("switched", opposite))).forEach(writes::prefer);
+        }
         if (!draft().tests(write.operation())) {
             // Switching something off shows only after it has been switched on.
             keepFirst(
@@ -64,6 +69,18 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
         reads.observe(signUp, draft().newRound());
         draft().test(draft().add(
                         login.handled("read-only", true).handled("result", "${status}"), List.of("can-log-in")));
+    }
+
+    /** A write whose flags all have their defaults may do nothing. */
+    private Request withOppositeFlags(Request write) {
+        Request opposite = write;
+        for (Field field : Field.in(write)) {
+            if (field.valueIn(write).orElse("") instanceof Boolean flag
+                    && !writes.inputsOf(write).isGiven(field)) {
+                opposite = opposite.with(field.place(), !flag);
+            }
+        }
+        return opposite;
     }
 
     /** A PUT that creates an item also replaces one. */

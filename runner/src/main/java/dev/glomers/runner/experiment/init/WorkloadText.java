@@ -2,6 +2,7 @@ package dev.glomers.runner.experiment.init;
 
 import dev.glomers.runner.experiment.api.Login;
 import dev.glomers.runner.experiment.api.Placeholder;
+import dev.glomers.runner.experiment.api.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -94,6 +94,11 @@ final class Writes {
         return Optional.ofNullable(working.get(operation));
     }
 
+    /** Lets a variant stand for its operation when other writes need a state. */
+    void prefer(Request variant) {
+        working.put(variant.operation(), variant);
+    }
+
     List<Request> allWorking() {
         return working.values().stream()
                 .filter(each -> lockOuts.reason(each.operation()).isEmpty())

@@ -1,6 +1,7 @@
 package dev.glomers.runner.experiment.api.har;
 
 import dev.glomers.runner.experiment.api.Source;
+import dev.glomers.runner.experiment.api.Words;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -135,7 +136,7 @@ final class IdFlow {
     }
 
     private Optional<Source> reference(Call call, Leaf field) {
-        String words = Names.words(field.name());
+        String words = Words.of(field.name());
         String noun = Offer.noun(field, call.noun());
         boolean isId = Names.isPlainId(field.name()) || ROLE.matcher(words).matches();
         // The user has typed the name of this very item, even if another one has the same.

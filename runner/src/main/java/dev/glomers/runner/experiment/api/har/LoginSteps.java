@@ -4,6 +4,7 @@ import dev.glomers.runner.experiment.api.Body;
 import dev.glomers.runner.experiment.api.Placeholder;
 import dev.glomers.runner.experiment.api.UrlText;
 import dev.glomers.runner.experiment.api.Values;
+import dev.glomers.runner.experiment.api.Words;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -86,7 +87,7 @@ final class LoginSteps {
     String credentialHeader(Exchange user, String name) {
         String value = user.request().header(name);
         Matcher word = SCHEME.matcher(value);
-        String scheme = Names.words(name).endsWith("authorization") && word.lookingAt() ? word.group() : "";
+        String scheme = Words.of(name).endsWith("authorization") && word.lookingAt() ? word.group() : "";
         return scheme
                 + (scheme.equalsIgnoreCase("Basic ")
                         ? Placeholder.CREDENTIALS.name()

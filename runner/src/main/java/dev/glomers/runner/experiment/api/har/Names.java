@@ -2,11 +2,10 @@ package dev.glomers.runner.experiment.api.har;
 
 import dev.glomers.checkers.text.Secret;
 import dev.glomers.runner.experiment.api.Placeholder;
-import java.util.Locale;
+import dev.glomers.runner.experiment.api.Words;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** What the names of fields and headers, and the looks of values, say about their meaning. */
 final class Names {
@@ -22,7 +21,6 @@ final class Names {
     private static final Pattern ID =
             Pattern.compile("(^|-)(i?id|uu?id|guid|pk|slug|key|code|number|sku|ref|handle|name|username)s?$");
     private static final Pattern VERSION = Pattern.compile("(^|-)(version|rev|revision|etag|if-match|updated-at)$");
-    private static final Pattern BETWEEN_WORDS = Pattern.compile("(?<=[a-z\\d])(?=[A-Z])|[^A-Za-z\\d]++");
     private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
     private static final Pattern GENERATED =
             Pattern.compile("\\d++|[A-Za-z]++[-_]\\d++|(?!v\\d)(?=(\\D*+\\d){3})[\\w:.-]{6,}+");
@@ -30,19 +28,10 @@ final class Names {
 
     private Names() {}
 
-    /** {@code product-id} for {@code productId} and for {@code product[id]}. */
-    static String words(String name) {
-        return BETWEEN_WORDS
-                .splitAsStream(name)
-                .filter(word -> !word.isEmpty())
-                .collect(Collectors.joining("-"))
-                .toLowerCase(Locale.ROOT);
-    }
-
-    /** The thing that a name is about, in a form for comparisons: the same for {@code categories} and {@code categoryId}. */
+    /** The thing that a name is about: {@code category} for {@code categories} and {@code categoryId}. */
     static String noun(String name) {
-        String rest = ID.matcher(words(name)).replaceFirst("");
-        return rest.substring(rest.lastIndexOf('-') + 1).replaceFirst("(?<=..)(ies|ie|y|s*es|s*e|s+)$", "");
+        String rest = ID.matcher(Words.of(name)).replaceFirst("");
+        return Words.singular(rest.substring(rest.lastIndexOf('-') + 1));
     }
 
     static boolean isBrowserHeader(String name) {
@@ -59,7 +48,7 @@ final class Names {
 
     /** Most keys in a body are ids, as that of a project. */
     static boolean isCredential(String name) {
-        String words = words(name);
+        String words = Words.of(name);
         return !words.contains("idempoten")
                 && (isCsrf(name)
                         || isPassword(name)
@@ -72,16 +61,16 @@ final class Names {
     }
 
     static boolean isId(String name) {
-        return ID.matcher(words(name)).find();
+        return ID.matcher(Words.of(name)).find();
     }
 
     /** Unlike a name or a code, a user does not type such a value. */
     static boolean isPlainId(String name) {
-        return words(name).matches("(.*-)?(uu)?ids?");
+        return Words.of(name).matches("(.*-)?(uu)?ids?");
     }
 
     static boolean isVersion(String name) {
-        return VERSION.matcher(words(name)).find();
+        return VERSION.matcher(Words.of(name)).find();
     }
 
     static boolean isUuid(String value) {

@@ -1,6 +1,7 @@
 package dev.glomers.runner.experiment.api.har;
 
 import dev.glomers.runner.experiment.api.UrlText;
+import dev.glomers.runner.experiment.api.Words;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -73,7 +74,7 @@ final class Routes {
                 .equals(ids)) {
             return exchange.variant();
         }
-        return Names.words(exchange.variant() + (ids.isEmpty() ? " without id" : " with " + ids));
+        return Words.of(exchange.variant() + (ids.isEmpty() ? " without id" : " with " + ids));
     }
 
     private Optional<String> idField(String previous, String value) {
@@ -89,7 +90,7 @@ final class Routes {
     }
 
     private static String unusedName(String field, List<Call.Argument> earlier) {
-        String name = Names.words(field).replace('-', '_');
+        String name = Words.of(field).replace('-', '_');
         return earlier.stream().anyMatch(argument -> argument.name().equals(name)) ? name + (earlier.size() + 1) : name;
     }
 
@@ -107,8 +108,8 @@ final class Routes {
                 written.putIfAbsent(field.text(), field.name());
             }
             // A server may make the slug of a new page from its title.
-            String slug = Names.words(field.text().toLowerCase(Locale.ROOT));
-            if (Names.words(field.name()).matches(".*(title|name)")
+            String slug = Words.of(field.text().toLowerCase(Locale.ROOT));
+            if (Words.of(field.name()).matches(".*(title|name)")
                     && exchange.response().header("Location").contains("/" + slug)) {
                 written.putIfAbsent(slug, "slug");
             }

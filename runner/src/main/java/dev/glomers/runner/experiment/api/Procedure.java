@@ -1,4 +1,4 @@
-package dev.glomers.runner.experiment.init;
+package dev.glomers.runner.experiment.api;
 
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -10,25 +10,25 @@ import java.util.regex.Pattern;
  *
  * @param noun in the singular
  */
-record Procedure(String verb, String noun) {
+public record Procedure(String verb, String noun) {
     private static final String CREATING = "create|add|new";
     private static final Pattern NAME = Pattern.compile(
             "(" + CREATING + "|get|describe|list|update|edit|set|delete|remove)-(.+?)(-info|-details?)?");
 
     /** Empty for the path of a resource. */
-    static Optional<Procedure> of(String path) {
+    public static Optional<Procedure> of(String path) {
         Matcher name = NAME.matcher(Words.of(path.replaceFirst(".*/(?=.)", "")));
         return name.matches() && !path.contains("{")
                 ? Optional.of(new Procedure(name.group(1), Words.singular(name.group(2))))
                 : Optional.empty();
     }
 
-    boolean creates() {
+    public boolean creates() {
         return verb.matches(CREATING);
     }
 
     /** Whether it is about an existing item, which a field such as {@code id} then names. */
-    boolean addressesItem() {
+    public boolean addressesItem() {
         return !creates() && !verb.equals("list");
     }
 }

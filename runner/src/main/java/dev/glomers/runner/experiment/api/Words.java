@@ -1,7 +1,5 @@
-package dev.glomers.runner.experiment.init;
+package dev.glomers.runner.experiment.api;
 
-import dev.glomers.runner.experiment.api.Operation;
-import dev.glomers.runner.experiment.api.Parameter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -12,23 +10,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares the names in an API, whatever their case, their separators and their number. */
-final class Words {
+public final class Words {
     private static final Pattern BOUNDARY = Pattern.compile("[^A-Za-z0-9]+|(?<=[a-z0-9])(?=[A-Z])");
     private static final Pattern PLURAL_WITH_ES = Pattern.compile(".*(ss|x|[^a]ch|sh|status|alias)es");
 
     private Words() {}
 
     /** {@code fromAccountID} and {@code from_account_id} both become {@code from-account-id}. */
-    static String of(String name) {
+    public static String of(String name) {
         return BOUNDARY.splitAsStream(name)
                 .filter(word -> !word.isEmpty())
                 .collect(Collectors.joining("-"))
                 .toLowerCase(Locale.ROOT);
     }
 
-    static String singular(String name) {
+    public static String singular(String name) {
         String words = of(name);
-        if (words.endsWith("ies") && !words.endsWith("movies")) {
+        if (words.endsWith("ies") && Stream.of("movies", "cookies").noneMatch(words::endsWith)) {
             return words.substring(0, words.length() - "ies".length()) + "y";
         }
         if (PLURAL_WITH_ES.matcher(words).matches()) {
@@ -39,26 +37,26 @@ final class Words {
         return isPlural ? words.substring(0, words.length() - 1) : words;
     }
 
-    static boolean isPlural(String name) {
+    public static boolean isPlural(String name) {
         return !singular(name).equals(of(name));
     }
 
     /** Equal for all spellings of a name. */
-    static String key(String name) {
+    public static String key(String name) {
         return singular(name).replace("-", "");
     }
 
     /** @param alternatives a regular expression for whole words in lower case */
-    static boolean has(String name, String alternatives) {
+    public static boolean has(String name, String alternatives) {
         return of(name).matches("(.*-)?(" + alternatives + ")s?(-.*)?");
     }
 
-    static boolean endsWith(String name, String alternatives) {
+    public static boolean endsWith(String name, String alternatives) {
         return of(name).matches("(.*-)?(" + alternatives + ")s?");
     }
 
     /** The segments of a path that are no parameters, the last one first. */
-    static List<String> literals(String path) {
+    public static List<String> literals(String path) {
         List<String> literals = new ArrayList<>();
         for (String segment : Operation.PARAMETER.matcher(path).replaceAll("").split("/", -1)) {
             String words = of(segment.replaceFirst("\\.(json|php)$", ""));
@@ -70,7 +68,7 @@ final class Words {
     }
 
     /** What a path is about: {@code order} for {@code /orders/{id}}, {@code /orders/new} and {@code /GetOrder}. */
-    static String noun(String path) {
+    public static String noun(String path) {
         return Procedure.of(path).map(Procedure::noun).orElseGet(() -> resource(path));
     }
 
@@ -83,14 +81,14 @@ final class Words {
     }
 
     /** How many leading segments the paths of two operations share. */
-    static int closeness(Operation one, Operation other) {
+    public static int closeness(Operation one, Operation other) {
         String[] segments = one.pattern().split("/", -1);
         int mismatch = Arrays.mismatch(segments, other.pattern().split("/", -1));
         return mismatch < 0 ? segments.length : mismatch;
     }
 
     /** Sorts the operations on the nearest paths first, and of these the shortest. */
-    static Comparator<Operation> nearestTo(Operation operation) {
+    public static Comparator<Operation> nearestTo(Operation operation) {
         return Comparator.comparing((Operation other) -> -closeness(operation, other))
                 .thenComparing(other -> other.parameters(Parameter.In.PATH).size())
                 .thenComparing(other -> other.pattern().length());
