@@ -162,7 +162,7 @@ final class InitWorkloadIT {
                 "after: deposit-account",
                 "{source: $account.id, destination: $other-account.id, amount: 100}",
                 "promoCode: $voucher.code",
-                "booking-last:");
+                "booking-last:\n      weight: 2");
 
         glomers(0, "init", "--replace", "--resource=transfers");
         edit("PORT: 8080", "BUG: transfer");

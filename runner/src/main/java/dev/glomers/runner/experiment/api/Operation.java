@@ -43,6 +43,16 @@ public record Operation(
         return PARAMETER.matcher(path).replaceAll("{}").replaceFirst("/$", "");
     }
 
+    /** What it is about, in the singular. */
+    public String noun() {
+        return Words.noun(path);
+    }
+
+    /** Empty if its path names a resource. */
+    public Optional<Procedure> procedure() {
+        return Procedure.of(path);
+    }
+
     /** Whether the text is its name, which is followed by its id if other operations may have the same name. */
     public boolean isNamed(String text) {
         return text.equals(name()) || text.equals(name() + " " + id);

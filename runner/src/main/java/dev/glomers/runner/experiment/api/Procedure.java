@@ -16,7 +16,7 @@ public record Procedure(String verb, String noun) {
             "(" + CREATING + "|get|describe|list|update|edit|set|delete|remove)-(.+?)(-info|-details?)?");
 
     /** Empty for the path of a resource. */
-    public static Optional<Procedure> of(String path) {
+    static Optional<Procedure> of(String path) {
         Matcher name = NAME.matcher(Words.of(path.replaceFirst(".*/(?=.)", "")));
         return name.matches() && !path.contains("{")
                 ? Optional.of(new Procedure(name.group(1), Words.singular(name.group(2))))

@@ -26,7 +26,7 @@ final class Catalog {
             // The schema OrderOut tells that POST /checkout creates orders.
             String returned =
                     Words.of(operation.response().name()).replaceFirst("-(out|read|response|dto|schema|public)$", "");
-            Stream.of(Words.noun(operation.path()), returned)
+            Stream.of(operation.noun(), returned)
                     .map(Words::key)
                     .filter(key -> !key.isEmpty())
                     .distinct()
@@ -69,8 +69,7 @@ final class Catalog {
                 .filter(each -> each.pattern().endsWith("{}")
                         ? mayCreateAtItsPath(each)
                         : each.method().equals("POST"))
-                .filter(each ->
-                        Procedure.of(each.path()).map(Procedure::creates).orElse(true))
+                .filter(each -> each.procedure().map(Procedure::creates).orElse(true))
                 // An action on an order returns that order, and does not create one.
                 .filter(each -> isNamed(each, noun)
                         || Words.literals(each.path()).stream().map(Words::key).noneMatch(Words.key(noun)::equals))
@@ -114,12 +113,12 @@ final class Catalog {
     }
 
     private static boolean isNamed(Operation operation, String noun) {
-        return Words.key(Words.noun(operation.path())).equals(Words.key(noun));
+        return Words.key(operation.noun()).equals(Words.key(noun));
     }
 
     /** Whether an operation looks as if it added an item to a collection. */
     boolean isCreation(Operation operation) {
-        Optional<Procedure> procedure = Procedure.of(operation.path());
+        Optional<Procedure> procedure = operation.procedure();
         if (procedure.isPresent()) {
             return operation.isWriting() && procedure.get().creates();
         }
@@ -129,6 +128,6 @@ final class Catalog {
         List<String> literals = Words.literals(operation.path());
         return operation.method().equals("POST")
                 && (byPattern.containsKey(operation.pattern() + "/{}")
-                        || !literals.isEmpty() && !literals.get(0).equals(Words.noun(operation.path())));
+                        || !literals.isEmpty() && !literals.get(0).equals(operation.noun()));
     }
 }

@@ -48,6 +48,9 @@ final class Draft {
     /** The writes that are paired, and the reads that are compared. */
     private final Set<String> tested = new LinkedHashSet<>();
 
+    /** The writes whose repetition a rule of the service refuses. */
+    private final Set<String> guarded = new LinkedHashSet<>();
+
     private record Capture(String request, String word, Object part) {}
 
     Draft(Probe probe) {
@@ -199,6 +202,18 @@ final class Draft {
 
     boolean isTested(Request request) {
         return tested.contains(request.name());
+    }
+
+    void recordGuarded(Request write) {
+        guarded.add(write.name());
+    }
+
+    /** Most races get two writes past a check that should stop the second, so a hunt begins with the guarded writes. */
+    int weightOf(Request request) {
+        if (!isTested(request)) {
+            return 0;
+        }
+        return guarded.contains(request.name()) ? 2 : 1;
     }
 
     boolean tests(Operation operation) {

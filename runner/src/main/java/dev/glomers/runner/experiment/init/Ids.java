@@ -34,7 +34,7 @@ final class Ids {
     /** Templates for the value that a parameter or a field takes from a producer, the likeliest first. */
     static List<String> of(Request producer, String name, Schema schema, Draft draft) {
         Response sample = draft.sample(producer);
-        String noun = Words.noun(producer.operation().path());
+        String noun = producer.operation().noun();
         List<String> ids = new ArrayList<>();
         if (Templates.isUnique(producer.path())) {
             ids.add(draft.capture(

@@ -55,7 +55,7 @@ record Lenders(Target target, Writes writes) {
                 .filter(each -> target.catalog().isCreation(each)
                         && each.parameters(Parameter.In.PATH).isEmpty()
                         && !each.equals(consumer))
-                .sorted(Comparator.comparing((Operation each) -> !Words.has(consumer.path(), Words.noun(each.path())))
+                .sorted(Comparator.comparing((Operation each) -> !Words.has(consumer.path(), each.noun()))
                         // Most requests with a source and a target move money.
                         .thenComparing(each -> !Words.has(each.path(), "account|wallet"))
                         .thenComparing(each -> !working.contains(each)))

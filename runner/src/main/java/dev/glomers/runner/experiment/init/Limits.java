@@ -23,7 +23,9 @@ record Limits(Target target, Reads reads, Inputs inputs) {
         }
         boolean hasQuantity = addLargestQuantity(write, numbers);
         int fitting = fitting(round, number -> write);
-        if (fitting > 1 && fitting <= MAX_LIMIT && !hasQuantity) {
+        if (fitting == 1) {
+            draft().recordGuarded(write);
+        } else if (fitting <= MAX_LIMIT && !hasQuantity) {
             addLast(write, fitting, number -> write);
         }
         boolean hasOtherUsers = !target.account().headers().isEmpty() && target.isConsumer(write);
@@ -110,8 +112,9 @@ record Limits(Target target, Reads reads, Inputs inputs) {
     }
 
     private boolean add(Request variant, String words) {
-        return reads.observe(draft().addVariant(variant, variant.name() + "-" + words), draft().newRound())
-                .isSeen();
+        Request added = draft().addVariant(variant, variant.name() + "-" + words);
+        draft().recordGuarded(added);
+        return reads.observe(added, draft().newRound()).isSeen();
     }
 
     private Draft draft() {

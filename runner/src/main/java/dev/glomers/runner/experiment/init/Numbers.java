@@ -46,7 +46,7 @@ final class Numbers {
     }
 
     static boolean isFunding(Operation operation) {
-        return Words.has(Words.noun(operation.path()), FUNDING);
+        return Words.has(operation.noun(), FUNDING);
     }
 
     private static Optional<Integer> byMeaning(String name, Operation operation, boolean isConsumer) {

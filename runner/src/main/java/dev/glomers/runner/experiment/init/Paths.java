@@ -172,7 +172,7 @@ final class Paths {
     }
 
     private List<Object> listed(Request producer, Parameter parameter) {
-        return target.catalog().lists(Words.noun(producer.operation().path()), producer.operation()).stream()
+        return target.catalog().lists(producer.operation().noun(), producer.operation()).stream()
                 .findFirst()
                 .flatMap(writes::read)
                 .flatMap(list -> references.newest(producer, list, parameter.name(), Optional.empty()))

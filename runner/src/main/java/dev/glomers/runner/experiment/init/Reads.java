@@ -64,8 +64,7 @@ final class Reads {
         return Field.of(list.operation()).stream()
                 .filter(field ->
                         field.isIn(Request.QUERY) && field.valueIn(list).isEmpty() && inputs.refers(field))
-                .filter(field -> !Ids.stem(field.name())
-                        .equals(Words.noun(list.operation().path())))
+                .filter(field -> !Ids.stem(field.name()).equals(list.operation().noun()))
                 .map(field -> list.with(field.place(), inputs.candidates(field).get(0)))
                 .filter(target::isConsumer)
                 .map(draft::add)
@@ -137,7 +136,7 @@ final class Reads {
         if (isSmall || isRelated(read, write)) {
             return true;
         }
-        boolean isLog = Words.has(Words.noun(read.operation().path()), "event|audit|log|history|activity|feed|timeline")
+        boolean isLog = Words.has(read.operation().noun(), "event|audit|log|history|activity|feed|timeline")
                 && !isItemOfItsProducer(read);
         return target.isConsumer(read)
                 && !isLog
@@ -169,6 +168,7 @@ final class Reads {
                     && List.of(404, 410).contains(Math.max(before.status(), after.status()));
         }
         Set<List<String>> changes = differences(before, after);
+        changes.removeIf(place -> recordsAccess(Trees.field(place), write));
         if (changes.isEmpty()) {
             return false;
         }
@@ -190,6 +190,12 @@ final class Reads {
                                     .anyMatch(place -> target.probe().hasMadeUp(now.getOrDefault(place, ""))));
         }
         return !noise.containsAll(changes);
+    }
+
+    /** Whether other reads may have changed this field, and the write does not set it. */
+    private static boolean recordsAccess(String field, Request write) {
+        return Words.has(field, "last-(activity|active|seen|used|access|accessed)")
+                && Trees.scalars(write.input()).keySet().stream().noneMatch(place -> place.contains(field));
     }
 
     private static Set<List<String>> differences(Response one, Response other) {
@@ -243,16 +249,14 @@ final class Reads {
     }
 
     private static boolean isItem(Request read) {
-        boolean isCallWithId = Procedure.of(read.operation().path())
-                        .filter(Procedure::addressesItem)
-                        .isPresent()
-                && !Templates.variables(read.target()).isEmpty();
+        boolean isCallWithId =
+                read.operation().procedure().filter(Procedure::addressesItem).isPresent()
+                        && !Templates.variables(read.target()).isEmpty();
         return isCallWithId || read.path().matches(".*}(/|\\.json)?");
     }
 
     private static boolean isRelated(Request read, Request write) {
-        return Words.noun(read.operation().path())
-                        .equals(Words.noun(write.operation().path()))
+        return read.operation().noun().equals(write.operation().noun())
                 || write.operation().pattern().startsWith(read.operation().pattern() + "/");
     }
 

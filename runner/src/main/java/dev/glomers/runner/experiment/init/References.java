@@ -100,7 +100,7 @@ record References(Target target, Writes writes) {
                     Trees.field(field.place().subList(1, field.place().size() - 1)));
         }
         if (stem.isEmpty() && looksLikeId(field)) {
-            stem = Procedure.of(consumer.path())
+            stem = consumer.procedure()
                     .filter(Procedure::addressesItem)
                     .map(Procedure::noun)
                     .orElse("");
@@ -117,7 +117,7 @@ record References(Target target, Writes writes) {
         }
         boolean mayHaveRole = looksLikeId(field) || Words.has(stem, FIRST + "|" + SECOND);
         for (String noun = stem; !noun.isEmpty(); noun = mayHaveRole ? noun.replaceFirst("^[^-]*-?", "") : "") {
-            boolean isOwn = noun.equals(Words.noun(consumer.path()))
+            boolean isOwn = noun.equals(consumer.noun())
                     && (target.catalog().isCreation(consumer)
                             || Words.singular(field.name()).equals(noun));
             if (isOwn) {

@@ -16,8 +16,8 @@ final class RequestNames {
     static List<String> of(Request request) {
         Operation operation = request.operation();
         List<String> literals = Words.literals(operation.path());
-        String noun = Words.noun(operation.path());
-        Optional<Procedure> procedure = Procedure.of(operation.path());
+        String noun = operation.noun();
+        Optional<Procedure> procedure = operation.procedure();
         if (procedure.isPresent()) {
             return procedure.get().creates() ? List.of(noun, literals.get(0)) : List.of(literals.get(0));
         }

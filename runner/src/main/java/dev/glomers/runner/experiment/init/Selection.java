@@ -30,10 +30,8 @@ record Selection(Api api, boolean isRecorded, Hints hints, List<String> resource
     void check() {
         for (String name : resources) {
             if (isUnknown(name)) {
-                String names = writes().stream()
-                        .map(each -> Words.noun(each.path()))
-                        .distinct()
-                        .collect(Collectors.joining(", "));
+                String names =
+                        writes().stream().map(each -> each.noun()).distinct().collect(Collectors.joining(", "));
                 throw UserError.badValue("--resource", name, "a path, or one of " + Cut.at(names, 400));
             }
         }

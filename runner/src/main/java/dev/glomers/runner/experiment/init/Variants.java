@@ -27,6 +27,9 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
             return effect.response();
         }
         if (write.isUpdate()) {
+            if (effect.isSeen() && !round.send(write).isOk()) {
+                draft().recordGuarded(write);
+            }
             addUpdateOfExisting(write);
             addOtherFields(write);
         } else if (write.is("POST") && effect.isSeen()) {

@@ -57,8 +57,8 @@ final class WorkloadText {
         if (!request.operation().isWriting()) {
             keys.put("read-only", true);
         }
-        if (!draft.isTested(request)) {
-            keys.put("weight", 0);
+        if (draft.weightOf(request) != 1) {
+            keys.put("weight", draft.weightOf(request));
         }
         keys.put("after", request.after().size() == 1 ? request.after().get(0) : request.after());
         keys.put("http", request.operation().method() + " " + request.target());
