@@ -1,18 +1,15 @@
 // Injects the faults that the controller asks for. faults.h describes the interface.
 #include "control/faults.h"
 
-#include "base/run.h"
 #include "core/events.h"
 #include "core/signals.h"
 #include "core/threads.h"
 #include "core/virtual_pids.h"
 #include "disk/disk.h"
-#include "machine/written_files.h"
 #include "net/traffic.h"
 #include "sched/scheduler.h"
 #include "shared/state.h"
 #include "syscalls/shared_volumes.h"
-#include "syscalls/timers.h"
 
 #include <errno.h>
 #include <signal.h>
@@ -50,19 +47,14 @@ void finish_stop(void) {
     if (is_stopping) kill_node();
 }
 
-static void set_wall_clock(int64_t offset, nanos time) {
-    if (!has_earlier_model) {
-        // Files keep the times that the clock showed when they were written.
-        record_all_writes();
-        set_clock_forward(time);
-        move_wall_clock_deadlines(offset - shared->clock_offset);
-    }
-    shared->clock_offset = offset;
-}
-
 void apply_fault(const struct command *command) {
     switch (command->fault) {
     case FAULT_CLOCK: set_wall_clock(command->clock_offset, command->time); break;
+    case FAULT_TEARING_KILL:
+        begin_disk_step();
+        tear_held_write();
+        end_disk_step();
+        __attribute__((fallthrough));
     case FAULT_KILL:
         kill_node();
         finish_traffic();

@@ -1,11 +1,13 @@
 // Handles the syscalls and the asynchronous requests that write to a file. disk.h describes the interface.
 #include "disk/disk.h"
 
+#include "base/proc.h"
 #include "core/descriptors.h"
 #include "core/memory.h"
 #include "core/resume.h"
 #include "core/threads.h"
 #include "disk/contents.h"
+#include "disk/files.h"
 #include "disk/journal.h"
 #include "disk/open_calls.h"
 #include "disk/open_files.h"
@@ -15,6 +17,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stdio.h>
 #include <sys/ioctl.h>
 #include <sys/param.h>
 #include <sys/syscall.h>
@@ -111,12 +114,15 @@ static void shorten(struct thread *t, struct write *w) {
     }
 }
 
+static bool appends(const struct write *w) {
+    return w->flags & RWF_APPEND || (w->open_flags & O_APPEND && !(w->flags & FLAG_NOAPPEND));
+}
+
 // Sets the remaining fields, and saves what the write replaces. Returns 0 or a negative errno. `length` stays 0 if the
 // kernel will reject the write, or has nothing to do.
 static long prepare_write(struct thread *t, const struct open_file *opened, struct write *w) {
     w->open_flags = fcntl(opened->fd, F_GETFL);
-    bool appends = w->flags & RWF_APPEND || (w->open_flags & O_APPEND && !(w->flags & FLAG_NOAPPEND));
-    if (appends) w->offset = opened->status.st_size;
+    if (appends(w)) w->offset = opened->status.st_size;
     else if (w->offset == AT_POSITION) w->offset = lseek(opened->fd, 0, SEEK_CUR);
     off_t requested = requested_length(t, w);
     if ((w->open_flags & O_ACCMODE) == O_RDONLY || requested <= 0) return 0;
@@ -186,6 +192,53 @@ bool handle_disk_write(struct thread *t) {
     else report_if_elsewhere(&opened, FILE_WRITTEN);
     close_file(&opened);
     return is_handled;
+}
+
+// Returns the thread that has been held first, if it is about to write from its memory. Otherwise this returns null.
+static struct thread *find_held_writer(void) {
+    struct thread *first = NULL;
+    FOR_EACH_THREAD (t)
+        if (t->state == BLOCKED && t->reason == WAIT_PAUSE && (!first || t->order < first->order)) first = t;
+    long call = first ? syscall_number(first) : -1;
+    bool writes =
+        call == SYS_write || call == SYS_writev || call == SYS_pwrite64 || call == SYS_pwritev || call == SYS_pwritev2;
+    return writes ? first : NULL;
+}
+
+// Returns the length of the first half of a write's pages, which is 0 if the write cannot be torn. Stores the file's
+// path. This does not copy the file descriptor, because Docker's default profile forbids that.
+static off_t length_before_tear(struct thread *t, struct write *w, char *path) {
+    char link[48], info[128];
+    struct stat s;
+    off_t position;
+    snprintf(link, sizeof link, "/proc/%d/fd/%d", t->tid, w->fd);
+    if (stat(link, &s) || !S_ISREG(s.st_mode) || readlink(link, path, PATH_MAX - 1) < 0) return 0;
+    resolve_alias(path);
+    read_proc(info, sizeof info, "%d/fdinfo/%d", t->tid, w->fd);
+    if (sscanf(info, "pos: %ld flags: %o", &position, &w->open_flags) != 2 || w->open_flags & O_DIRECT) return 0;
+    off_t offset = appends(w) ? s.st_size : w->offset == AT_POSITION ? position : w->offset;
+    if (offset < 0 || offset > MAX_FILE_SIZE) return 0;
+    struct page_range pages = pages_of(offset, offset + requested_length(t, w));
+    return MAX(0, (pages.first + pages.end) / 2 * PAGE_BYTES - offset);
+}
+
+void tear_held_write(void) {
+    struct thread *t = find_held_writer();
+    if (!t) return;
+    struct write w = describe_syscall(t);
+    struct file_call call = {.kind = CALL_WRITE, .time = shared->now};
+    w.length = length_before_tear(t, &w, call.path);
+    if (!w.length) return;
+    shorten(t, &w);
+    struct open_file opened = {.fd = -1};
+    bool is_simulated = disk && examine_descriptor(t, w.fd, &opened);
+    if (!is_simulated || !prepare_write(t, &opened, &w)) {
+        set_syscall_arg(t, w.count_index, w.count);
+        long result = execute_syscall(t);
+        if (is_simulated) finish_write(t, &opened, &w, result);
+        if (result > 0) emit_torn_write(&call);
+    }
+    close_file(&opened);
 }
 
 bool is_on_disk(struct thread *t, int fd) {

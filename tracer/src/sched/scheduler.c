@@ -1,6 +1,7 @@
 // Runs one thread at a time, until it blocks. scheduler.h describes the interface.
 #include "sched/scheduler.h"
 
+#include "base/run.h"
 #include "core/cpu_usage.h"
 #include "core/events.h"
 #include "core/real_time.h"
@@ -104,6 +105,16 @@ void set_clock_forward(nanos time) {
     before_clock_jump(time);
     wait_in_real_time(time - shared->now);
     shared->now = time;
+}
+
+void set_wall_clock(int64_t offset, nanos time) {
+    if (!has_earlier_model) {
+        // Files keep the times that the clock showed when they were written.
+        record_all_writes();
+        set_clock_forward(time);
+        move_wall_clock_deadlines(offset - shared->clock_offset);
+    }
+    shared->clock_offset = offset;
 }
 
 // Waits for one event while the kernel is terminating a thread.

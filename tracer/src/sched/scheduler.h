@@ -16,6 +16,9 @@ void note_idle(void);
 // Moves the clock of an idle node to `time`. Whatever was due earlier happens late.
 void set_clock_forward(nanos time);
 
+// Sets how far the wall clock of the idle command is ahead from this time on. A negative offset sets it back.
+void set_wall_clock(int64_t offset, nanos time);
+
 // Runs threads until all of them wait for a time after `goal` or for the outside world, or the command has exited.
 // Meanwhile the shim may move `shared->goal` by beginning new steps.
 void run_until_idle(nanos goal);

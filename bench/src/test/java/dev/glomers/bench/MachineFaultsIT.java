@@ -41,6 +41,21 @@ class MachineFaultsIT {
         assertTrue(run.text("history.edn").contains("No space left on device"), run::toString);
     }
 
+    @ParameterizedTest
+    @CsvSource({"2500, true", "1500, false"})
+    void aNodeFindsItsDiskFullFromItsFirstCall(int endMs, boolean isFull, @TempDir Path directory) {
+        String events = "1000 kill n0\n1100 start-disk-full n0\n2000 start n0\n" + endMs + " stop-disk-full\n";
+        String program = """
+                import os, sys
+                print("is full:", os.statvfs(os.environ["GLOMERS_STORAGE"]).f_bfree == 0, file=sys.stderr)
+                exec(open(sys.argv[1]).read())
+                """;
+
+        BenchRun run = DiskRuns.scenario(directory, events, "-c", program, DiskRuns.fixture("chosen_sync.py"));
+
+        assertEquals(isFull, run.text("node-logs/n0.log").contains("is full: True"), run::toString);
+    }
+
     @Test
     void theNemesisAlsoSetsTheClockBack(@TempDir Path directory) {
         BenchRun run = play(directory, "clock-jump", "");

@@ -50,7 +50,9 @@ public record DiskEvent(
         /** The last change of a file that the node made before it was killed. */
         LAST_CALL("a change of"),
         /** The change that the node was about to make when it was killed. */
-        NEXT_CALL("a change of");
+        NEXT_CALL("a change of"),
+        /** The kill has come when that change, a write, was partly done. */
+        TORN_CALL("a change of");
 
         private final String subject;
 
@@ -60,7 +62,7 @@ public record DiskEvent(
 
         /** Whether a power failure has undone a change. */
         public boolean isLoss() {
-            return !isError() && !isCorruption() && this != LAST_CALL && this != NEXT_CALL;
+            return !isError() && !isCorruption() && this != LAST_CALL && this != NEXT_CALL && this != TORN_CALL;
         }
 
         public boolean isError() {

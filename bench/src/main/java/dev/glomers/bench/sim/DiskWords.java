@@ -38,7 +38,7 @@ public final class DiskWords {
                     parts.add(event.subject() + ", whose sync had failed, was lost when the power failed at "
                             + faultTime);
                 case NEXT_CALL -> parts.add(event.node() + " was killed at " + faultTime + position(events));
-                case LAST_CALL -> {
+                case LAST_CALL, TORN_CALL -> {
                     // The clause of the next call names this one too.
                 }
                 default -> losses.add(event);
@@ -58,8 +58,9 @@ public final class DiskWords {
         String after = first(events, Kind.LAST_CALL)
                 .map(last -> "after " + last.subject() + " and ")
                 .orElse("");
+        String relation = first(events, Kind.TORN_CALL).isPresent() ? "in the middle of " : "before ";
         return first(events, Kind.NEXT_CALL)
-                .map(next -> ", " + after + "before " + next.subject())
+                .map(next -> ", " + after + relation + next.subject())
                 .orElse("");
     }
 

@@ -31,6 +31,9 @@ public interface RunningNode {
     /** Kills the node's processes, and sends what their kernel still sends. {@link #kill} must follow. */
     default void closeSockets() {}
 
+    /** Does the same in the middle of the write before which the node is held, if that write has several pages. */
+    default void tearWrite() {}
+
     /**
      * Sends the stop signal to the node's main process. From then on, the node exits when that process does, whatever
      * its restart policy is. Returns false if nodes of this kind can't get signals.

@@ -105,8 +105,8 @@ kill:
       protocol loses unsynced changes in a kill: it keeps a random prefix of them.
     - >-
       In virtual time, the nemesis aims most kills between two calls that change files. That exposes a store that
-      truncates its file and writes it again, or that updates two files one after the other. A kill never splits one
-      `write`, and is not aimed between stores through a mapping.
+      truncates its file and writes it again, or that updates two files one after the other. In hunts, a kill can
+      also **tear a `write`** at a boundary of 4096 bytes, as in Linux. It is not aimed between stores through a mapping.
     - >-
       Messages to a Maelstrom node are lost while it is down, unless the option `nemesis-backlog` keeps some. After the
       restart, it gets `init` again, but no other setup request, such as `topology`.

@@ -458,14 +458,26 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
 
     @Override
     public void closeSockets() {
+        killProcesses(new TracerCommand.Kill(life.nowNanos()));
+    }
+
+    @Override
+    public void tearWrite() {
+        killProcesses(new TracerCommand.ChangeDisk(life.nowNanos(), "tearing-kill"));
+    }
+
+    /** The tracer exits after this command, so a second call has no effect. */
+    private void killProcesses(TracerCommand command) {
         if (!isBetweenSteps || exitStatus != RUNNING || Thread.currentThread().isInterrupted()) {
             return;
         }
         recordCpuTime();
-        send(new TracerCommand.Kill(life.nowNanos()));
+        send(command);
         for (TracerEvent event = tracer.nextEvent(); event != null; event = tracer.nextEvent()) {
             if (event instanceof TracerEvent.Sent sent) {
                 life.send(sent.segment());
+            } else if (event instanceof TracerEvent.OfDisk ofDisk && ofDisk.report() instanceof DiskReport.Torn) {
+                events.accept(event);
             }
         }
     }
