@@ -90,6 +90,12 @@ void emit_file_call(const struct file_call *call, bool asks) {
     putchar('\n');
 }
 
+void emit_torn_write(const struct file_call *call) {
+    fputs("torn", stdout);
+    print_call(call);
+    putchar('\n');
+}
+
 void emit_held_change(const struct file_call *last, const struct file_call *next) {
     fputs("held", stdout);
     print_call(next);

@@ -83,6 +83,9 @@ struct file_call {
 // Reports a call that the node is about to make. With `asks`, the controller must answer.
 void emit_file_call(const struct file_call *call, bool asks);
 
+// Reports that a kill has ended a write after some of its pages.
+void emit_torn_write(const struct file_call *call);
+
 // Reports that the node is held before a change. `last` is the change before that one, or null.
 void emit_held_change(const struct file_call *last, const struct file_call *next);
 

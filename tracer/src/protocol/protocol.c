@@ -60,6 +60,8 @@ static bool parse_fault(const char *text, struct command *command) {
         command->clock_offset = strtoll(text + strlen(clock), NULL, 10);
     } else if (!strcmp(text, "kill")) {
         command->fault = FAULT_KILL;
+    } else if (!strcmp(text, "tearing-kill")) {
+        command->fault = FAULT_TEARING_KILL;
     } else if (starts_with(text, stop)) {
         char *rest;
         command->fault = FAULT_STOP;

@@ -34,7 +34,7 @@ enum command_kind {
 };
 
 // Names the faults that the tracer can inject.
-enum fault { FAULT_CLOCK, FAULT_KILL, FAULT_STOP, FAULT_DISK };
+enum fault { FAULT_CLOCK, FAULT_KILL, FAULT_TEARING_KILL, FAULT_STOP, FAULT_DISK };
 
 // Holds a parsed command. Only the fields for its kind are set, and its pointers lead into the parsed line.
 struct command {

@@ -3,6 +3,7 @@ package dev.glomers.bench.nemesis;
 import dev.glomers.bench.nemesis.FaultParameters.Parameter;
 import dev.glomers.bench.sim.DiskMoment;
 import dev.glomers.bench.sim.NodeDisk;
+import dev.glomers.bench.sim.RunningNode;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.checkers.edn.Keyword;
 import java.util.List;
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Nodes lose their memory, and are started again. The files of a process keep even what it has not synced. */
 final class Kill implements NodeFault {
+    /** If the kill is aimed at a write of several pages, the first ones are written. */
+    static final Parameter TORN = Parameter.flag("torn");
+
     private static final int MAX_CHANGE = 1_000_000;
     private static final Parameter BEFORE_CHANGE = Parameter.number("before-change", 1, MAX_CHANGE);
     private static final Parameter SKIP_WRITES = Parameter.flag("skip-writes");
@@ -44,7 +48,7 @@ final class Kill implements NodeFault {
 
     @Override
     public List<Parameter> parameters() {
-        return List.of(BEFORE_CHANGE, SKIP_WRITES, RESTART, DiskMoments.WAIT_MS);
+        return List.of(BEFORE_CHANGE, SKIP_WRITES, RESTART, TORN, DiskMoments.WAIT_MS);
     }
 
     @Override
@@ -52,7 +56,7 @@ final class Kill implements NodeFault {
         Optional<String> problem = NodeFault.super.problem(value, hasTarget);
         FaultParameters given = FaultParameters.of(value);
         if (problem.isEmpty()
-                && !given.values().isEmpty()
+                && !given.without(TORN).values().isEmpty()
                 && given.number(BEFORE_CHANGE).isEmpty()) {
             return Optional.of("the parameters of kill need :before-change, as in {:before-change 2, :restart true}");
         }
@@ -121,7 +125,11 @@ final class Kill implements NodeFault {
 
     @Override
     public List<FaultParameters> simpler(FaultParameters parameters) {
-        return List.of(FaultParameters.NONE, parameters.without(RESTART), parameters.without(SKIP_WRITES));
+        return List.of(
+                FaultParameters.NONE,
+                parameters.without(RESTART),
+                parameters.without(SKIP_WRITES),
+                parameters.without(TORN));
     }
 
     @Override
@@ -161,6 +169,9 @@ final class Kill implements NodeFault {
             return NodeResults.NOT_RUNNING;
         }
         test.node(id).disk().ifPresent(NodeDisk::noteKill);
+        if (parameters.isSet(TORN)) {
+            test.node(id).running().ifPresent(RunningNode::tearWrite);
+        }
         test.node(id).kill();
         return struck();
     }

@@ -219,7 +219,10 @@ final class Strikes {
         Optional<String> node = Optional.of(visit.node());
         Aim aim = new Aim(test, leader, random, node, List.of(), node);
         return switch (fault) {
-            case KILL -> aim.atNodes(fault, kind -> kind);
+            case KILL ->
+                visit.point().kind() == Point.Kind.WRITE && random.nextBoolean()
+                        ? aim.atNodes(fault, FaultParameters.NONE.with(Kill.TORN, true)::valueFor)
+                        : aim.atNodes(fault, kind -> kind);
             case POWER_FAILURE -> aim.atNodes(fault, drawTear(visit.point(), aim.seed())::valueFor);
             case DISK_ERROR -> {
                 Parameter calls =

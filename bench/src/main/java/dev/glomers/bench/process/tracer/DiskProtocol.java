@@ -47,6 +47,7 @@ final class DiskProtocol {
             case "syncing", "syncs" ->
                 new DiskReport.Syncing(Long.parseLong(words[0]), decoded(path), word.equals("syncing"));
             case "calls", "asks" -> new DiskReport.Calls(call(words, 0), word.equals("asks"));
+            case "torn" -> new DiskReport.Torn(call(words, 0));
             case "held" ->
                 new DiskReport.Held(call(words, 0), words.length > 3 ? Optional.of(call(words, 3)) : Optional.empty());
             case "failed" ->

@@ -29,6 +29,9 @@ sealed interface DiskReport {
     /** The node waits before the change that {@link DiskProtocol#watch} or an answer asked for. */
     record Held(Call next, Optional<Call> last) implements DiskReport {}
 
+    /** A kill has ended this write after some of its pages. */
+    record Torn(Call call) implements DiskReport {}
+
     /** A system call that changes the file with this absolute path. */
     record Call(FileCall kind, long atNanos, String path) {}
 

@@ -156,6 +156,8 @@ public final class TracedDisk implements NodeDisk {
             onHold(held);
         } else if (report instanceof DiskReport.Calls calls) {
             onCall(calls.call(), calls.needsAnswer());
+        } else if (report instanceof DiskReport.Torn torn) {
+            addCall(DiskEvent.Kind.TORN_CALL, torn.call());
         } else if (report instanceof DiskReport.Failed failed) {
             life.noteDiskError();
             events.addError(failed.kind(), failed.file(), loop.nowNanos());

@@ -129,7 +129,7 @@ final class TracerProtocol {
             case "network" -> new TracerEvent.NeedsNetwork();
             case "wants-archive" -> new TracerEvent.WantsArchive();
             case "sockets" -> new TracerEvent.UsesSockets();
-            case "lost", "powered-off", "syncing", "syncs", "calls", "asks", "held", "failed", "elsewhere" ->
+            case "lost", "powered-off", "syncing", "syncs", "calls", "asks", "held", "torn", "failed", "elsewhere" ->
                 new TracerEvent.OfDisk(DiskProtocol.parse(word, text));
             case "threads", "site", "preempted", "frame", "overtaken" ->
                 new TracerEvent.OfThreads(RaceProtocol.parse(word, text));
