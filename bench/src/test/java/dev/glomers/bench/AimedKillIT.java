@@ -104,8 +104,8 @@ class AimedKillIT {
         BenchRun run = DiskRuns.test(directory, EPISODES, program, "long-commits");
 
         List<Long> changes = run.history().nemesisOps().stream()
-                .flatMap(op -> Pattern.compile(":before-change (\\d+)")
-                        .matcher(Edn.write(op.value()))
+                .flatMap(op -> Pattern.compile("(?::before-change |journal #)(\\d+)")
+                        .matcher(Edn.write(op.value()) + Edn.write(op.extra()))
                         .results())
                 .map(match -> Long.parseLong(match.group(1)))
                 .toList();

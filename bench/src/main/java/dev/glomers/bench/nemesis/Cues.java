@@ -32,9 +32,6 @@ final class Cues {
     /** The latency of the last op of each function that has succeeded. */
     private final Map<String, Long> latenciesNanos = new LinkedHashMap<>();
 
-    /** The functions of the ops that have not succeeded since the last {@link #awaitTrouble}, and await a retry. */
-    private final Set<String> failedFunctions = new LinkedHashSet<>();
-
     private long endNanos = Long.MAX_VALUE;
     private int maxRareCount = RARE_EVENTS_PER_FAULT;
     private @Nullable Wait current;
@@ -122,17 +119,9 @@ final class Cues {
 
     /** Waits until a node reports a problem, by a rare kind of event or by an op that does not succeed. */
     void awaitTrouble(long timeoutNanos, Runnable done) {
-        failedFunctions.clear();
         Wait wait = begin(timeoutNanos, done);
         wait.endsAtFailure = true;
         endAtRareKinds(1, wait);
-    }
-
-    /** Waits until each function that the last trouble has made fail has succeeded again, or else for so many ops. */
-    void awaitRetries(int maxSuccesses, long timeoutNanos, Runnable done) {
-        int[] missing = {maxSuccesses};
-        begin(timeoutNanos, done).success =
-                op -> failedFunctions.remove(op.f()) && failedFunctions.isEmpty() || --missing[0] == 0;
     }
 
     private void endAtRareKinds(int number, Wait wait) {
@@ -199,7 +188,6 @@ final class Cues {
     }
 
     void failed(Episodes.ClientOp op) {
-        failedFunctions.add(op.f());
         if (current != null && current.endsAtFailure) {
             end(op.node());
         }

@@ -26,10 +26,6 @@ final class DiskMoments {
         return (long) (nanos * POINT_IN_SYNC);
     }
 
-    static FaultParameters waitingUpTo(long nanos, FaultParameters moment) {
-        return moment.with(WAIT_MS, Math.max(1, Math.min(Duration.ofNanos(nanos).toMillis(), MAX_WAIT_MS)));
-    }
-
     /** Those of these nodes that are running processes in virtual time. */
     static List<String> watchable(FaultContext test, List<String> nodes) {
         return nodes.stream()

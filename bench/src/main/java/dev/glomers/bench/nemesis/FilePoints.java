@@ -24,6 +24,7 @@ final class FilePoints implements NodeDisk.Listener {
 
     private final Map<Point, Integer> countsInUpdate = new LinkedHashMap<>();
     private final Set<String> synced = new TreeSet<>();
+    private Optional<Point> lastChange = Optional.empty();
     private long lastNanos;
     private int changesInStart;
     private boolean isInStart = true;
@@ -39,13 +40,13 @@ final class FilePoints implements NodeDisk.Listener {
     public void starts() {
         isInStart = true;
         changesInStart = 0;
-        countsInUpdate.clear();
+        endUpdate();
     }
 
     @Override
     public void sends() {
         isInStart = false;
-        countsInUpdate.clear();
+        endUpdate();
     }
 
     @Override
@@ -65,7 +66,7 @@ final class FilePoints implements NodeDisk.Listener {
             return false;
         }
         if (loop.nowNanos() > lastNanos + REST_NANOS) {
-            countsInUpdate.clear();
+            endUpdate();
         }
         lastNanos = loop.nowNanos();
         boolean isSync = kind == Point.Kind.SYNC || kind == Point.Kind.IN_SYNC;
@@ -73,16 +74,30 @@ final class FilePoints implements NodeDisk.Listener {
             synced.add(shape);
         }
         Point first = new Point(role, kind, shape, 1);
+        boolean repeats = lastChange.equals(Optional.of(first));
+        if (kind == Point.Kind.CREATE && !repeats && countsInUpdate.containsKey(first)) {
+            // The node does the same again for the next request of a batch.
+            endUpdate();
+        }
+        Optional<Point> after =
+                lastChange.filter(last -> !isSync && !repeats && last.kind().takesAway());
+        lastChange = isSync || isMinor(shape) ? lastChange : Optional.of(first);
         Point point = first.withOccurrence(countsInUpdate.merge(first, 1, Integer::sum));
         int change = isInStart && !isSync ? ++changesInStart : 0;
-        return listener.strikes(new Visit(node, point, isInStart, change, isDiagnostic(shape), delayNanos));
+        return listener.strikes(new Visit(node, point, after, isInStart, change, isMinor(shape), delayNanos));
     }
 
-    /** A node that syncs its data shows which files it does not care about. */
-    private boolean isDiagnostic(String shape) {
-        return !synced.isEmpty()
-                && !synced.contains(shape)
-                && (Shapes.isOutsideStorage(shape) || Shapes.isNamedLikeLog(shape));
+    private void endUpdate() {
+        countsInUpdate.clear();
+        lastChange = Optional.empty();
+    }
+
+    /** A lock has no data. A node that syncs its data shows which files it does not care about. */
+    private boolean isMinor(String shape) {
+        return Shapes.isNamedLikeLock(shape)
+                || !synced.isEmpty()
+                        && !synced.contains(shape)
+                        && (Shapes.isOutsideStorage(shape) || Shapes.isNamedLikeLog(shape));
     }
 
     private Optional<String> shapeOf(String file) {

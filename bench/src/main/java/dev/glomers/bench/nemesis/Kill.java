@@ -30,9 +30,6 @@ final class Kill implements NodeFault {
 
     private static final int CHANGES_PER_OP = 5;
 
-    /** A node that rejoins a cluster replaces a few small files, each with three calls, and appends to its log. */
-    private static final int CHANGES_PER_RECOVERY = 9;
-
     @Override
     public FaultProfile profile() {
         return FaultProfile.of(
@@ -87,11 +84,6 @@ final class Kill implements NodeFault {
             case 7 -> aimed.with(RESTART, true);
             default -> FaultParameters.NONE;
         };
-    }
-
-    /** Draws a moment between two of the first changes of a node that is about to recover. */
-    static FaultParameters drawForRecovery(Seed seed) {
-        return FaultParameters.NONE.with(BEFORE_CHANGE, 2L + seed.below(CHANGES_PER_RECOVERY - 1));
     }
 
     /** Restarts a node, and kills it again before this change of its start. */

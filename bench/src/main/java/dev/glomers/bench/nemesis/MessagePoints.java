@@ -7,6 +7,7 @@ import dev.glomers.bench.sim.TcpGate;
 import dev.glomers.checkers.text.Secrets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** Names the points at which the messages of nodes arrive. */
 final class MessagePoints implements NetworkLog {
@@ -66,12 +67,14 @@ final class MessagePoints implements NetworkLog {
         visit(sender, Point.Kind.MESSAGE, size + " to " + roles.getOrDefault(receiver, "a client"), false);
     }
 
-    /** Takes the packets that do not belong to TCP. */
+    /** Takes the packets that do not belong to TCP. The response to {@code init} comes while the nemesis is busy. */
     @Override
     public void received(Packet packet) {
         if (packet.isSegment(Segment.Kind.DATAGRAM)) {
             visitBySize(packet.src(), packet.dest(), packet.payloadBytes());
-        } else if (!packet.isSegment() && roles.containsKey(packet.src())) {
+        } else if (!packet.isSegment()
+                && roles.containsKey(packet.src())
+                && !packet.type().equals("init_ok")) {
             visit(packet.src(), Point.Kind.MESSAGE, Shapes.plain(Secrets.mask(packet.kind())), false);
         }
     }
@@ -79,7 +82,8 @@ final class MessagePoints implements NetworkLog {
     private void visit(String node, Point.Kind kind, String shape, boolean isMinor) {
         String role = roles.get(node);
         if (role != null) {
-            listener.strikes(new Visit(node, new Point(role, kind, shape, 1), false, 0, isMinor, Visit.AT_ONCE));
+            listener.strikes(new Visit(
+                    node, new Point(role, kind, shape, 1), Optional.empty(), false, 0, isMinor, Visit.AT_ONCE));
         }
     }
 }

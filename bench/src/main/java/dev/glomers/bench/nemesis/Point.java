@@ -47,6 +47,10 @@ public record Point(String role, Kind kind, String shape, int occurrence) {
             return verb;
         }
 
+        boolean takesAway() {
+            return this == DELETE || this == TRUNCATE || this == RENAME;
+        }
+
         boolean isOfMessage() {
             return this == REQUEST || this == REPLY || this == ANSWER || this == MESSAGE;
         }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /** Keeps the {@link PointLedger} of a running test, and says how well each pair of a point and a fault has been tried. */
@@ -21,7 +22,19 @@ final class PointTally {
     /** What a node does only in a recovery, such as installing a snapshot, is its least tested code. */
     private static final double WEIGHT_BEYOND_WORK = 2;
 
+    /** A point is rare if another one of its role has come this many times as often. */
+    private static final int RARITY = 12;
+
+    /** A pair's lot delays it by this share of a round, up to three times. */
+    private static final double LOT_DELAY = 0.01;
+
+    private static final int LOTS = 4;
+
+    /** Equal calls up to this one are points of their own. Later ones share a point up to the next power of four. */
+    private static final int EXACT_OCCURRENCES = 4;
+
     private static final int LAST_RANGE = 64;
+    private static final long SOON_NANOS = 100_000_000;
 
     private record Key(String name, Fault fault) {}
 
@@ -47,6 +60,12 @@ final class PointTally {
         private final Group group;
         private final long earlierStrikes;
         private double weight;
+        private String role = "";
+        private long frequency;
+        private long latestNanos;
+        private long previousNanos;
+        private int lot;
+        private long updates;
         private long seen;
         private long struck;
 
@@ -57,8 +76,16 @@ final class PointTally {
             this.earlierStrikes = earlierStrikes;
         }
 
-        long seen() {
-            return seen;
+        /** In how many updates or messages the event had come at the last visit, in any phase and position. */
+        long frequency() {
+            return frequency;
+        }
+
+        /** Whether the other pair has come soon after the previous visit of this one, and so is likely to come now. */
+        boolean wasFollowedBy(Pair other) {
+            return seen > 1
+                    && other.latestNanos >= previousNanos
+                    && other.latestNanos < Math.min(latestNanos, previousNanos + SOON_NANOS);
         }
 
         /** In this test and in earlier ones. */
@@ -68,9 +95,18 @@ final class PointTally {
 
         /** The round in which the next strike is due. A rare point comes first, since its chance may not return. */
         double round() {
-            double frequency =
-                    1 + StrictMath.log((double) Long.highestOneBit(seen)) / StrictMath.log(FREQUENCY_FOR_HALF);
-            return (1 + strikes() + group.strikes / GROUP_STRIKES_PER_STRIKE) * frequency / weight;
+            double commonness =
+                    1 + StrictMath.log((double) Long.highestOneBit(frequency)) / StrictMath.log(FREQUENCY_FOR_HALF);
+            return (1 + strikes() + group.strikes / GROUP_STRIKES_PER_STRIKE) * commonness / weight + lot * LOT_DELAY;
+        }
+
+        /** Breaks ties at the first visit. Otherwise, tests with the same ledger would all begin at the same points. */
+        void drawLot(RandomGenerator random) {
+            lot = seen == 1 ? random.nextInt(LOTS) : lot;
+        }
+
+        long callsPerUpdate() {
+            return seen / Math.max(1, updates);
         }
 
         void strike() {
@@ -81,6 +117,8 @@ final class PointTally {
 
     private final StrikeCounts earlier;
     private final Map<Key, Pair> pairs = new LinkedHashMap<>();
+    private final Map<Point, Long> frequencies = new LinkedHashMap<>();
+    private final Map<String, Long> highestFrequencies = new TreeMap<>();
     private final Map<Key, Group> groups = new LinkedHashMap<>();
 
     PointTally(StrikeCounts earlier) {
@@ -95,7 +133,10 @@ final class PointTally {
     List<Pair> see(Visit visit, String role, Strikes.Phase phase, List<Fault> faults, long nowNanos) {
         Point point = visit.point();
         String group = role + phase.words + " " + point.kind().verb();
-        String name = group + " " + point.shape() + position(point.occurrence());
+        String name = group + " " + point.shape() + position(point.occurrence())
+                + visit.after().map(last -> " after it " + last.event()).orElse("");
+        long frequency = frequencies.merge(point.withOccurrence(1), point.occurrence() == 1 ? 1L : 0L, Long::sum);
+        highestFrequencies.merge(point.role(), frequency, Math::max);
         String inWork = role + name.substring(role.length() + phase.words.length());
         List<Pair> fitting = new ArrayList<>();
         for (Fault fault : faults) {
@@ -103,8 +144,12 @@ final class PointTally {
             if (weight > PointWeights.UNFIT) {
                 Pair pair = pair(new Key(name, fault), group, phase);
                 pair.weight = pairs.containsKey(new Key(inWork, fault)) ? weight : weight * WEIGHT_BEYOND_WORK;
-                // One update counts once, however many of its calls share the point.
-                pair.seen += pair.seen == 0 || point.occurrence() == firstOfRange(point.occurrence()) ? 1 : 0;
+                pair.seen++;
+                pair.updates += point.occurrence() == firstOfRange(point.occurrence()) ? 1 : 0;
+                pair.role = point.role();
+                pair.frequency = Math.max(1, frequency);
+                pair.previousNanos = pair.latestNanos;
+                pair.latestNanos = nowNanos;
                 pair.lastNanos.put(visit.node(), nowNanos);
                 fitting.add(pair);
             }
@@ -127,19 +172,23 @@ final class PointTally {
     }
 
     /** The first of the equal calls that share a point with this one: 1, 2, 3, 4, 5, 17 or 65. */
-    static int firstOfRange(int occurrence) {
+    private static int firstOfRange(int occurrence) {
         int first = occurrence;
-        for (int end = PointWeights.EXACT_OCCURRENCES; end < occurrence && end <= LAST_RANGE; end *= 4) {
+        for (int end = EXACT_OCCURRENCES; end < occurrence && end <= LAST_RANGE; end *= 4) {
             first = end + 1;
         }
         return first;
     }
 
     private static String position(int occurrence) {
-        if (occurrence <= PointWeights.EXACT_OCCURRENCES) {
+        if (occurrence <= EXACT_OCCURRENCES) {
             return occurrence == 1 ? "" : " #" + occurrence;
         }
         return " #" + firstOfRange(occurrence) + " or later";
+    }
+
+    boolean isRare(Pair pair) {
+        return RARITY * pair.frequency <= highestFrequencies.getOrDefault(pair.role, 0L);
     }
 
     Stream<Pair> pairs() {

@@ -4,14 +4,14 @@ package dev.glomers.bench.nemesis;
 final class PointWeights {
     static final double UNFIT = 0;
 
-    /** Equal calls up to this one are points of their own. Later ones share a point up to the next power of four. */
-    static final int EXACT_OCCURRENCES = 4;
-
     private static final double USUAL = 1;
     private static final double LESS = 0.5;
 
     /** Each power failure in a sync tears the data in another way. */
     private static final double TEARS = 2;
+
+    /** The node has taken away what it may not have replaced yet, or has made only some of its writes to a file. */
+    private static final double GAP = 2;
 
     private static final double QUERY = 0.3;
     private static final double DIAGNOSTIC_LOG = 0.1;
@@ -29,7 +29,16 @@ final class PointWeights {
                 || visit.isMinor() && point.occurrence() > 1) {
             return UNFIT;
         }
-        return ofFile(point, fault) * (visit.isMinor() ? DIAGNOSTIC_LOG : USUAL);
+        return ofFile(point, fault) * (visit.isMinor() ? DIAGNOSTIC_LOG : ofPosition(visit));
+    }
+
+    private static double ofPosition(Visit visit) {
+        Point point = visit.point();
+        if (visit.after().isPresent() || point.kind() == Point.Kind.WRITE && point.occurrence() > 1) {
+            return GAP;
+        }
+        // The syncs of one file differ in their purpose. Other equal calls are those of a loop.
+        return point.occurrence() <= 2 || point.kind() == Point.Kind.IN_SYNC ? USUAL : LESS;
     }
 
     private static double ofMessage(Point.Kind kind, Fault fault) {

@@ -23,8 +23,6 @@ public final class PowerFailure implements NodeFault {
     /** A commit can take several syncs, and the first one after a random instant is usually the first of a commit. */
     private static final List<Long> SYNC_NUMBERS = List.of(1L, 1L, 1L, 2L, 2L, 3L, 4L, 5L);
 
-    private static final int SYNCS_PER_RECOVERY = 4;
-
     @Override
     public FaultProfile profile() {
         return FaultProfile.of(
@@ -51,13 +49,6 @@ public final class PowerFailure implements NodeFault {
                 ? FaultParameters.NONE
                 : FaultParameters.NONE.with(DURING_SYNC, sync.next().oneOf(SYNC_NUMBERS));
         return seed.fork("first").below(3) == 0 ? moment : moment.withDrawnSeed(seed);
-    }
-
-    /** Draws one of the first syncs of a node that is about to recover. Some of its unsynced changes survive. */
-    static FaultParameters drawForRecovery(Seed seed) {
-        return FaultParameters.NONE
-                .with(DURING_SYNC, 1L + seed.below(SYNCS_PER_RECOVERY))
-                .withDrawnSeed(seed);
     }
 
     @Override

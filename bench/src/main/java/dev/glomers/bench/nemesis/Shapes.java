@@ -55,6 +55,10 @@ final class Shapes {
         return LOG.matcher(shape).find();
     }
 
+    static boolean isNamedLikeLock(String shape) {
+        return shape.endsWith(".lock") || shape.endsWith("LOCK");
+    }
+
     /** In an unknown protocol, only the size tells a heartbeat from an entry or a snapshot. */
     static String ofSize(int bytes) {
         return "under " + Math.max(16, 2 * Integer.highestOneBit(bytes)) + " bytes";

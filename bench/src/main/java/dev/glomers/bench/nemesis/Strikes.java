@@ -37,13 +37,11 @@ final class Strikes {
         }
     }
 
-    /** A point is rare if another one has come this many times as often. */
-    private static final int RARITY = 12;
+    /** The chances that a wait is for a rare point: if one is untried, if only usual points are, and if none is. */
+    private static final double PATIENCE_FOR_KNOWN_POINT = 0.7;
 
-    /** One wait in so many is for a rare point: while some usual points are untried, and afterwards. */
-    private static final int WAITS_PER_PATIENT_ONE_AT_FIRST = 8;
-
-    private static final int WAITS_PER_PATIENT_ONE = 3;
+    private static final double PATIENCE_IN_ROUND = 0.15;
+    private static final double PATIENCE_AFTER_ROUND = 0.5;
 
     private static final int WAITS_PER_KILL_IN_START = 6;
 
@@ -70,6 +68,9 @@ final class Strikes {
     /** Those of the nodes that the current wait is for. */
     private final Map<String, Phase> phases = new TreeMap<>();
 
+    /** The patient waits since the last strike at a rare point. */
+    private int vainWaits;
+
     private Optional<AimedOp> chosen = Optional.empty();
 
     Strikes(FaultContext test, LeaderGuess leader, List<Fault> kinds, RandomGenerator random) {
@@ -93,6 +94,7 @@ final class Strikes {
         Phase phase = visit.isInStart() ? Phase.RECOVERY : phases.getOrDefault(visit.node(), Phase.WORK);
         current = tally.see(
                 visit, roleOf(visit), phase, faultsByNode.getOrDefault(visit.node(), List.of()), test.nowNanos());
+        current.forEach(pair -> pair.drawLot(random));
         early.see(visit, current);
     }
 
@@ -154,14 +156,11 @@ final class Strikes {
     }
 
     private boolean strikes(Visit visit, List<Fault> faults, Predicate<Pair> deserves) {
-        // Each of the calls that share a point must have its chance.
-        int first = PointTally.firstOfRange(visit.point().occurrence());
-        if (first > PointWeights.EXACT_OCCURRENCES && random.nextInt(first) > 0) {
-            return false;
-        }
         Optional<Pair> best = current.stream()
                 .filter(pair -> faults.contains(pair.fault))
                 .min(Comparator.comparingDouble(Pair::round))
+                // Each of the calls that share a point must have its chance.
+                .filter(pair -> random.nextLong(pair.callsPerUpdate()) == 0)
                 .filter(deserves);
         best.ifPresent(Pair::strike);
         chosen = best.map(pair -> opFor(visit, pair.fault));
@@ -176,25 +175,40 @@ final class Strikes {
         long memoryNanos = maxWaitNanos >> random.nextInt(MIN_MEMORY_SHIFT, MAX_MEMORY_SHIFT + 1);
         Predicate<Pair> isRecent = pair -> nodes.stream()
                 .anyMatch(node -> pair.lastNanos.getOrDefault(node, Long.MIN_VALUE) >= test.nowNanos() - memoryNanos);
-        boolean hasUntried = rivals.get().anyMatch(isRecent.and(pair -> pair.strikes() == 0));
-        boolean isPatient = random.nextInt(hasUntried ? WAITS_PER_PATIENT_ONE_AT_FIRST : WAITS_PER_PATIENT_ONE) == 0;
+        boolean isPatient =
+                drawPatience(rivals.get().filter(pair -> pair.strikes() == 0).toList());
         long patientUntilNanos = test.nowNanos() + (isPatient ? maxWaitNanos - memoryNanos : 0);
         return pair -> {
             double round = pair.round();
-            if (rivals.get().anyMatch(rival -> rival.round() < round && isRecent.test(rival))) {
+            if (rivals.get()
+                    .anyMatch(rival -> rival.round() < round && (isRecent.test(rival) || pair.wasFollowedBy(rival)))) {
                 return false;
             }
-            boolean isRare = rivals.get().anyMatch(rival -> rival.seen() >= RARITY * pair.seen());
+            if (!tally.isRare(pair)) {
+                return test.nowNanos() >= patientUntilNanos;
+            }
             // The first points of rare work would otherwise hide its later ones.
-            return isRare ? random.nextLong(1 + 2 * pair.strikes()) == 0 : test.nowNanos() >= patientUntilNanos;
+            boolean strikes = random.nextLong(1 + 2 * pair.strikes()) == 0;
+            vainWaits = strikes ? 0 : vainWaits;
+            return strikes;
         };
+    }
+
+    /** Patience is likely while a rare point is untried, and wears off if no such point comes. */
+    private boolean drawPatience(List<Pair> untried) {
+        double chance = untried.stream().anyMatch(tally::isRare)
+                ? PATIENCE_FOR_KNOWN_POINT
+                : untried.isEmpty() ? PATIENCE_AFTER_ROUND : PATIENCE_IN_ROUND;
+        boolean isPatient = random.nextDouble() * (1 + vainWaits) < chance;
+        vainWaits += isPatient ? 1 : 0;
+        return isPatient;
     }
 
     /** Each test has one chance, so this accepts a random pair, and mostly one that no earlier test has tried. */
     private Predicate<Pair> inFirstUse() {
         int skips = drawSkips(SKIPS_IN_FIRST_USE);
-        Set<Pair> passed = new LinkedHashSet<>();
-        return pair -> random.nextLong(1 + 2 * pair.strikes()) == 0 && passed.add(pair) && passed.size() > skips;
+        int[] passed = {0};
+        return pair -> random.nextLong(1 + 2 * pair.strikes()) == 0 && ++passed[0] > skips;
     }
 
     /** Prefers few, since there may be few points. */
@@ -211,7 +225,10 @@ final class Strikes {
             boolean isLessTried =
                     2 * rivals.get().filter(rival -> rival.round() < round).count()
                             <= rivals.get().count();
-            return isLessTried && passed.add(pair) && passed.size() > skips;
+            return isLessTried
+                    && passed.add(pair)
+                    && passed.size() > skips
+                    && (tally.isRare(pair) || random.nextLong(1 + pair.strikes()) == 0);
         };
     }
 

@@ -1,14 +1,24 @@
 package dev.glomers.bench.nemesis;
 
+import java.util.Optional;
+
 /**
  * A node is at a {@link Point}.
  *
+ * @param after the previous change of the same update, if that has taken away data or a name
  * @param isInStart whether the node has sent nothing yet since its start
  * @param changeInStart counts the changes of files in that time from 1, and is 0 for any other event
  * @param isMinor whether the event most likely changes no data, such as a query or a line in a diagnostic log
  * @param delayNanos how much later a fault must begin to strike there; {@link #TOO_LATE} if none can
  */
-record Visit(String node, Point point, boolean isInStart, int changeInStart, boolean isMinor, long delayNanos) {
+record Visit(
+        String node,
+        Point point,
+        Optional<Point> after,
+        boolean isInStart,
+        int changeInStart,
+        boolean isMinor,
+        long delayNanos) {
     static final long TOO_LATE = -1;
 
     /** The event's own task must end first. */

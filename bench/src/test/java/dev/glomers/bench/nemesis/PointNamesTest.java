@@ -85,6 +85,26 @@ class PointNamesTest {
     }
 
     @Test
+    void aRenameAfterADeletionIsAnotherPointThanOneWithout() {
+        PointTally tally = new PointTally(StrikeCounts.NONE);
+        FilePoints files = new FilePoints(
+                "n0",
+                "db",
+                new VirtualEventLoop(),
+                visit -> tally.see(visit, "db", Strikes.Phase.WORK, List.of(Fault.KILL), 0)
+                        .isEmpty());
+
+        files.holds(FileCall.RENAME, "a", true);
+        files.sends();
+        files.holds(FileCall.DELETE, "a", true);
+        files.holds(FileCall.RENAME, "a", true);
+
+        assertEquals(
+                List.of("db deletes a", "db renames to a", "db renames to a after it deletes a"),
+                tally.ledger().entries().stream().map(PointLedger.Entry::point).toList());
+    }
+
+    @Test
     void aPointMustBeAText() {
         assertTrue(FaultScript.problem("5 kill n0 {:at 3}").orElseThrow().contains(":at"));
     }

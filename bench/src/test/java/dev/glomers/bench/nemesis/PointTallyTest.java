@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class PointTallyTest {
     private static PointTally.Pair see(PointTally tally, Point.Kind kind, String file) {
-        Visit visit = new Visit("n0", new Point("db", kind, file, 1), false, 0, false, Visit.AT_ONCE);
+        Visit visit = new Visit("n0", new Point("db", kind, file, 1), Optional.empty(), false, 0, false, Visit.AT_ONCE);
         return tally.see(visit, "db", Strikes.Phase.WORK, List.of(Fault.KILL), 0)
                 .get(0);
     }
