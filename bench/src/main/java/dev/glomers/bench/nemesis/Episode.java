@@ -40,11 +40,12 @@ record Episode(Stage stage, Waits waits, Decks decks, AimedOp op, int sequelsLef
         return play(Interlude::hasTakeover);
     }
 
-    private Script play(Predicate<Interlude> isWanted) {
+    /** Draws one of the wanted interludes, or any if none of them fits. */
+Script play(Predicate<Interlude> isWanted) {
         return begin().thenChoose(() -> {
-            List<Interlude> wanted =
-                    List.of(Interlude.values()).stream().filter(isWanted).toList();
-            return continueWith(decks.interludes.draw(wanted, interlude -> interlude.cards(this)));
+List<Interlude> all = List.of(Interlude.values());
+List<Interlude> wanted = all.stream().filter(isWanted.and(each -> each.cards(this) > 0)).toList();
+return continueWith(decks.interludes.draw(wanted.isEmpty() ? all : wanted, each -> each.cards(this)));
         });
     }
 

@@ -35,8 +35,9 @@ enum Interlude {
     private static final int FEW_OPS = 4;
 
     boolean hasTakeover() {
-        return this == TAKEOVER || this == PEERS_RESTART || this == SUCCESSOR_CRASHES || this == LONG_OUTAGE;
-    }
+        return this == TAKEOVER || this == LONG_OUTAGE || restartsPeers(); }
+
+boolean restartsPeers() { return this == PEERS_RESTART || this == SUCCESSOR_CRASHES; }
 
     /** How likely this interlude is after the episode's fault has begun; 0 if it does not fit. */
     int cards(Episode episode) {
@@ -55,11 +56,10 @@ enum Interlude {
             // The end of a power failure would start all nodes.
             case PEERS_RESTART ->
                 fault == Fault.POWER_FAILURE
-                                || episode.furtherAtPeers(Fault.KILL::equals).isEmpty()
-                        ? 0
-                        : 2;
+                                || episode.stage().nodes().size() < 3 || episode.furtherAtPeers(Fault.KILL::equals).isEmpty() ? 0 : 3;
             case SUCCESSOR_CRASHES -> crashesOfPeers(episode).isEmpty() ? 0 : 2;
-            case LONG_OUTAGE -> stops && episode.stage().pacing.hasOvertimeLeft() ? (fault == Fault.PAUSE ? 3 : 1) : 0;
+            // A takeover by replicas already outlasts the timeouts that matter most.
+case LONG_OUTAGE -> !stops || !episode.stage().pacing.hasOvertimeLeft() ? 0 : Stage.isCrash(fault) || episode.stage().hasReplicas(episode.op().nodes()) ? 1 : 6;
             case CLOCK_BACK ->
                 Stage.isCrash(fault)
                                 && !episode.furtherAtVictim(Fault.CLOCK_JUMP::equals)
@@ -81,7 +81,7 @@ enum Interlude {
             case PEERS_RESTART -> restartPeers(episode);
             case SUCCESSOR_CRASHES ->
                 waits.takeover()
-                        .then(stage.demand(Demand.skewed(stage.seed())))
+                        .then(stage.demand(Demand.MAINTENANCE))
                         .then(waits.successes(stage.upTo(FEW_OPS), stage.pacing.beatNanos()))
                         .thenChoose(() -> crashSuccessor(episode));
             case LONG_OUTAGE ->
@@ -113,7 +113,7 @@ enum Interlude {
         Waits waits = episode.waits();
         AimedOp kill = Stage.op(Fault.KILL, FaultParameters.NONE, episode.peers(Fault.KILL));
         return waits.takeover()
-                .then(waits.writes(stage.random.nextInt(1, MANY_WRITES), stage.pacing.intervalNanos()))
+                .then(stage.demand(Demand.NO_READS.sparing(episode.op().nodes()))).then(waits.writes(stage.random.nextInt(MANY_WRITES / 3, MANY_WRITES), stage.pacing.intervalNanos()))
                 .then(stage.begin(kill))
                 .then(stage.end(kill))
                 .then(waits.takeover());

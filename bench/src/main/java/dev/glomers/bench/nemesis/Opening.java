@@ -11,9 +11,9 @@ public enum Opening {
     FAILOVER,
     /** A node crashes during or after one of the very first writes. */
     YOUNG,
-    /** Crashes of followers come first, and begin with the first writes. */
+    /** Followers crash first, while they still have their leader. Without replicas, this is like {@link #YOUNG}. */
     FOLLOWERS,
-    /** The first fault hits the leader, after many ops in changing mixes. */
+    /** The first fault hits the leader, after many ops in changing mixes. Other nodes then recover from that state. */
     AGED;
 
     private static final List<Opening> CYCLE = List.of(YOUNG, FAILOVER, YOUNG, FOLLOWERS, AGED);

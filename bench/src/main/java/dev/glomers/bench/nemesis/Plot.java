@@ -52,12 +52,12 @@ final class Plot {
             case FAILOVER -> waits.successes(FIRST_SUCCESSES, patience);
             case YOUNG, FOLLOWERS -> {
                 // A cluster must have formed first.
-                int writes = stage.upTo(MAX_WRITES_OF_YOUTH + 1) - (stage.isCluster() ? 0 : 1);
+                int writes = stage.upTo(MAX_WRITES_OF_YOUTH + 1) - (hasReplicas() ? 0 : 1);
                 yield writes == 0
                         ? Script.NOTHING
                         : waits.successes(1, patience).then(waits.writes(writes - 1, pacing.beatNanos()));
             }
-            case AGED -> waits.successes(FIRST_SUCCESSES, patience).then(workUntil(patience / random.nextInt(1, 4)));
+            case AGED -> waits.successes(FIRST_SUCCESSES, patience).then(workUntil(patience / random.nextInt(2, 5))).then(stage.demand(Demand.MAINTENANCE)).then(waits.successes(FIRST_SUCCESSES, pacing.beatNanos())).then(stage.demand(Demand.USUAL)).then(waits.writes(stage.upTo(FIRST_SUCCESSES), pacing.beatNanos()));
         };
     }
 
@@ -109,12 +109,12 @@ final class Plot {
         boolean canFailOver = !stops.isEmpty() && pacing.lengthNanos() >= 3 * pacing.intervalNanos();
         if (opening == Opening.FAILOVER && canFailOver) {
             // After a partition, the old leader still serves its clients.
-            return failover(stops.contains(Fault.PARTITION) ? Fault.PARTITION : draw(stops::contains));
+            return failover(stops.contains(Fault.PARTITION) ? Fault.PARTITION : draw(stops::contains), Interlude.TAKEOVER::equals);
         }
         if (opening == Opening.AGED && canFailOver) {
-            return failover(draw(stops::contains));
+            return failover(draw(stops::contains), Interlude::restartsPeers);
         }
-        if (opening == Opening.YOUNG || opening == Opening.FOLLOWERS && !stage.isCluster()) {
+        if (opening == Opening.YOUNG || opening == Opening.FOLLOWERS && !hasReplicas()) {
             Fault fault = draw(Fault::needsRestart);
             return stage.hasPoints(fault, Strikes.Phase.FIRST_USE)
                     ? atPoint(fault, Optional.empty(), Strikes.Phase.FIRST_USE)
@@ -125,8 +125,10 @@ final class Plot {
 
     private Script laterEpisode() {
         boolean mayRestart = pacing.untilRestartNanos() == 0;
-        if (opening == Opening.FOLLOWERS && stage.isCluster() && pacing.elapsedNanos() < pacing.lengthNanos() / 2) {
-            Fault fault = draw(kind -> Stage.isCrash(kind) == mayRestart);
+        if (opening == Opening.FOLLOWERS && hasReplicas() && mayRestart && pacing.elapsedNanos() < pacing.lengthNanos() / 4) {
+            // What a follower has acknowledged survives a mere kill.
+boolean hasPower = !kinds(Fault.POWER_FAILURE::equals).isEmpty();
+Fault fault = draw(kind -> hasPower ? kind == Fault.POWER_FAILURE : Stage.isCrash(kind));
             return strike(fault, Optional.of(stage.follower(fault, List.of())));
         }
         Fault fault = draw(kind -> mayRestart || !kind.needsRestart());
@@ -153,10 +155,9 @@ final class Plot {
                 () -> episodeOf(fault, node).play());
     }
 
-    private Script failover(Fault fault) {
+    private Script failover(Fault fault, Predicate<Interlude> interludes) {
         return waits.moment()
-                .thenChoose(() -> episodeOf(fault, Optional.of(stage.leader(fault, List.of())))
-                        .playWithTakeover());
+                .thenChoose(() -> episodeOf(fault, Optional.of(stage.leader(fault, List.of()))).play(interludes));
     }
 
     /** Pauses a node within an op that runs alone, and so holds its locks. Among others, it would mostly wait for them. */
@@ -172,7 +173,9 @@ final class Plot {
         return Episode.of(stage, waits, decks, stage.aim(fault, node));
     }
 
-    private List<Fault> kinds(Predicate<Fault> matches) {
+    private boolean hasReplicas() { return stage.nodes().stream().anyMatch(node -> stage.hasReplicas(List.of(node))); }
+
+private List<Fault> kinds(Predicate<Fault> matches) {
         return stage.kinds(matches.and(fault -> !Stage.isOfBackground(fault)));
     }
 
@@ -187,6 +190,6 @@ final class Plot {
         if (stage.isCluster()) {
             return fault.needsRestart() ? 1 : 2;
         }
-        return fault.has(FaultTrait.RESTARTS_NODES) ? 3 : 1;
+        return !fault.has(FaultTrait.RESTARTS_NODES) ? 1 : fault.has(FaultTrait.AFFECTS_STORAGE) ? 4 : 2;
     }
 }

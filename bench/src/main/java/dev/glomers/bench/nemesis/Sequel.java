@@ -42,9 +42,9 @@ enum Sequel {
             case RETURN -> needsRecovery || mayDamageFiles ? 1 : 6;
             case ONLY_READS -> needsRecovery ? 2 : 0;
             case CRASH_IN_RECOVERY -> interlude == Interlude.PEERS_RESTART ? 12 : needsRecovery ? 2 : 0;
-            case CRASH_BEFORE_WRITE -> mayDamageFiles && !episode.leavesPeers() ? 6 : needsRecovery ? 1 : 0;
+            case CRASH_BEFORE_WRITE -> mayDamageFiles && !episode.stage().hasReplicas(episode.op().nodes()) ? 8 : needsRecovery ? 1 : 0;
             case CRASH_AFTER_WRITES -> needsRecovery || fault.has(FaultTrait.NEEDS_MACHINE) ? 2 : 0;
-            case ISOLATION -> mayDamageFiles ? 6 : 1;
+            case ISOLATION -> mayDamageFiles && episode.stage().hasReplicas(episode.op().nodes()) ? 12 : 1;
             case HANDOVER -> 3;
             case ROTATION ->
                 interlude == Interlude.TAKEOVER && episode.stage().nodes().size() > 2 ? 5 : 0;

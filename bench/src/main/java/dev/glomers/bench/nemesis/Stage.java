@@ -98,7 +98,9 @@ final class Stage {
         return nodes().size() > 1;
     }
 
-    /** The ops that have begun the active faults of these kinds. */
+    boolean hasReplicas(List<String> nodes) { return test.victims().roles().values().stream().anyMatch(role -> role.size() > 1 && role.containsAll(nodes)); }
+
+/** The ops that have begun the active faults of these kinds. */
     List<AimedOp> active(Predicate<Fault> matches) {
         return active.stream().filter(op -> matches.test(op.fault())).toList();
     }
