@@ -73,12 +73,16 @@ final class ServerSwarm implements Hunt {
         if (HuntTechnique.hasTransactions(plan) && (position % CYCLE == 2 || position % CYCLE == 4)) {
             return calm(plan);
         }
-return switch (position % (2 * CYCLE)) {
-case 2, 10 -> inEpisodes(dense(plan));
-case 5 -> plan.with(TestOption.PREEMPT, true);
-case 6, 14 -> inEpisodes(HuntTechnique.forRaces(dense(withoutRestarts(plan)), new Seed(number).fork("races").stream()));
-case 0 -> atMessages(dense(withoutRestarts(plan)));
-default -> inEpisodes(sparse(plan, position)); }; }
+        return switch (position % (2 * CYCLE)) {
+            case 2, 10 -> inEpisodes(dense(plan));
+            case 5 -> plan.with(TestOption.PREEMPT, true);
+            case 6, 14 ->
+                inEpisodes(
+                        HuntTechnique.forRaces(dense(withoutRestarts(plan)), new Seed(number).fork("races").stream()));
+            case 0 -> atMessages(dense(withoutRestarts(plan)));
+            default -> inEpisodes(sparse(plan, position));
+        };
+    }
 
     private static TestPlan inEpisodes(TestPlan plan) {
         return plan.withFaults(plan.faults().withTiming(FaultTiming.EPISODES));
@@ -121,13 +125,15 @@ default -> inEpisodes(sparse(plan, position)); }; }
                         HuntTechnique.FRESH_KEYS));
     }
 
-    private static boolean isPair(TestPlan plan) { return plan.nodes().size() == 2 && plan.victims().roles().size() == 1; }
+    private static boolean isPair(TestPlan plan) {
+        return plan.nodes().size() == 2 && plan.victims().roles().containsValue(plan.nodes());
+    }
 
-private static TestPlan sparse(TestPlan usual, int position) {
+    private static TestPlan sparse(TestPlan usual, int position) {
         long usualSeconds = usual.timeLimitSeconds();
         // A pair can often fail over only once, so it gains more from further openings than from longer tests.
-boolean isShort = position < 3 || Opening.of(usual.seed()) == Opening.YOUNG || isPair(usual);
-long growth = isShort ? 1 : position < CYCLE ? 2 : 4;
+        boolean isShort = position < 3 || Opening.of(usual.seed()) == Opening.YOUNG || isPair(usual);
+        long growth = isShort ? 1 : position < CYCLE ? 2 : 4;
         long enoughSeconds = Math.round(
                 usual.faults().warmupSeconds() + MAX_INTERVALS * usual.faults().intervalSeconds());
         long seconds = Math.max(usualSeconds, Math.min(growth * usualSeconds, enoughSeconds));

@@ -20,12 +20,18 @@ record Demand(Optional<Mix> mix, List<String> sparedNodes, boolean allowsWrites)
     static final Demand NO_WRITES = only(List.of(Mix.Effect.READ, Mix.Effect.MAINTENANCE));
 
     static final Demand NO_READS = only(List.of(Mix.Effect.WRITE, Mix.Effect.MAINTENANCE));
-static final Demand MAINTENANCE = new Demand(Optional.of((request, effect) -> effect == Mix.Effect.MAINTENANCE ? 2 : 1), List.of(), true);
 
-private static final int FAVORED_WEIGHT = 4;
+    /** Favors maintenance, and sends all other requests equally often. */
+    static final Demand MAINTENANCE =
+            new Demand(Optional.of((request, effect) -> effect == Mix.Effect.MAINTENANCE ? 2 : 1), List.of(), true);
+
+    private static final int FAVORED_WEIGHT = 4;
 
     private static Demand only(List<Mix.Effect> effects) {
-        return new Demand(Optional.of((request, effect) -> effects.contains(effect) ? 1 : 0), List.of(), effects.contains(Mix.Effect.WRITE));
+        return new Demand(
+                Optional.of((request, effect) -> effects.contains(effect) ? 1 : 0),
+                List.of(),
+                effects.contains(Mix.Effect.WRITE));
     }
 
     /** Favors a random half of the requests, however rare they usually are. */

@@ -18,13 +18,9 @@ record Episode(Stage stage, Waits waits, Decks decks, AimedOp op, int sequelsLef
     record Decks(Deck<Interlude> interludes, Deck<Sequel> sequels) {}
 
     static Episode of(Stage stage, Waits waits, Decks decks, AimedOp op) {
-        return new Episode(
-                stage,
-                waits,
-                decks,
-                op,
-                stage.random.nextInt(1, MAX_SEQUELS + 1),
-                stage.pacing.untilRestartNanos() == 0);
+        // Each further fault of a single node costs a restart.
+        int sequels = stage.isCluster() ? stage.random.nextInt(1, MAX_SEQUELS + 1) : stage.upTo(MAX_SEQUELS);
+        return new Episode(stage, waits, decks, op, sequels, stage.pacing.untilRestartNanos() == 0);
     }
 
     Episode followedBy(AimedOp next) {
@@ -41,11 +37,13 @@ record Episode(Stage stage, Waits waits, Decks decks, AimedOp op, int sequelsLef
     }
 
     /** Draws one of the wanted interludes, or any if none of them fits. */
-Script play(Predicate<Interlude> isWanted) {
+    Script play(Predicate<Interlude> isWanted) {
         return begin().thenChoose(() -> {
-List<Interlude> all = List.of(Interlude.values());
-List<Interlude> wanted = all.stream().filter(isWanted.and(each -> each.cards(this) > 0)).toList();
-return continueWith(decks.interludes.draw(wanted.isEmpty() ? all : wanted, each -> each.cards(this)));
+            List<Interlude> all = List.of(Interlude.values());
+            List<Interlude> wanted = all.stream()
+                    .filter(isWanted.and(each -> each.cards(this) > 0))
+                    .toList();
+            return continueWith(decks.interludes.draw(wanted.isEmpty() ? all : wanted, each -> each.cards(this)));
         });
     }
 
@@ -64,7 +62,7 @@ return continueWith(decks.interludes.draw(wanted.isEmpty() ? all : wanted, each 
         Demand demand = sequel == Sequel.ROTATION ? Demand.USUAL.sparing(op.nodes()) : Demand.USUAL;
         return (interlude.hasTakeover() ? stage.demand(demand) : Script.NOTHING)
                 .thenChoose(() -> interlude.script(this))
-                .thenChoose(() -> sequel.script(this))
+                .thenChoose(() -> sequel.script(this, interlude))
                 .thenChoose(this::endRemainingFaults);
     }
 

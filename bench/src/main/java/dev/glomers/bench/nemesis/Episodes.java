@@ -151,6 +151,7 @@ public final class Episodes implements NetworkLog {
         return Generators.steered(
                 client -> !followsMix && !demand.allowsWrites() || spares(nodeOfClient.apply(client)),
                 () -> demand.mix(),
+                pacing::backoffNanos,
                 ops);
     }
 
@@ -206,11 +207,13 @@ public final class Episodes implements NetworkLog {
     }
 
     public void invoked(ClientOp op) {
+        pacing.opInvoked();
         cues.invoked(op);
     }
 
     /** Takes an op that has failed or is indeterminate. */
     public void failed(ClientOp op) {
+        pacing.opCompleted(false);
         cues.failed(op);
     }
 
@@ -218,6 +221,7 @@ public final class Episodes implements NetworkLog {
         if (op.mayWrite()) {
             leader.acknowledgedWrite(op.node());
         }
+        pacing.opCompleted(true);
         cues.succeeded(op);
     }
 }

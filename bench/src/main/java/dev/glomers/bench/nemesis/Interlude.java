@@ -35,9 +35,12 @@ enum Interlude {
     private static final int FEW_OPS = 4;
 
     boolean hasTakeover() {
-        return this == TAKEOVER || this == LONG_OUTAGE || restartsPeers(); }
+        return this == TAKEOVER || this == LONG_OUTAGE || restartsPeers();
+    }
 
-boolean restartsPeers() { return this == PEERS_RESTART || this == SUCCESSOR_CRASHES; }
+    boolean restartsPeers() {
+        return this == PEERS_RESTART || this == SUCCESSOR_CRASHES;
+    }
 
     /** How likely this interlude is after the episode's fault has begun; 0 if it does not fit. */
     int cards(Episode episode) {
@@ -50,23 +53,33 @@ boolean restartsPeers() { return this == PEERS_RESTART || this == SUCCESSOR_CRAS
         return switch (this) {
             case BRIEF -> episode.leavesPeers() && !Stage.isCrash(fault) ? 1 : stops || fault.needsRestart() ? 6 : 0;
             case UNTIL_NOTICED ->
-                fault == Fault.DISK_ERROR ? 8 : stops && !episode.stage().isCluster() ? 0 : 1;
+                fault == Fault.DISK_ERROR ? 12 : stops && !episode.stage().isCluster() ? 0 : 1;
             case WORK -> stops && !episode.op().nodes().isEmpty() ? 0 : 3;
             case TAKEOVER -> episode.leavesPeers() ? 6 : 0;
             // The end of a power failure would start all nodes.
             case PEERS_RESTART ->
                 fault == Fault.POWER_FAILURE
-                                || episode.stage().nodes().size() < 3 || episode.furtherAtPeers(Fault.KILL::equals).isEmpty() ? 0 : 3;
+                                || episode.stage().nodes().size() < 3
+                                || episode.furtherAtPeers(Fault.KILL::equals).isEmpty()
+                        ? 0
+                        : 3;
             case SUCCESSOR_CRASHES -> crashesOfPeers(episode).isEmpty() ? 0 : 2;
             // A takeover by replicas already outlasts the timeouts that matter most.
-case LONG_OUTAGE -> !stops || !episode.stage().pacing.hasOvertimeLeft() ? 0 : Stage.isCrash(fault) || episode.stage().hasReplicas(episode.op().nodes()) ? 1 : 6;
+            case LONG_OUTAGE ->
+                !stops || !episode.stage().pacing.hasOvertimeLeft()
+                        ? 0
+                        : Stage.isCrash(fault)
+                                        || episode.stage()
+                                                .hasReplicas(episode.op().nodes())
+                                ? 1
+                                : 6;
             case CLOCK_BACK ->
                 Stage.isCrash(fault)
                                 && !episode.furtherAtVictim(Fault.CLOCK_JUMP::equals)
                                         .isEmpty()
                         ? 6
                         : 0;
-            case OVERLAP -> overlapping(episode).isEmpty() ? 0 : 2;
+            case OVERLAP -> overlapping(episode).isEmpty() ? 0 : episode.stage().isCluster() ? 2 : 1;
         };
     }
 
@@ -105,7 +118,9 @@ case LONG_OUTAGE -> !stops || !episode.stage().pacing.hasOvertimeLeft() ? 0 : St
         Stage stage = episode.stage();
         boolean isAllStopped = stage.nodes().stream().allMatch(stage::isStopped);
         // A machine without processes can still lose its power, or get a faulty disk for the next start.
-        return episode.further(kind -> stage.canBegin(kind) && (!isAllStopped || kind.has(FaultTrait.NEEDS_MACHINE)));
+        // Hardly any server promises to start on a full disk.
+        return episode.further(kind -> stage.canBegin(kind)
+                && (!isAllStopped || kind.has(FaultTrait.NEEDS_MACHINE) && kind != Fault.DISK_FULL));
     }
 
     private static Script restartPeers(Episode episode) {
@@ -113,7 +128,8 @@ case LONG_OUTAGE -> !stops || !episode.stage().pacing.hasOvertimeLeft() ? 0 : St
         Waits waits = episode.waits();
         AimedOp kill = Stage.op(Fault.KILL, FaultParameters.NONE, episode.peers(Fault.KILL));
         return waits.takeover()
-                .then(stage.demand(Demand.NO_READS.sparing(episode.op().nodes()))).then(waits.writes(stage.random.nextInt(MANY_WRITES / 3, MANY_WRITES), stage.pacing.intervalNanos()))
+                .then(stage.demand(Demand.NO_READS.sparing(episode.op().nodes())))
+                .then(waits.writes(stage.random.nextInt(MANY_WRITES / 3, MANY_WRITES), stage.pacing.intervalNanos()))
                 .then(stage.begin(kill))
                 .then(stage.end(kill))
                 .then(waits.takeover());

@@ -4,8 +4,8 @@ import dev.glomers.bench.sim.EventLoop;
 import java.time.Duration;
 
 /**
- * Keeps the time of a test in episodes, and rations what costs CPU time: restarts and long outages. It measures no CPU
- * time, so that the test stays a function of its plan.
+ * Keeps the time of a test in episodes, and rations what costs CPU time: restarts, long outages and futile ops.
+ * It measures no CPU time, so that the test stays a function of its plan.
  */
 final class Pacing {
     /** A test with a long interval still has time for this many waits that depend on no timeout of the system. */
@@ -17,12 +17,19 @@ final class Pacing {
     /** They also end after so many messages, since a system with frequent heartbeats is never idle. */
     private static final int MAX_OVERTIME_MESSAGES = 1500;
 
+    /** After so many ops in a row have not succeeded, the system is taken to be unavailable. */
+    private static final int FAILURES_BEFORE_BACKOFF = 8;
+
+    private static final long MAX_BACKOFF_NANOS = Duration.ofMillis(250).toNanos();
+
     private final EventLoop loop;
     private final Cues cues;
     private final Episodes.Settings settings;
 
     private long beginNanos;
     private int restarts;
+    private int failuresInARow;
+    private long lastInvokedNanos;
     private boolean isInOvertime;
     private long overtimeSinceNanos;
     private long pastOvertimeNanos;
@@ -104,6 +111,21 @@ final class Pacing {
     /** What is added to the time limit at the moment. The test cannot end during overtime. */
     long extensionNanos() {
         return isInOvertime ? Long.MAX_VALUE / 4 : pastOvertimeNanos;
+    }
+
+    void opInvoked() {
+        lastInvokedNanos = loop.nowNanos();
+    }
+
+    void opCompleted(boolean hasSucceeded) {
+        failuresInARow = hasSucceeded ? 0 : failuresInARow + 1;
+    }
+
+    /** How long the next op must wait. An unavailable system gets only enough requests to show when it is back. */
+    long backoffNanos() {
+        return failuresInARow < FAILURES_BEFORE_BACKOFF
+                ? 0
+                : Math.max(0, lastInvokedNanos + Math.min(beatNanos() / 4, MAX_BACKOFF_NANOS) - loop.nowNanos());
     }
 
     void countMessage() {

@@ -57,7 +57,13 @@ final class Plot {
                         ? Script.NOTHING
                         : waits.successes(1, patience).then(waits.writes(writes - 1, pacing.beatNanos()));
             }
-            case AGED -> waits.successes(FIRST_SUCCESSES, patience).then(workUntil(patience / random.nextInt(2, 5))).then(stage.demand(Demand.MAINTENANCE)).then(waits.successes(FIRST_SUCCESSES, pacing.beatNanos())).then(stage.demand(Demand.USUAL)).then(waits.writes(stage.upTo(FIRST_SUCCESSES), pacing.beatNanos()));
+            case AGED ->
+                waits.successes(FIRST_SUCCESSES, patience)
+                        .then(workUntil(patience / random.nextInt(2, 5)))
+                        .then(stage.demand(Demand.MAINTENANCE))
+                        .then(waits.successes(FIRST_SUCCESSES, pacing.beatNanos()))
+                        .then(stage.demand(Demand.USUAL))
+                        .then(waits.writes(stage.upTo(FIRST_SUCCESSES), pacing.beatNanos()));
         };
     }
 
@@ -109,7 +115,9 @@ final class Plot {
         boolean canFailOver = !stops.isEmpty() && pacing.lengthNanos() >= 3 * pacing.intervalNanos();
         if (opening == Opening.FAILOVER && canFailOver) {
             // After a partition, the old leader still serves its clients.
-            return failover(stops.contains(Fault.PARTITION) ? Fault.PARTITION : draw(stops::contains), Interlude.TAKEOVER::equals);
+            return failover(
+                    stops.contains(Fault.PARTITION) ? Fault.PARTITION : draw(stops::contains),
+                    Interlude.TAKEOVER::equals);
         }
         if (opening == Opening.AGED && canFailOver) {
             return failover(draw(stops::contains), Interlude::restartsPeers);
@@ -125,10 +133,13 @@ final class Plot {
 
     private Script laterEpisode() {
         boolean mayRestart = pacing.untilRestartNanos() == 0;
-        if (opening == Opening.FOLLOWERS && hasReplicas() && mayRestart && pacing.elapsedNanos() < pacing.lengthNanos() / 4) {
+        if (opening == Opening.FOLLOWERS
+                && hasReplicas()
+                && mayRestart
+                && pacing.elapsedNanos() < pacing.lengthNanos() / 4) {
             // What a follower has acknowledged survives a mere kill.
-boolean hasPower = !kinds(Fault.POWER_FAILURE::equals).isEmpty();
-Fault fault = draw(kind -> hasPower ? kind == Fault.POWER_FAILURE : Stage.isCrash(kind));
+            boolean hasPower = !kinds(Fault.POWER_FAILURE::equals).isEmpty();
+            Fault fault = draw(kind -> hasPower ? kind == Fault.POWER_FAILURE : Stage.isCrash(kind));
             return strike(fault, Optional.of(stage.follower(fault, List.of())));
         }
         Fault fault = draw(kind -> mayRestart || !kind.needsRestart());
@@ -157,7 +168,8 @@ Fault fault = draw(kind -> hasPower ? kind == Fault.POWER_FAILURE : Stage.isCras
 
     private Script failover(Fault fault, Predicate<Interlude> interludes) {
         return waits.moment()
-                .thenChoose(() -> episodeOf(fault, Optional.of(stage.leader(fault, List.of()))).play(interludes));
+                .thenChoose(() -> episodeOf(fault, Optional.of(stage.leader(fault, List.of())))
+                        .play(interludes));
     }
 
     /** Pauses a node within an op that runs alone, and so holds its locks. Among others, it would mostly wait for them. */
@@ -173,9 +185,11 @@ Fault fault = draw(kind -> hasPower ? kind == Fault.POWER_FAILURE : Stage.isCras
         return Episode.of(stage, waits, decks, stage.aim(fault, node));
     }
 
-    private boolean hasReplicas() { return stage.nodes().stream().anyMatch(node -> stage.hasReplicas(List.of(node))); }
+    private boolean hasReplicas() {
+        return stage.nodes().stream().anyMatch(node -> stage.hasReplicas(List.of(node)));
+    }
 
-private List<Fault> kinds(Predicate<Fault> matches) {
+    private List<Fault> kinds(Predicate<Fault> matches) {
         return stage.kinds(matches.and(fault -> !Stage.isOfBackground(fault)));
     }
 
@@ -190,6 +204,11 @@ private List<Fault> kinds(Predicate<Fault> matches) {
         if (stage.isCluster()) {
             return fault.needsRestart() ? 1 : 2;
         }
-        return !fault.has(FaultTrait.RESTARTS_NODES) ? 1 : fault.has(FaultTrait.AFFECTS_STORAGE) ? 4 : 2;
+        // The sequels of a disk error bring power failures, and those of a power failure bring kills.
+        return switch (fault) {
+            case DISK_ERROR -> 7;
+            case POWER_FAILURE -> 4;
+            default -> fault.needsRestart() ? 2 : 1;
+        };
     }
 }

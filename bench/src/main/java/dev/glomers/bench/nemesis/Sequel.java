@@ -26,7 +26,11 @@ enum Sequel {
     /** The victim catches up in a lull. Then a follower and the leader stop in turn, so it must pass on what it got. */
     ROTATION;
 
-    private static final int MAX_CRASHES_IN_RECOVERY = 6;
+    private static final int MAX_CRASHES_IN_RECOVERY = 4;
+
+    /** A catch-up from the files of restarted peers is expensive to bring about, so it is worth more crashes. */
+    private static final int CRASHES_IN_CATCH_UP = 6;
+
     private static final int MAX_READS = 32;
     private static final int FEW_OPS = 6;
 
@@ -42,9 +46,11 @@ enum Sequel {
             case RETURN -> needsRecovery || mayDamageFiles ? 1 : 6;
             case ONLY_READS -> needsRecovery ? 2 : 0;
             case CRASH_IN_RECOVERY -> interlude == Interlude.PEERS_RESTART ? 12 : needsRecovery ? 2 : 0;
-            case CRASH_BEFORE_WRITE -> mayDamageFiles && !episode.stage().hasReplicas(episode.op().nodes()) ? 8 : needsRecovery ? 1 : 0;
+            case CRASH_BEFORE_WRITE ->
+                mayDamageFiles && !episode.stage().hasReplicas(episode.op().nodes()) ? 8 : needsRecovery ? 1 : 0;
             case CRASH_AFTER_WRITES -> needsRecovery || fault.has(FaultTrait.NEEDS_MACHINE) ? 2 : 0;
-            case ISOLATION -> mayDamageFiles && episode.stage().hasReplicas(episode.op().nodes()) ? 12 : 1;
+            case ISOLATION ->
+                mayDamageFiles && episode.stage().hasReplicas(episode.op().nodes()) ? 12 : 1;
             case HANDOVER -> 3;
             case ROTATION ->
                 interlude == Interlude.TAKEOVER && episode.stage().nodes().size() > 2 ? 5 : 0;
@@ -75,7 +81,7 @@ enum Sequel {
     }
 
     /** Ends the episode's fault, and plays all that follows. */
-    Script script(Episode episode) {
+    Script script(Episode episode, Interlude interlude) {
         Stage stage = episode.stage();
         Waits waits = episode.waits();
         if (this == ONLY_READS) {
@@ -91,7 +97,13 @@ enum Sequel {
         Fault kind = stage.oneOf(kinds);
         return switch (this) {
             case RETURN, ONLY_READS -> throw new IllegalStateException(this + " has no fault");
-            case CRASH_IN_RECOVERY -> crashInRecovery(episode, kind, stage.upTo(MAX_CRASHES_IN_RECOVERY));
+            case CRASH_IN_RECOVERY ->
+                crashInRecovery(
+                        episode,
+                        kind,
+                        interlude == Interlude.PEERS_RESTART
+                                ? CRASHES_IN_CATCH_UP
+                                : stage.upTo(MAX_CRASHES_IN_RECOVERY));
             case CRASH_BEFORE_WRITE ->
                 endAmid(Demand.NO_WRITES, episode)
                         .then(waits.successes(

@@ -98,9 +98,11 @@ final class Stage {
         return nodes().size() > 1;
     }
 
-    boolean hasReplicas(List<String> nodes) { return test.victims().roles().values().stream().anyMatch(role -> role.size() > 1 && role.containsAll(nodes)); }
+    boolean hasReplicas(List<String> nodes) {
+        return test.victims().roles().values().stream().anyMatch(role -> role.size() > 1 && role.containsAll(nodes));
+    }
 
-/** The ops that have begun the active faults of these kinds. */
+    /** The ops that have begun the active faults of these kinds. */
     List<AimedOp> active(Predicate<Fault> matches) {
         return active.stream().filter(op -> matches.test(op.fault())).toList();
     }

@@ -125,9 +125,10 @@ public final class Generators {
         return new OnThreads(false, generator);
     }
 
-    /** Gives no ops to the clients whose thread is spared at the moment, and passes the current mix on. */
-    public static Generator steered(IntPredicate isSpared, Supplier<Optional<Mix>> mix, Generator generator) {
-        return new Steered(isSpared, mix, generator);
+    /** Gives no ops to the clients whose thread is spared at the moment, and applies the current mix and delay. */
+    public static Generator steered(
+            IntPredicate isSpared, Supplier<Optional<Mix>> mix, LongSupplier delayNanos, Generator generator) {
+        return new Steered(isSpared, mix, delayNanos, generator);
     }
 
     public static Generator nemesis(Generator generator) {
@@ -310,19 +311,22 @@ public final class Generators {
         }
     }
 
-    private record Steered(IntPredicate isSpared, Supplier<Optional<Mix>> mix, Generator generator)
+    private record Steered(
+            IntPredicate isSpared, Supplier<Optional<Mix>> mix, LongSupplier delayNanos, Generator generator)
             implements Generator {
         @Override
         public Step next(Context context) {
             Threads threads = context.threads().sparing(isSpared);
             return generator
                     .next(new Context(context.timeNanos(), threads, mix.get()))
-                    .then(rest -> new Steered(isSpared, mix, rest));
+                    .with(
+                            plan -> plan.at(Math.max(plan.timeNanos(), context.timeNanos() + delayNanos.getAsLong())),
+                            rest -> new Steered(isSpared, mix, delayNanos, rest));
         }
 
         @Override
         public Generator update(Context context, Op op) {
-            return updated(this, generator, context, op, after -> new Steered(isSpared, mix, after));
+            return updated(this, generator, context, op, after -> new Steered(isSpared, mix, delayNanos, after));
         }
     }
 
