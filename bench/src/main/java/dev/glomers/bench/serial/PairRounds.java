@@ -88,7 +88,10 @@ final class PairRounds {
         comparison.add(run.round());
     }
 
-    /** A serial round with further reads. It makes the fields vary that reading changes, such as a notice that is shown once. */
+    /**
+     * A serial round with further reads and a longer wait. It makes the fields vary that reading changes, such as a notice
+     * that is shown once, and those that the other serial rounds have read too early.
+     */
     void serialWithMoreReads(List<Side> order) throws InterruptedException, UntriedException {
         RoundRun run = test.begin(RoundPlan.serial(pair, order), reads);
         if (pair.isSingle()) {
@@ -96,6 +99,7 @@ final class PairRounds {
             run.readUnjudged(0);
         }
         sendInOrder(run, order);
+        actors.sleep(Survey.LONGEST_SETTLE_NANOS - settleNanos);
         run.readUnjudged(0);
         run.read();
         comparison.add(run.round());

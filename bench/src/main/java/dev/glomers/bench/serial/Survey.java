@@ -175,14 +175,23 @@ final class Survey {
     private long settleNanos(List<String> reads) throws InterruptedException, UntriedException {
         RoundRun run = test.begin(new RoundPlan(Pair.of(request), RoundPlan.Mode.PROBE, DONE, ""), reads);
         long responseNanos = run.send(Side.A).timeNanos();
+        // Each second costs CPU time in a system that polls, so a request that is done with its response should not
+        // wait.
+        if (depth == Depth.QUICK && !background.isEmpty() && looksDone(run)) {
+            return SETTLE_NANOS.get(0);
+        }
         // A worker that polls can be quick by chance.
         for (long nanos : SETTLE_NANOS.subList(background.isEmpty() ? 0 : 1, SETTLE_NANOS.size())) {
             test.actors.sleep(responseNanos + nanos - test.actors.nowNanos());
-            run.read();
-            if (comparison.differences(run.round().last(), DONE).isEmpty()) {
+            if (looksDone(run)) {
                 return nanos;
             }
         }
         return LONGEST_SETTLE_NANOS;
+    }
+
+    private boolean looksDone(RoundRun run) throws InterruptedException {
+        run.read();
+        return comparison.differences(run.round().last(), DONE).isEmpty();
     }
 }
