@@ -12,6 +12,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -173,13 +174,18 @@ public record HuntRecord(
     /** The warnings of its tests, and those about the hunt itself. */
     public List<String> describeWarnings() {
         List<String> warnings = new ArrayList<>(manifest.describeWarnings());
-        int woundDown =
-                cells.stream().mapToInt(cell -> cell.count(Ending.WOUND_DOWN)).sum();
-        if (woundDown > 0) {
-            warnings.add("The ops and faults of " + Plural.of(woundDown, "test")
-                    + " ended early, to leave time for other tests. A longer --budget and timeout allow longer tests.");
-        }
+        windDownWarning(cells).ifPresent(warnings::add);
         return warnings;
+    }
+
+    /** Empty if no test of these cells has wound down. */
+    public static Optional<String> windDownWarning(List<Tally> cells) {
+        int tests =
+                cells.stream().mapToInt(cell -> cell.count(Ending.WOUND_DOWN)).sum();
+        return tests == 0
+                ? Optional.empty()
+                : Optional.of("The ops and faults of " + Plural.of(tests, "test")
+                        + " ended early to save time. A longer --budget and timeout allow longer tests.");
     }
 
     public HuntVerdict verdict() {

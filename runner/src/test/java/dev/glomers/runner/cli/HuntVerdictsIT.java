@@ -1,6 +1,7 @@
 package dev.glomers.runner.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -9,6 +10,7 @@ import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.HuntRecord;
+import dev.glomers.runner.archive.StrikeFile;
 import dev.glomers.runner.report.hunt.HuntJUnitXml;
 import dev.glomers.runner.report.hunt.HuntReport;
 import dev.glomers.runner.report.hunt.ReportedFailure;
@@ -17,6 +19,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -177,6 +181,42 @@ final class HuntVerdictsIT {
                 2,
                 Printed.by("shrink", second.toString(), "--scenario-out", second.toString())
                         .exitCode());
+    }
+
+    @Test
+    void laterTestsLearnTheSameAfterAResumptionAndWithMoreJobs() throws IOException {
+        String pauses = KILLS.replace("kill", "pause");
+        glomers(0, "hunt --seeds 2", pauses, "");
+        glomers(0, "hunt --seeds 4 --resume", pauses, "");
+        Map<Long, List<StrikeFile.Count>> resumed = strikesBySeed();
+
+        Printed parallel = Printed.by(
+                "hunt",
+                folder.resolve("x.yaml").toString(),
+                "--seeds",
+                "4",
+                "-j",
+                "3",
+                "--results",
+                folder.resolve("results").toString());
+        assertEquals(0, parallel.exitCode(), parallel::toString);
+        assertEquals(resumed, strikesBySeed());
+
+        glomers(0, "hunt --from 3 --seeds 2", pauses, "");
+        resumed.keySet().removeAll(List.of(1L, 2L));
+        assertNotEquals(resumed, strikesBySeed(), "Without the earlier tests, the same seeds strike elsewhere.");
+    }
+
+    private Map<Long, List<StrikeFile.Count>> strikesBySeed() {
+        Map<Long, List<StrikeFile.Count>> strikes = new TreeMap<>();
+        StrikeFile.read(
+                lastHunt(),
+                row -> strikes.put(
+                        row.seed(),
+                        row.points().stream()
+                                .filter(count -> count.struck() > 0)
+                                .toList()));
+        return strikes;
     }
 
     @Test

@@ -89,7 +89,7 @@ record Passes(QuietEnding quietEnding, SmallestRun search) {
         long untilNanos = ranked.faults().stream()
                 .filter(fault -> ranked.isInTime(fault.get(0)))
                 .limit(LATER_FAULTS)
-                .mapToLong(fault -> timeline.event(fault.get(0)).timeNanos())
+                .mapToLong(fault -> timeline.period(fault.get(0)).untilNanos())
                 .reduce(ranked.period().untilNanos(), Math::max);
         return body(timeline).stream()
                 .filter(i -> timeline.event(i).timeNanos() <= untilNanos)

@@ -221,12 +221,17 @@ public final class Shrinking {
         isComplete = PairEvents.pairsIn(smallest().scenario()).size() == 1 || smallest.continues();
     }
 
+    private void cutFaults() {
+        passes.cutEarlyEnd();
+        new LastFault(smallest).isolate();
+    }
+
     /** The steps that remove most for each trial come first, since the budget may end after any of them. */
     private void reduce() {
         if (!smallest.ranked(0).isLocated()) {
             passes.cutEnd();
         }
-        if (!sketches.tryPlanned(passes::cutEarlyEnd)
+        if (!sketches.tryPlanned(this::cutFaults)
                 && !sketches.tryRandom(smallest().isReadable() ? 0 : FIRST_SKETCHES)) {
             passes.cutEnd();
         }

@@ -1,5 +1,6 @@
 package dev.glomers.bench.hunt.shrink;
 
+import dev.glomers.bench.nemesis.AtPoint;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultTarget;
 import dev.glomers.bench.nemesis.FaultTrait;
@@ -44,6 +45,9 @@ final class Timeline {
     /** The invocation of each op that has begun. */
     private final Map<Integer, Op> invocations = new TreeMap<>();
 
+    /** When each fault that has waited for a point struck there. */
+    private final Map<Integer, Long> strikeNanos = new TreeMap<>();
+
     private final Map<String, Long> fastestNanos = new TreeMap<>();
     private final List<List<Integer>> chains = new ArrayList<>();
 
@@ -56,6 +60,7 @@ final class Timeline {
                 .findFirst()
                 .orElse(events.size());
         matchInvocations();
+        matchStrikes();
         findChains(rule);
     }
 
@@ -75,6 +80,26 @@ final class Timeline {
             history.completion(op)
                     .filter(done -> done.type() == OpType.OK)
                     .ifPresent(done -> fastestNanos.merge(op.f(), done.timeNanos() - op.timeNanos(), Math::min));
+        }
+    }
+
+    /** A fault that has not reached its point has no such op. */
+    private void matchStrikes() {
+        List<Op> left = new ArrayList<>(history.nemesisOps());
+        for (int i : indexes().filter(i -> event(i).point().isPresent()).toList()) {
+            Event fault = event(i);
+            AtPoint point = fault.point().orElseThrow();
+            Period wait = new Period(fault.timeNanos(), fault.timeNanos() + point.waitNanos());
+            left.stream()
+                    .filter(op -> op.f().equals(fault.f()) && wait.overlaps(Period.at(op.timeNanos())))
+                    .filter(op -> AtPoint.of(op.extra(), null)
+                            .filter(reached -> reached.event().equals(point.event()))
+                            .isPresent())
+                    .findFirst()
+                    .ifPresent(op -> {
+                        left.remove(op);
+                        strikeNanos.put(i, op.timeNanos());
+                    });
         }
     }
 
@@ -114,10 +139,11 @@ final class Timeline {
         return index >= ending;
     }
 
-    /** When a fault struck, or when an op began and ended. */
+    /** From when a fault waited for its point until it struck, or when an op began and ended. */
     Period period(int index) {
         Op invocation = invocations.get(index);
-        return invocation == null ? Period.at(event(index).timeNanos()) : period(invocation);
+        long nanos = event(index).timeNanos();
+        return invocation == null ? new Period(nanos, strikeNanos.getOrDefault(index, nanos)) : period(invocation);
     }
 
     /** From the first of these events until the last one has ended. */

@@ -131,8 +131,7 @@ public record HuntSummary(Terminal terminal) {
         if (news.size() == 1) {
             NextStep.of(command(hunt, news.get(0))).lines().forEach(line -> terminal.println(Terminal.printable(line)));
         } else {
-            boolean isRepeating = curve.filter(BehaviourCurve::isFlat).isPresent()
-                    && strikes.filter(Strikes::hasUntriedPoints).isEmpty();
+            boolean isRepeating = curve.filter(BehaviourCurve::isFlat).isPresent();
             terminal.text("Next: " + next(hunt, isRepeating));
         }
     }

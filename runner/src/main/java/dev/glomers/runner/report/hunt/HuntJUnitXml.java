@@ -6,6 +6,7 @@ import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.HuntVerdict;
 import dev.glomers.runner.archive.RunManifest;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -55,8 +56,9 @@ public final class HuntJUnitXml {
         verdict.gapOf(cell)
                 .ifPresent(gap -> xml.add(
                         "<error type=\"not-decided\" message=\"$\">Next: $.</error>", gap.reason(), gap.advice()));
-        List<String> warnings =
-                verdict.hunt().manifest().warnings().getOrDefault(cell.cell().id(), List.of());
+        List<String> warnings = new ArrayList<>(
+                verdict.hunt().manifest().warnings().getOrDefault(cell.cell().id(), List.of()));
+        HuntRecord.windDownWarning(List.of(cell)).ifPresent(warnings::add);
         return warnings.isEmpty()
                 ? xml
                 : xml.add("<system-err>warning: $</system-err>", String.join("\nwarning: ", warnings));

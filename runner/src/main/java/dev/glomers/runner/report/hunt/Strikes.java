@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * What the faults of a hunt have struck, and what they never tried. It gives no share of the points, since a bug may need a
@@ -71,8 +72,7 @@ public record Strikes(HuntRecord hunt, SortedMap<String, Long> faults, List<Poin
         return hunt.cells().size() > 1;
     }
 
-    /** Whether further tests can still try a fault at a point for the first time. */
-    public boolean hasUntriedPoints() {
+    private boolean hasUntriedPoints() {
         return points.stream().anyMatch(row -> !row.neverStruckBy().isEmpty());
     }
 
@@ -100,10 +100,12 @@ public record Strikes(HuntRecord hunt, SortedMap<String, Long> faults, List<Poin
 
     private String describeUntried() {
         List<PointRow> untried = points.stream().filter(row -> row.total() == 0).toList();
-        List<String> examples = untried.stream()
+        // Neighbours in the list are alike, so the examples come from all over it.
+        int shown = Math.min(MAX_EXAMPLES, untried.size());
+        List<String> examples = IntStream.range(0, shown)
+                .mapToObj(i -> untried.get(i * untried.size() / shown))
                 .map(row -> '"' + SafeText.at(row.point(), MAX_EXAMPLE_LENGTH) + '"')
                 .distinct()
-                .limit(MAX_EXAMPLES)
                 .toList();
         String named =
                 (untried.size() > examples.size() ? untried.size() + ", such as " : "") + String.join(", ", examples);
