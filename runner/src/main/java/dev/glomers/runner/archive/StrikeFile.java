@@ -24,7 +24,7 @@ public final class StrikeFile {
     /**
      * What one test has struck.
      *
-     * @param faults how often each fault took effect, at a point or elsewhere
+     * @param faults how often each fault took effect, at a point or elsewhere. Only the first row of a session has those with 0
      * @param points those that the test has struck, and those that no test before it has listed
      */
     public record Row(String cell, long seed, Map<String, Long> faults, List<Count> points) {
@@ -32,10 +32,6 @@ public final class StrikeFile {
             Objects.requireNonNull(cell);
             faults = Map.copyOf(faults);
             points = List.copyOf(points);
-        }
-
-        public Row withPoints(List<Count> others) {
-            return new Row(cell, seed, faults, others);
         }
     }
 

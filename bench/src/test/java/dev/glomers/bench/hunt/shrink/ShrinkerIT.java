@@ -107,25 +107,25 @@ class ShrinkerIT {
     }
 
     @Test
-void aFaultAtAPointLongAfterTheLostWriteIsFoundAmongMany() {
-StringBuilder text = new StringBuilder();
-for (int i = 0; i < 32; i++) {
-boolean isHarmful = i == 21;
-text.append("%s %s n0 {:at \"sends add_ok\"}\n".formatted(1000 * i, isHarmful ? "kill" : "pause"));
-text.append("%s client 0 add %s\n".formatted(1000 * i + 100, i));
-text.append("%s %s n0\n".formatted(1000 * i + 200, isHarmful ? "start" : "resume"));
-}
-Scenario scenario = Scenario.read("many", text + "45000 client 0 read nil {:final? true}\n");
-Simulation simulation =
+    void aFaultAtAPointLongAfterTheLostWriteIsFoundAmongMany() {
+        StringBuilder text = new StringBuilder();
+        for (int i = 0; i < 32; i++) {
+            boolean isHarmful = i == 21;
+            text.append("%s %s n0 {:at \"sends add_ok\"}\n".formatted(1000 * i, isHarmful ? "kill" : "pause"));
+            text.append("%s client 0 add %s\n".formatted(1000 * i + 100, i));
+            text.append("%s %s n0\n".formatted(1000 * i + 200, isHarmful ? "start" : "resume"));
+        }
+        Scenario scenario = Scenario.read("many", text + "45000 client 0 read nil {:final? true}\n");
+        Simulation simulation =
                 Simulation.of("g-set", RotatingLeader::new).nodes(1).clients(3).scenario(scenario);
 
-ScenarioRun smallest = shrink(simulation, Optional.of(scenario), 12).smallest();
+        ScenarioRun smallest = shrink(simulation, Optional.of(scenario), 12).smallest();
 
-assertEquals(1, smallest.begunFaults(), smallest.scenario()::text);
-assertTrue(smallest.ops() <= 5, smallest.scenario()::text);
-}
+        assertEquals(1, smallest.begunFaults(), smallest.scenario()::text);
+        assertTrue(smallest.ops() <= 5, smallest.scenario()::text);
+    }
 
-@Test
+    @Test
     void theFirstLeaderTakesThePartOfTheNodeThatLedAtTheFailure() {
         Scenario scenario = failovers(7);
         Simulation simulation =

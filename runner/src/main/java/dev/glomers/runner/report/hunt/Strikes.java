@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  * What the faults of a hunt have struck, and what they never tried. It gives no share of the points, since a bug may need a
  * point many times, or one that no test has reached.
  *
- * @param faults how often each fault took effect, in all cells
+ * @param faults how often each fault that fits the workload took effect, in all cells
  * @param points those that a node has passed, with the least tried first
  */
 public record Strikes(HuntRecord hunt, SortedMap<String, Long> faults, List<PointRow> points) {
@@ -78,18 +78,19 @@ public record Strikes(HuntRecord hunt, SortedMap<String, Long> faults, List<Poin
 
     /** At most three lines. */
     public List<String> describe() {
-        if (faults.isEmpty() && points.isEmpty()) {
+        String effects = counted(faults);
+        if (effects.isEmpty() && points.isEmpty()) {
             return List.of("Struck: nothing, since no finished test had a fault that took effect.");
         }
         List<String> lines = new ArrayList<>();
         long struck = points.stream().filter(row -> row.total() > 0).count();
-        lines.add("Struck: " + (faults.isEmpty() ? "nothing" : counted(faults)) + "."
+        lines.add("Struck: " + (effects.isEmpty() ? "nothing" : effects) + "."
                 + (struck == 0 ? "" : " Faults were aimed at " + Plural.of(struck, "point") + "."));
         if (hasUntriedPoints()) {
             lines.add("Points never tried: " + describeUntried());
         }
         List<String> unused = Fault.labels().stream()
-                .filter(fault -> !faults.containsKey(fault))
+                .filter(fault -> Long.valueOf(0).equals(faults.get(fault)))
                 .toList();
         if (!unused.isEmpty()) {
             lines.add("Faults never tried: " + String.join(", ", unused)

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +23,7 @@ final class CellLedger {
     private final BitSet ended = new BitSet();
     private final NavigableMap<Integer, List<PointLedger.Entry>> strikesByTest = new TreeMap<>();
 
-    /** The pairs of a point and a fault that this session has archived. */
+    /** The faults, and the pairs of a point and a fault, that this session has archived. */
     private final Set<List<String>> listed = new HashSet<>();
 
     /** The strikes of the first {@link #summedTests} tests. */
@@ -66,6 +67,13 @@ final class CellLedger {
         return new PointLedger(strikesByTest.subMap(first, end).values().stream()
                 .flatMap(List::stream)
                 .toList());
+    }
+
+    /** Leaves out the faults that never struck, and that the archive has from another test. */
+    synchronized StrikeFile.Row toArchive(StrikeFile.Row row) {
+        Map<String, Long> faults = new TreeMap<>(row.faults());
+        faults.entrySet().removeIf(fault -> !listed.add(List.of(fault.getKey())) && fault.getValue() == 0);
+        return new StrikeFile.Row(row.cell(), row.seed(), faults, toArchive(row.points()));
     }
 
     /** Leaves out what a test has only passed, if the archive has it from another test. */

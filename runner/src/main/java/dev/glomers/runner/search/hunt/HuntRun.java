@@ -449,7 +449,7 @@ public final class HuntRun {
 
         synchronized (this) {
             if (stop != HuntStop.ENOUGH_FOUND) {
-                watcher.struck(strikes.withPoints(ledgerOf(cell.id()).toArchive(strikes.points())));
+                watcher.struck(ledgerOf(cell.id()).toArchive(strikes));
                 count(cell, strikes.seed(), test, passesWithoutFaults);
             }
             // Else, another thread has just reached the limit.

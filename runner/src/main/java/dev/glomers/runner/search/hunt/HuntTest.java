@@ -141,17 +141,21 @@ public record HuntTest(
                 .toList();
     }
 
-    /** How often each fault took effect, without those that never did. */
+    /** How often each fault took effect. A fault that the experiment could not even list is left out. */
     Map<String, Long> strikesIn(TestResult result) {
         FaultEffects effects = new FaultEffects(result.historyOrEmpty());
         Map<String, Long> strikes = new TreeMap<>();
         for (Fault fault : Fault.values()) {
             long count = effects.count(fault, test.plan().nodes().size());
-            if (count > 0) {
+            if (count > 0 || couldHave(fault)) {
                 strikes.put(fault.label(), count);
             }
         }
         return strikes;
+    }
+
+    private boolean couldHave(Fault fault) {
+        return !test.plan().workload().sendsPairs() || fault == Fault.KILL || fault == Fault.POWER_FAILURE;
     }
 
     static List<String> faultsOf(Scenario scenario) {
