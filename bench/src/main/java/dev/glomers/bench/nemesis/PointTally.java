@@ -60,6 +60,8 @@ final class PointTally {
         private final Group group;
         private final long earlierStrikes;
         private double weight;
+        boolean isOfStatement;
+
         private String role = "";
         private long frequency;
         private long latestNanos;
@@ -145,6 +147,7 @@ final class PointTally {
                 Pair pair = pair(new Key(name, fault), group, phase);
                 pair.weight = pairs.containsKey(new Key(inWork, fault)) ? weight : weight * WEIGHT_BEYOND_WORK;
                 pair.seen++;
+                pair.isOfStatement = point.kind() == Point.Kind.REQUEST;
                 pair.updates += point.occurrence() == firstOfRange(point.occurrence()) ? 1 : 0;
                 pair.role = point.role();
                 pair.frequency = Math.max(1, frequency);

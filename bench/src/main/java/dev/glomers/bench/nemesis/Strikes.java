@@ -91,11 +91,19 @@ final class Strikes {
     }
 
     private void see(Visit visit) {
-        Phase phase = visit.isInStart() ? Phase.RECOVERY : phases.getOrDefault(visit.node(), Phase.WORK);
+        Phase phase = phaseOf(visit);
         current = tally.see(
                 visit, roleOf(visit), phase, faultsByNode.getOrDefault(visit.node(), List.of()), test.nowNanos());
         current.forEach(pair -> pair.drawLot(random));
         early.see(visit, current);
+    }
+
+    /** The shape of a statement already says what it is for, so it is the same point in each phase. */
+    private Phase phaseOf(Visit visit) {
+        if (visit.point().kind() == Point.Kind.REQUEST) {
+            return Phase.WORK;
+        }
+        return visit.isInStart() ? Phase.RECOVERY : phases.getOrDefault(visit.node(), Phase.WORK);
     }
 
     /** A leader reaches most points before its followers do, and would take all their strikes. */
@@ -124,8 +132,9 @@ final class Strikes {
             test.loop().schedule(0, () -> done.accept(inStart));
             return;
         }
-        Supplier<Stream<Pair>> rivals =
-                () -> tally.pairs().filter(pair -> faults.contains(pair.fault) && pair.phase == phase);
+        Supplier<Stream<Pair>> rivals = () -> tally.pairs()
+                .filter(pair -> faults.contains(pair.fault)
+                        && (pair.phase == phase || phase == Phase.RECOVERY && pair.isOfStatement));
         Predicate<Pair> deserves = switch (phase) {
             case WORK -> inWork(rivals, nodes, maxWaitNanos);
             case FIRST_USE -> inFirstUse();
