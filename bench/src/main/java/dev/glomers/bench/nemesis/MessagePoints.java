@@ -75,7 +75,11 @@ final class MessagePoints implements NetworkLog {
         } else if (!packet.isSegment()
                 && roles.containsKey(packet.src())
                 && !packet.type().equals("init_ok")) {
-            visit(packet.src(), Point.Kind.MESSAGE, Shapes.plain(Secrets.mask(packet.kind())), false);
+            visit(
+                    packet.src(),
+                    Point.Kind.MESSAGE,
+                    Shapes.plain(Secrets.mask(packet.kind())),
+                    packet.type().equals("read_ok"));
         }
     }
 

@@ -63,7 +63,10 @@ final class PointTally {
         boolean isOfStatement;
 
         private String role = "";
+
+        /** In how many updates or messages the event had come at the last visit, in any phase and position. */
         private long frequency;
+
         private long latestNanos;
         private long previousNanos;
         private int lot;
@@ -76,11 +79,6 @@ final class PointTally {
             this.phase = phase;
             this.group = group;
             this.earlierStrikes = earlierStrikes;
-        }
-
-        /** In how many updates or messages the event had come at the last visit, in any phase and position. */
-        long frequency() {
-            return frequency;
         }
 
         /** Whether the other pair has come soon after the previous visit of this one, and so is likely to come now. */
@@ -105,6 +103,10 @@ final class PointTally {
         /** Breaks ties at the first visit. Otherwise, tests with the same ledger would all begin at the same points. */
         void drawLot(RandomGenerator random) {
             lot = seen == 1 ? random.nextInt(LOTS) : lot;
+        }
+
+        double weight() {
+            return weight;
         }
 
         long callsPerUpdate() {

@@ -5,7 +5,9 @@ final class PointWeights {
     static final double UNFIT = 0;
 
     private static final double USUAL = 1;
-    private static final double LESS = 0.5;
+
+    /** Points of a lower weight are left out of some waits altogether. */
+    static final double LESS = 0.5;
 
     /** Each power failure in a sync tears the data in another way. */
     private static final double TEARS = 2;
@@ -14,7 +16,7 @@ final class PointWeights {
     private static final double GAP = 2;
 
     private static final double QUERY = 0.3;
-    private static final double DIAGNOSTIC_LOG = 0.1;
+    private static final double DIAGNOSTIC_LOG = 0.05;
 
     private PointWeights() {}
 

@@ -132,7 +132,10 @@ final class Strikes {
             test.loop().schedule(0, () -> done.accept(inStart));
             return;
         }
+        // After a restart, or while clients only read, a minor point often has no rival.
+        double minWeight = random.nextDouble(PointWeights.LESS);
         Supplier<Stream<Pair>> rivals = () -> tally.pairs()
+                .filter(pair -> pair.weight() > minWeight)
                 .filter(pair -> faults.contains(pair.fault)
                         && (pair.phase == phase || phase == Phase.RECOVERY && pair.isOfStatement));
         Predicate<Pair> deserves = switch (phase) {
@@ -141,11 +144,12 @@ final class Strikes {
             case RECOVERY -> inRecovery(rivals);
         };
         nodes.forEach(node -> phases.put(node, phase));
+        Predicate<Pair> accepts = pair -> pair.weight() > minWeight && deserves.test(pair);
         chosen = Optional.empty();
         test.trigger()
                 .get()
                 .await(
-                        visit -> nodes.contains(visit.node()) && strikes(visit, faults, deserves),
+                        visit -> nodes.contains(visit.node()) && strikes(visit, faults, accepts),
                         Math.max(0, maxWaitNanos),
                         () -> {
                             phases.clear();
