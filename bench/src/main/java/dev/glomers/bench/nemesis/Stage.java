@@ -1,5 +1,7 @@
 package dev.glomers.bench.nemesis;
 
+import java.util.Set;
+import java.util.EnumSet;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.generator.Plan;
 import java.util.ArrayList;
@@ -33,8 +35,10 @@ final class Stage {
     /** Oldest first. A kill or a pause of several nodes has an entry for each. */
     private final List<AimedOp> active = new ArrayList<>();
 
-    Stage(
-            FaultContext test,
+    private final Set<Fault> begunKinds = EnumSet.noneOf(Fault.class);
+private boolean allowsTears = true;
+
+Stage(FaultContext test,
             List<Fault> kinds,
             Cues cues,
             Pacing pacing,
@@ -107,7 +111,12 @@ final class Stage {
         return active.stream().filter(op -> matches.test(op.fault())).toList();
     }
 
-    boolean canBegin(Fault fault) {
+    boolean hasBegun(Fault fault) { return begunKinds.contains(fault); }
+
+/** Lets all further power failures lose everything that is not synced. */
+void forbidTears() { allowsTears = false; }
+
+boolean canBegin(Fault fault) {
         return endsByNode(fault) || active(fault::equals).isEmpty();
     }
 
@@ -197,13 +206,15 @@ final class Stage {
 
     /** Is over when the fault has struck. Until then, its nodes get requests, or they might never reach its point. */
     Script begin(AimedOp op) {
-        return controls.perform(op, () -> activate(op));
-    }
+        boolean isClean = !allowsTears && op.fault().has(FaultTrait.CUTS_POWER);
+return controls.perform(isClean ? withoutTear(op) : op, () -> activate(op)); }
+
+private static AimedOp withoutTear(AimedOp op) {
+return op(op.fault(), FaultParameters.of(op.plan().value()).without(FaultParameters.SEED), op.nodes()); }
 
     private void activate(AimedOp op) {
         Fault fault = op.fault();
-        if (!isOfBackground(fault)) {
-            cues.faultBegins();
+        begunKinds.add(fault); if (!isOfBackground(fault)) { cues.faultBegins();
         }
         if (fault.needsRestart()) {
             pacing.countRestarts(Math.max(1, op.nodes().size()));
