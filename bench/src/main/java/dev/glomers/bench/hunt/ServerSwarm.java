@@ -41,7 +41,10 @@ final class ServerSwarm implements Hunt {
     /** Its ops are cheap, and it needs many in one life to reach rare work, such as a compaction. */
     private static final double MIN_RATE_OF_ONE_NODE = 20;
 
-    /** A calm test is this many times as long as the user's, so that clients can sit out many deadlocks. */
+    /** The highest rate for a system of workers, as a multiple of the user's. */
+private static final int MAX_LOAD_OF_WORKERS = 3;
+
+/** A calm test is this many times as long as the user's, so that clients can sit out many deadlocks. */
     private static final int CALM_GROWTH = 8;
 
     /** Enough for databases that take about a second to detect a deadlock. */
@@ -74,17 +77,25 @@ final class ServerSwarm implements Hunt {
             return calm(plan);
         }
         return switch (position % (2 * CYCLE)) {
-            case 2, 10 -> inEpisodes(dense(plan));
+            case 2, 10 -> inEpisodes(sparingWorkers(dense(plan), usual));
             case 5 -> plan.with(TestOption.PREEMPT, true);
             case 6, 14 ->
                 inEpisodes(
-                        HuntTechnique.forRaces(dense(withoutRestarts(plan)), new Seed(number).fork("races").stream()));
-            case 0 -> atMessages(dense(withoutRestarts(plan)));
+                        sparingWorkers(forRaces(plan), usual));
+            case 8 -> atMessages(sparingWorkers(dense(withoutRestarts(plan)), usual));
             default -> inEpisodes(sparse(plan, position));
         };
     }
 
-    private static TestPlan inEpisodes(TestPlan plan) {
+    private static TestPlan forRaces(TestPlan plan) { return HuntTechnique.forRaces(dense(withoutRestarts(plan)), new Seed(plan.seed()).fork("races").stream()); }
+
+/** If faults hit only nodes behind those that serve, these are likely workers, whose backlog slows no client down. */
+private static TestPlan sparingWorkers(TestPlan dense, TestPlan usual) {
+boolean hitsServingNodes = usual.faults().kinds().stream().flatMap(fault -> usual.victims().of(fault).stream()).anyMatch(usual.clients().nodes()::contains);
+long maxRate = (long) Math.ceil(MAX_LOAD_OF_WORKERS * usual.rate());
+return hitsServingNodes || dense.rate() <= maxRate ? dense : dense.with(TestOption.RATE, maxRate); }
+
+private static TestPlan inEpisodes(TestPlan plan) {
         return plan.withFaults(plan.faults().withTiming(FaultTiming.EPISODES));
     }
 

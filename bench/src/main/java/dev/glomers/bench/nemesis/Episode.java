@@ -19,7 +19,7 @@ record Episode(Stage stage, Waits waits, Decks decks, AimedOp op, int sequelsLef
 
     static Episode of(Stage stage, Waits waits, Decks decks, AimedOp op) {
         // Each further fault of a single node costs a restart.
-        int sequels = stage.isCluster() ? stage.random.nextInt(1, MAX_SEQUELS + 1) : stage.upTo(MAX_SEQUELS);
+        int sequels = stage.hasReplicas() ? stage.random.nextInt(1, MAX_SEQUELS + 1) : stage.upTo(MAX_SEQUELS);
         return new Episode(stage, waits, decks, op, sequels, stage.pacing.untilRestartNanos() == 0);
     }
 

@@ -54,7 +54,7 @@ if (opening == Opening.FAILOVER || opening == Opening.AGED && random.nextBoolean
             case FAILOVER -> waits.successes(FIRST_SUCCESSES, patience);
             case YOUNG, FOLLOWERS -> {
                 // A cluster must have formed first.
-                int writes = stage.upTo(MAX_WRITES_OF_YOUTH + 1) - (hasReplicas() ? 0 : 1);
+                int writes = stage.upTo(MAX_WRITES_OF_YOUTH + 1) - (stage.hasReplicas() ? 0 : 1);
                 yield writes == 0
                         ? Script.NOTHING
                         : waits.successes(1, patience).then(waits.writes(writes - 1, pacing.beatNanos()));
@@ -124,7 +124,7 @@ if (opening == Opening.FAILOVER || opening == Opening.AGED && random.nextBoolean
         if (opening == Opening.AGED && canFailOver) {
             return failover(draw(stops::contains), Interlude::restartsPeers);
         }
-        if (opening == Opening.YOUNG || opening == Opening.FOLLOWERS && !hasReplicas()) {
+        if (opening == Opening.YOUNG || opening == Opening.FOLLOWERS && !stage.hasReplicas()) {
             Fault fault = draw(Fault::needsRestart);
             return stage.hasPoints(fault, Strikes.Phase.FIRST_USE)
                     ? atPoint(fault, Optional.empty(), Strikes.Phase.FIRST_USE)
@@ -136,7 +136,7 @@ if (opening == Opening.FAILOVER || opening == Opening.AGED && random.nextBoolean
     private Script laterEpisode() {
         boolean mayRestart = pacing.untilRestartNanos() == 0;
         if (opening == Opening.FOLLOWERS
-                && hasReplicas()
+                && stage.hasReplicas()
                 && mayRestart
                 && pacing.elapsedNanos() < pacing.lengthNanos() / 4) {
             // What a follower has acknowledged survives a mere kill.
@@ -154,7 +154,7 @@ if (opening == Opening.FAILOVER || opening == Opening.AGED && random.nextBoolean
 
     /** Most faults strike at a point. The others can hit several nodes or one link, at a moment that has no name. */
     private Script strike(Fault fault, Optional<String> node) {
-        return stage.hasPoints(fault, Strikes.Phase.WORK) && random.nextInt(4) > 0
+        return stage.hasPoints(fault, Strikes.Phase.WORK) && random.nextInt(stage.hasReplicas() ? 4 : 8) > 0
                 ? atPoint(fault, node, Strikes.Phase.WORK)
                 : waits.moment().thenChoose(() -> episodeOf(fault, node).play());
     }
@@ -187,10 +187,6 @@ if (opening == Opening.FAILOVER || opening == Opening.AGED && random.nextBoolean
         return Episode.of(stage, waits, decks, stage.aim(fault, node));
     }
 
-    private boolean hasReplicas() {
-        return stage.nodes().stream().anyMatch(node -> stage.hasReplicas(List.of(node)));
-    }
-
     private List<Fault> kinds(Predicate<Fault> matches) {
         return stage.kinds(matches.and(fault -> !Stage.isOfBackground(fault)));
     }
@@ -201,7 +197,7 @@ if (opening == Opening.FAILOVER || opening == Opening.AGED && random.nextBoolean
         List<Fault> possible = preferred.isEmpty() ? kinds(fault -> true) : preferred;
 // Without replicas, most bugs are in recovery, so even a short test should have each kind of crash.
 List<Fault> missing = possible.stream().filter(fault -> fault.has(FaultTrait.RESTARTS_NODES) && !stage.hasBegun(fault)).toList();
-return faults.draw(missing.isEmpty() || hasReplicas() ? possible : missing, this::cards);
+return faults.draw(missing.isEmpty() || stage.hasReplicas() ? possible : missing, this::cards);
     }
 
     /** A single node has no peer that could overtake it, and the restarts of a cluster come with sequels anyway. */

@@ -102,7 +102,10 @@ Stage(FaultContext test,
         return nodes().size() > 1;
     }
 
-    boolean hasReplicas(List<String> nodes) {
+    /** Whether any role has several nodes. */
+boolean hasReplicas() { return nodes().stream().anyMatch(node -> hasReplicas(List.of(node))); }
+
+boolean hasReplicas(List<String> nodes) {
         return test.victims().roles().values().stream().anyMatch(role -> role.size() > 1 && role.containsAll(nodes));
     }
 

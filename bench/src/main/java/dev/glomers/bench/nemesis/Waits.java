@@ -34,9 +34,9 @@ final class Waits {
         return time(pacing.beatNanos() / stage.upTo(256));
     }
 
-    /** Long enough for a start, or in a cluster for an election and a catch-up. Without requests, nothing shows their end. */
+    /** Long enough for a start, or among replicas for an election and a catch-up. Without requests, nothing shows their end. */
     long recoveryNanos() {
-        long nanos = stage.isCluster() ? pacing.intervalNanos() : pacing.beatNanos();
+        long nanos = stage.hasReplicas() ? pacing.intervalNanos() : pacing.beatNanos();
         return random.nextLong(nanos / 2, nanos + 1);
     }
 
