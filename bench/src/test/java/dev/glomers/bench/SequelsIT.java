@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultTiming;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.session.Status;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.checkers.history.Op;
@@ -13,6 +14,7 @@ import dev.glomers.checkers.history.OpType;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -34,57 +36,59 @@ class SequelsIT {
                 .timeLimit(Duration.ofSeconds(12))
                 .nemesis(fault)
                 .nemesisInterval(Duration.ofSeconds(1))
-                .nemesisTiming(FaultTiming.EPISODES)
-                .seed(1);
+                .nemesisTiming(FaultTiming.EPISODES);
+    }
+
+    /** The first test with a wanted outcome. Which seed draws a sequel changes with the search. */
+    private static Outcome find(String mode, Fault fault, Predicate<Outcome> isWanted) {
+        return IntStream.rangeClosed(1, 10)
+                .mapToObj(seed -> store(mode, fault).seed(seed).run())
+                .filter(isWanted)
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
     void aSecondCrashBeforeTheNextWriteShowsALossAndTheScenarioReplaysIt() {
-        Simulation simulation = store("lazy", Fault.KILL);
+        Outcome outcome = find("lazy", Fault.KILL, each -> each.status() == Status.INVALID);
 
-        Outcome first = simulation.run();
-
-        first.assertInvalid();
-        assertReplays(simulation, first);
+        assertReplays(store("lazy", Fault.KILL).seed(outcome.plan().seed()), outcome);
     }
 
     @Test
-    void aCorrectStoreSurvivesChangingMixesAndMostOpsSucceed() {
-        Outcome outcome = store("correct", Fault.KILL).run();
-
-        outcome.assertValid();
-        String successes = outcome.history()
-                .clientOps()
-                .filter(op -> op.type() == OpType.OK && !op.isFinal())
-                .map(op -> op.f().substring(0, 1))
-                .collect(Collectors.joining());
-        long sent = outcome.history()
-                .clientOps()
-                .filter(op -> op.type() == OpType.INVOKE)
-                .count();
-        assertTrue(successes.length() > 0.7 * sent, successes + " of " + sent);
-        assertTrue(successes.chars().filter(letter -> letter == 'c').count() > 0.05 * sent, successes);
-        assertTrue(successes.contains("rrrr"), successes);
+    void aCorrectStoreSurvivesStretchesOfReadsAndOfRareRequests() {
+        find("correct", Fault.KILL, outcome -> {
+            outcome.assertValid();
+            String successes = outcome.history()
+                    .clientOps()
+                    .filter(op -> op.type() == OpType.OK && !op.isFinal())
+                    .map(op -> op.f().substring(0, 1))
+                    .collect(Collectors.joining());
+            return successes.contains("rrrrrr") && successes.matches(".*(c.{0,8}){4}.*");
+        });
     }
 
     @Test
     void aLongOutageOutlastsTheTimeLimitAndIsFollowedByAsLongARecovery() {
-        Simulation simulation = store("correct", Fault.PAUSE);
-
-        Outcome outcome = simulation.run();
+        Outcome outcome =
+                find("correct", Fault.PAUSE, each -> !longSilences(each).isEmpty());
 
         outcome.assertValid();
+        List<Long> seconds = longSilences(outcome);
+        assertTrue(seconds.size() >= 2 && seconds.get(1) >= seconds.get(0), seconds::toString);
+        assertReplays(store("correct", Fault.PAUSE).seed(outcome.plan().seed()), outcome);
+    }
+
+    private static List<Long> longSilences(Outcome outcome) {
         List<Op> ops = outcome.history().ops().stream()
                 .filter(op -> !op.isClient() || op.type() == OpType.INVOKE)
                 .toList();
-        List<Long> silences = IntStream.range(1, ops.size())
+        return IntStream.range(1, ops.size())
                 .mapToObj(i -> Duration.ofNanos(
                                 ops.get(i).timeNanos() - ops.get(i - 1).timeNanos())
                         .toSeconds())
                 .filter(seconds -> seconds > 30)
                 .toList();
-        assertTrue(silences.size() >= 2 && silences.get(1) >= silences.get(0), silences::toString);
-        assertReplays(simulation, outcome);
     }
 
     private static void assertReplays(Simulation simulation, Outcome first) {

@@ -42,9 +42,9 @@ final class ServerSwarm implements Hunt {
     private static final double MIN_RATE_OF_ONE_NODE = 20;
 
     /** The highest rate for a system of workers, as a multiple of the user's. */
-private static final int MAX_LOAD_OF_WORKERS = 3;
+    private static final int MAX_LOAD_OF_WORKERS = 3;
 
-/** A calm test is this many times as long as the user's, so that clients can sit out many deadlocks. */
+    /** A calm test is this many times as long as the user's, so that clients can sit out many deadlocks. */
     private static final int CALM_GROWTH = 8;
 
     /** Enough for databases that take about a second to detect a deadlock. */
@@ -79,23 +79,26 @@ private static final int MAX_LOAD_OF_WORKERS = 3;
         return switch (position % (2 * CYCLE)) {
             case 2, 10 -> inEpisodes(sparingWorkers(dense(plan), usual));
             case 5 -> plan.with(TestOption.PREEMPT, true);
-            case 6, 14 ->
-                inEpisodes(
-                        sparingWorkers(forRaces(plan), usual));
+            case 6, 14 -> inEpisodes(sparingWorkers(forRaces(plan), usual));
             case 8 -> atMessages(sparingWorkers(dense(withoutRestarts(plan)), usual));
             default -> inEpisodes(sparse(plan, position));
         };
     }
 
-    private static TestPlan forRaces(TestPlan plan) { return HuntTechnique.forRaces(dense(withoutRestarts(plan)), new Seed(plan.seed()).fork("races").stream()); }
+    private static TestPlan forRaces(TestPlan plan) {
+        return HuntTechnique.forRaces(dense(withoutRestarts(plan)), new Seed(plan.seed()).fork("races").stream());
+    }
 
-/** If faults hit only nodes behind those that serve, these are likely workers, whose backlog slows no client down. */
-private static TestPlan sparingWorkers(TestPlan dense, TestPlan usual) {
-boolean hitsServingNodes = usual.faults().kinds().stream().flatMap(fault -> usual.victims().of(fault).stream()).anyMatch(usual.clients().nodes()::contains);
-long maxRate = (long) Math.ceil(MAX_LOAD_OF_WORKERS * usual.rate());
-return hitsServingNodes || dense.rate() <= maxRate ? dense : dense.with(TestOption.RATE, maxRate); }
+    /** If faults hit only nodes behind those that serve, these are likely workers, whose backlog slows no client down. */
+    private static TestPlan sparingWorkers(TestPlan dense, TestPlan usual) {
+        boolean hitsServingNodes = usual.faults().kinds().stream()
+                .flatMap(fault -> usual.victims().of(fault).stream())
+                .anyMatch(usual.clients().nodes()::contains);
+        long maxRate = (long) Math.ceil(MAX_LOAD_OF_WORKERS * usual.rate());
+        return hitsServingNodes || dense.rate() <= maxRate ? dense : dense.with(TestOption.RATE, maxRate);
+    }
 
-private static TestPlan inEpisodes(TestPlan plan) {
+    private static TestPlan inEpisodes(TestPlan plan) {
         return plan.withFaults(plan.faults().withTiming(FaultTiming.EPISODES));
     }
 

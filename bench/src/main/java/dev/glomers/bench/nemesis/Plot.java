@@ -38,8 +38,10 @@ final class Plot {
 
     /** Goes on until the test ends. */
     void play() {
-// A server that refuses to start with a torn file would hide what it has lost.
-if (opening == Opening.FAILOVER || opening == Opening.AGED && random.nextBoolean()) { stage.forbidTears(); }
+        // A server that refuses to start with a torn file would hide what it has lost.
+        if (opening == Opening.FAILOVER || opening == Opening.AGED && random.nextBoolean()) {
+            stage.forbidTears();
+        }
         prologue().thenChoose(() -> episode(true)).play(this::playNextEpisode);
     }
 
@@ -195,17 +197,21 @@ if (opening == Opening.FAILOVER || opening == Opening.AGED && random.nextBoolean
     private Fault draw(Predicate<Fault> isPreferred) {
         List<Fault> preferred = kinds(isPreferred);
         List<Fault> possible = preferred.isEmpty() ? kinds(fault -> true) : preferred;
-// Without replicas, most bugs are in recovery, so even a short test should have each kind of crash.
-List<Fault> missing = possible.stream().filter(fault -> fault.has(FaultTrait.RESTARTS_NODES) && !stage.hasBegun(fault)).toList();
-return faults.draw(missing.isEmpty() || stage.hasReplicas() ? possible : missing, this::cards);
+        // Without replicas, most bugs are in recovery, so even a short test should have each kind of crash.
+        List<Fault> missing = possible.stream()
+                .filter(fault -> fault.has(FaultTrait.RESTARTS_NODES) && !stage.hasBegun(fault))
+                .toList();
+        return faults.draw(missing.isEmpty() || stage.hasReplicas() ? possible : missing, this::cards);
     }
 
     /** A single node has no peer that could overtake it, and the restarts of a cluster come with sequels anyway. */
     private int cards(Fault fault) {
         if (fault == Fault.RESET) {
-// Its episode takes no time, so a test can try it at many points.
-return 8; }
-if (stage.isCluster()) { return fault.needsRestart() ? 1 : 2;
+            // Its episode takes no time, so a test can try it at many points.
+            return 8;
+        }
+        if (stage.isCluster()) {
+            return fault.needsRestart() ? 1 : 2;
         }
         // The sequels of a disk error bring power failures, and those of a power failure bring kills.
         return switch (fault) {

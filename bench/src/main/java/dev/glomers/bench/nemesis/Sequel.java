@@ -43,15 +43,15 @@ enum Sequel {
         boolean mayDamageFiles = fault.has(FaultTrait.AFFECTS_STORAGE);
         boolean needsRecovery = fault.needsRestart() || interlude.hasTakeover();
         boolean hasReplicas = episode.stage().hasReplicas(episode.op().nodes());
-// Most bugs that a mere kill shows need only the right point, so the restarts are better spent on more points.
-boolean isLoneKill = fault == Fault.KILL && !hasReplicas;
-return switch (this) { case RETURN -> isLoneKill ? 3 : needsRecovery || mayDamageFiles ? 1 : 6; case ONLY_READS -> isLoneKill ? 4 : needsRecovery ? 2 : 0;
+        // Most bugs that a mere kill shows need only the right point, so the restarts are better spent on more points.
+        boolean isLoneKill = fault == Fault.KILL && !hasReplicas;
+        return switch (this) {
+            case RETURN -> isLoneKill ? 3 : needsRecovery || mayDamageFiles ? 1 : 6;
+            case ONLY_READS -> isLoneKill ? 4 : needsRecovery ? 2 : 0;
             case CRASH_IN_RECOVERY -> interlude == Interlude.PEERS_RESTART ? 12 : needsRecovery ? 2 : 0;
-            case CRASH_BEFORE_WRITE ->
-                mayDamageFiles && !hasReplicas ? 8 : needsRecovery ? 1 : 0;
+            case CRASH_BEFORE_WRITE -> mayDamageFiles && !hasReplicas ? 8 : needsRecovery ? 1 : 0;
             case CRASH_AFTER_WRITES -> needsRecovery || fault.has(FaultTrait.NEEDS_MACHINE) ? 2 : 0;
-            case ISOLATION ->
-                mayDamageFiles && hasReplicas ? 12 : 1;
+            case ISOLATION -> mayDamageFiles && hasReplicas ? 12 : 1;
             case HANDOVER -> hasReplicas ? 3 : 1;
             case ROTATION ->
                 interlude == Interlude.TAKEOVER && episode.stage().nodes().size() > 2 && hasReplicas ? 5 : 0;
@@ -115,7 +115,10 @@ return switch (this) { case RETURN -> isLoneKill ? 3 : needsRecovery || mayDamag
                                 .play());
             case CRASH_AFTER_WRITES ->
                 endAmid(Demand.USUAL, episode)
-                        .then(stage.hasReplicas(episode.op().nodes()) ? waits.time(waits.recoveryNanos()) : Script.NOTHING)
+                        .then(
+                                stage.hasReplicas(episode.op().nodes())
+                                        ? waits.time(waits.recoveryNanos())
+                                        : Script.NOTHING)
                         .then(waits.writes(stage.upTo(FEW_OPS), stage.pacing.intervalNanos()))
                         .thenChoose(() -> episode.followedBy(stage.aim(kind, Optional.of(episode.victim())))
                                 .play());

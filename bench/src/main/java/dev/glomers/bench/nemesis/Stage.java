@@ -1,12 +1,12 @@
 package dev.glomers.bench.nemesis;
 
-import java.util.Set;
-import java.util.EnumSet;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.generator.Plan;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -36,9 +36,10 @@ final class Stage {
     private final List<AimedOp> active = new ArrayList<>();
 
     private final Set<Fault> begunKinds = EnumSet.noneOf(Fault.class);
-private boolean allowsTears = true;
+    private boolean allowsTears = true;
 
-Stage(FaultContext test,
+    Stage(
+            FaultContext test,
             List<Fault> kinds,
             Cues cues,
             Pacing pacing,
@@ -103,9 +104,11 @@ Stage(FaultContext test,
     }
 
     /** Whether any role has several nodes. */
-boolean hasReplicas() { return nodes().stream().anyMatch(node -> hasReplicas(List.of(node))); }
+    boolean hasReplicas() {
+        return nodes().stream().anyMatch(node -> hasReplicas(List.of(node)));
+    }
 
-boolean hasReplicas(List<String> nodes) {
+    boolean hasReplicas(List<String> nodes) {
         return test.victims().roles().values().stream().anyMatch(role -> role.size() > 1 && role.containsAll(nodes));
     }
 
@@ -114,12 +117,16 @@ boolean hasReplicas(List<String> nodes) {
         return active.stream().filter(op -> matches.test(op.fault())).toList();
     }
 
-    boolean hasBegun(Fault fault) { return begunKinds.contains(fault); }
+    boolean hasBegun(Fault fault) {
+        return begunKinds.contains(fault);
+    }
 
-/** Lets all further power failures lose everything that is not synced. */
-void forbidTears() { allowsTears = false; }
+    /** Lets all further power failures lose everything that is not synced. */
+    void forbidTears() {
+        allowsTears = false;
+    }
 
-boolean canBegin(Fault fault) {
+    boolean canBegin(Fault fault) {
         return endsByNode(fault) || active(fault::equals).isEmpty();
     }
 
@@ -210,14 +217,18 @@ boolean canBegin(Fault fault) {
     /** Is over when the fault has struck. Until then, its nodes get requests, or they might never reach its point. */
     Script begin(AimedOp op) {
         boolean isClean = !allowsTears && op.fault().has(FaultTrait.CUTS_POWER);
-return controls.perform(isClean ? withoutTear(op) : op, () -> activate(op)); }
+        return controls.perform(isClean ? withoutTear(op) : op, () -> activate(op));
+    }
 
-private static AimedOp withoutTear(AimedOp op) {
-return op(op.fault(), FaultParameters.of(op.plan().value()).without(FaultParameters.SEED), op.nodes()); }
+    private static AimedOp withoutTear(AimedOp op) {
+        return op(op.fault(), FaultParameters.of(op.plan().value()).without(FaultParameters.SEED), op.nodes());
+    }
 
     private void activate(AimedOp op) {
         Fault fault = op.fault();
-        begunKinds.add(fault); if (!isOfBackground(fault)) { cues.faultBegins();
+        begunKinds.add(fault);
+        if (!isOfBackground(fault)) {
+            cues.faultBegins();
         }
         if (fault.needsRestart()) {
             pacing.countRestarts(Math.max(1, op.nodes().size()));
