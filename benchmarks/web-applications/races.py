@@ -6,7 +6,7 @@ import urllib.error
 import urllib.request
 import uuid
 from collections.abc import Callable
-from concurrent.futures import Executor, ThreadPoolExecutor
+from concurrent.futures import Executor, ThreadPoolExecutor, wait
 from typing import Any
 
 PAIRS = 20
@@ -27,6 +27,8 @@ def client(port: int, base: str, headers: dict[str, str]) -> Callable[..., Any]:
 
 
 powerdns = client(18081, "/api/v1/servers/localhost", {"X-API-Key": "test"})
+unleash = client(4242, "/api/admin", {"Authorization": "*:*.only-for-tests"})
+waline = client(8360, "/api", {})
 
 
 def powerdns_metadata(name: str, pool: Executor) -> bool:
@@ -37,8 +39,66 @@ def powerdns_metadata(name: str, pool: Executor) -> bool:
     return sorted(powerdns("GET", f"{path}/X-NOTE")["metadata"]) != ["a", "b"]
 
 
+def unleash_legal_values(name: str, pool: Executor) -> bool:
+    """One of two added legal values is lost."""
+    unleash("POST", "/context", {"name": name})
+    list(pool.map(lambda value: unleash("POST", f"/context/{name}/legal-values", {"value": value}), "ab"))
+    return len(unleash("GET", f"/context/{name}")["legalValues"]) != 2
+
+
+def unleash_segments(name: str, pool: Executor) -> bool:
+    """Two segments get one name."""
+    wait([pool.submit(unleash, "POST", "/segments", {"name": name, "constraints": []}) for _ in "ab"])
+    return [segment["name"] for segment in unleash("GET", "/segments")["segments"]].count(name) != 1
+
+
+def new_flag(name: str) -> str:
+    """Creates a flag in Unleash, and returns the path of one of its environments."""
+    unleash("POST", "/projects/default/features", {"name": name})
+    return f"/projects/default/features/{name}/environments/development"
+
+
+def unleash_enable(name: str, pool: Executor) -> bool:
+    """A flag that is enabled twice gets two default strategies."""
+    path = new_flag(name)
+    list(pool.map(lambda _: unleash("POST", f"{path}/on"), "ab"))
+    return len(unleash("GET", f"{path}/strategies")) != 1
+
+
+def unleash_positions(name: str, pool: Executor) -> bool:
+    """Two added strategies get one position."""
+    path = new_flag(name) + "/strategies"
+    list(pool.map(lambda _: unleash("POST", path, {"name": "flexibleRollout"}), "ab"))
+    return len({strategy["sortOrder"] for strategy in unleash("GET", path)}) != 2
+
+
+def unleash_tag_events(name: str, pool: Executor) -> bool:
+    """The events of two added tags do not show one tag and then two."""
+    new_flag(name)
+    list(pool.map(lambda end: unleash("POST", f"/features/{name}/tags", {"type": "simple", "value": name + end}), "ab"))
+    return sorted(len(event["tags"]) for event in unleash("GET", f"/events/{name}")["events"]) != [0, 1, 2]
+
+
+def waline_likes(name: str, pool: Executor) -> bool:
+    """One of two likes is lost."""
+    comment = waline("POST", "/comment", {"comment": name, "nick": "tester", "url": name})["data"]["objectId"]
+    list(pool.map(lambda _: waline("PUT", f"/comment/{comment}", {"like": True}), "ab"))
+    return bool(waline("GET", f"/comment?path={name}")["data"]["data"][0]["like"] != 2)
+
+
+RACES = [
+    powerdns_metadata,
+    unleash_enable,
+    unleash_legal_values,
+    unleash_positions,
+    unleash_segments,
+    unleash_tag_events,
+    waline_likes,
+]
+
+
 def main() -> None:
-    races = {race.__name__: race for race in [powerdns_metadata]}
+    races = {race.__name__: race for race in RACES}
     if len(sys.argv) != 2 or sys.argv[1] not in races:
         sys.exit(f"{__doc__}\nRACE is one of {', '.join(races)}.")
     for threads, order in [(1, "One after the other"), (2, "Together")]:

@@ -146,6 +146,12 @@ def route(db: Any, request: list[str], body: Any) -> Any:
             return restock(db, product, body["key"])
         case ["POST", "coupons"]:
             return db(f"INSERT OR IGNORE INTO coupons (id) VALUES ('{body['code']}') RETURNING *")
+        case ["POST", "coupons", code, "delete"]:
+            return db(f"DELETE FROM coupons WHERE id = '{code}' RETURNING *")
+        case ["GET", "coupons", code, "open"]:
+            coupon = db(f"SELECT * FROM coupons WHERE id = '{code}'")
+            db(f"UPDATE coupons SET used = 1 WHERE id = '{code}'")
+            return coupon
         case ["POST", "orders"]:
             return create_order(db, body)
         case ["POST", "orders", order, action]:

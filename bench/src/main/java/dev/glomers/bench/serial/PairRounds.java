@@ -106,8 +106,7 @@ final class PairRounds {
     }
 
     /** Crashes the nodes only after the requests have had this much time. */
-    void restart(Crash crash, long pauseNanos) throws InterruptedException, UntriedException {
-        List<Side> order = pair.orders().get(0);
+    void restart(List<Side> order, Crash crash, long pauseNanos) throws InterruptedException, UntriedException {
         RoundRun run = test.begin(new RoundPlan(pair, RoundPlan.Mode.RESTART, order, ""), reads);
         sendInOrder(run, order);
         actors.sleep(pauseNanos);

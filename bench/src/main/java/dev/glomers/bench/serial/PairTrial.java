@@ -185,7 +185,7 @@ final class PairTrial {
             PairRounds.Attempt attempt = new PairRounds.Attempt(pair.orders().get(0), moment, Optional.of(crash));
             PairRounds.Result result = rounds.disturb(attempt, 0, patience(PATIENCE_AFTER_CRASH));
             if (staysSuspect(result, Comparison.SERIAL_ROUNDS)) {
-                rounds.restart(crash, patience(PATIENCE));
+                runControls(result, crash);
             }
             if (comparison.losesDataInRestart()) {
                 return false;
@@ -198,6 +198,19 @@ final class PairTrial {
             }
         }
         return false;
+    }
+
+    /** A round with a kill also has further reads and a restart. Either can change the data, also of a request that is not done. */
+    private void runControls(PairRounds.Result suspect, Crash crash) throws InterruptedException, UntriedException {
+        List<List<Side>> orders = comparison.allowedOrders(suspect.round());
+        for (List<Side> order : orders) {
+            rounds.serialWithMoreReads(order);
+        }
+        for (List<Side> order : pair.isSingle() ? orders : orders.subList(0, 1)) {
+            if (comparison.isSuspect(suspect.round()) && !comparison.losesDataInRestart()) {
+                rounds.restart(order, crash, patience(PATIENCE));
+            }
+        }
     }
 
     /**

@@ -143,6 +143,22 @@ class SerialIT {
     }
 
     @Test
+    void whatTheReadsAfterACrashChangeRaisesNoAlarm() throws IOException {
+        install("embedded", "none", """
+                workload:
+                  login: {http: POST /login}
+                  requests:
+                    coupon: {http: POST /coupons, send: {code: c$unique}}
+                    delete: {http: POST /coupons/$coupon.id/delete}
+                    open: {read-only: true, http: GET /coupons/$coupon.id/open}
+                  check: serial
+                """);
+        BenchRun run = play("delete");
+        assertEquals(Bench.VALID, run.exitCode(), run::toString);
+        assertTrue(run.history().nemesisOps().size() > 0, "the deletion was not cut off");
+    }
+
+    @Test
     void dataThatNoRestartKeepsIsAWarning() throws IOException {
         install("memory", "none", WORKLOAD);
         BenchRun run = play("pay", "order");
