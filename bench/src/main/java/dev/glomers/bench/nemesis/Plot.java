@@ -148,7 +148,7 @@ final class Plot {
         }
         Fault fault = draw(kind -> mayRestart || !kind.needsRestart());
         Optional<String> serving = stage.cues.node().filter(stage.victims(fault)::contains);
-        if (fault == Fault.PAUSE && stage.isCluster() && serving.isPresent() && random.nextBoolean()) {
+        if (fault == Fault.PAUSE && stage.isCluster() && serving.isPresent() && random.nextInt(4) < (stage.hasReplicas(List.of(serving.get())) ? 3 : 1)) {
             return stall(serving.get());
         }
         return strike(fault, random.nextInt(4) == 0 ? Optional.of(stage.leader(fault, List.of())) : Optional.empty());
@@ -182,7 +182,7 @@ final class Plot {
                 .then(waits.successes(2, pacing.intervalNanos() / 2))
                 .then(waits.opInFlight())
                 .thenChoose(() -> Episode.of(stage, waits, decks, stage.aimNow(Fault.PAUSE, node))
-                        .playWithTakeover());
+                        .play(interlude -> interlude.hasTakeover() && !interlude.restartsPeers()));
     }
 
     private Episode episodeOf(Fault fault, Optional<String> node) {
@@ -211,7 +211,7 @@ final class Plot {
             return 8;
         }
         if (stage.isCluster()) {
-            return fault.needsRestart() ? 1 : 2;
+            return fault.needsRestart() ? 1 : fault == Fault.PAUSE && stage.hasReplicas() ? 4 : 2;
         }
         // The sequels of a disk error bring power failures, and those of a power failure bring kills.
         return switch (fault) {

@@ -1,5 +1,6 @@
 package dev.glomers.bench.nemesis;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -31,7 +32,10 @@ enum Sequel {
     /** A catch-up from the files of restarted peers is expensive to bring about, so it is worth more crashes. */
     private static final int CRASHES_IN_CATCH_UP = 6;
 
-    private static final int MAX_READS = 32;
+    /** Computing takes no virtual time, so most servers have opened their files by then. */
+private static final long MAX_START_NANOS = Duration.ofMillis(100).toNanos();
+
+private static final int MAX_READS = 32;
     private static final int FEW_OPS = 6;
 
     /** How likely this sequel is after an interlude; 0 if it does not fit. */
@@ -150,8 +154,10 @@ enum Sequel {
                             times > 1 ? crashInRecovery(next, kind, times - 1) : next.continueWith(Interlude.BRIEF));
         };
         String victim = episode.victim();
-        return episode.end()
-                .thenChoose(() -> stage.hasPoints(kind, Strikes.Phase.RECOVERY)
+        // The many points of a replica's start would otherwise hide those of its catching up.
+boolean skipsStart = Stage.isCrash(episode.fault()) && stage.hasReplicas(List.of(victim)) && stage.random.nextInt(4) > 0;
+Script delay = skipsStart ? episode.waits().time(MAX_START_NANOS / stage.upTo(16)) : Script.NOTHING;
+return episode.end().then(delay).thenChoose(() -> stage.hasPoints(kind, Strikes.Phase.RECOVERY)
                         ? stage.atPoint(kind, List.of(victim), Strikes.Phase.RECOVERY, crash, () -> Script.NOTHING)
                         : episode.waits()
                                 .reaction(32)
