@@ -148,7 +148,10 @@ final class Plot {
         }
         Fault fault = draw(kind -> mayRestart || !kind.needsRestart());
         Optional<String> serving = stage.cues.node().filter(stage.victims(fault)::contains);
-        if (fault == Fault.PAUSE && stage.isCluster() && serving.isPresent() && random.nextInt(4) < (stage.hasReplicas(List.of(serving.get())) ? 3 : 1)) {
+        if (fault == Fault.PAUSE
+                && stage.isCluster()
+                && serving.isPresent()
+                && random.nextInt(4) < (stage.hasReplicas(List.of(serving.get())) ? 3 : 1)) {
             return stall(serving.get());
         }
         return strike(fault, random.nextInt(4) == 0 ? Optional.of(stage.leader(fault, List.of())) : Optional.empty());

@@ -33,9 +33,9 @@ enum Sequel {
     private static final int CRASHES_IN_CATCH_UP = 6;
 
     /** Computing takes no virtual time, so most servers have opened their files by then. */
-private static final long MAX_START_NANOS = Duration.ofMillis(100).toNanos();
+    private static final long MAX_START_NANOS = Duration.ofMillis(100).toNanos();
 
-private static final int MAX_READS = 32;
+    private static final int MAX_READS = 32;
     private static final int FEW_OPS = 6;
 
     /** How likely this sequel is after an interlude; 0 if it does not fit. */
@@ -155,9 +155,12 @@ private static final int MAX_READS = 32;
         };
         String victim = episode.victim();
         // The many points of a replica's start would otherwise hide those of its catching up.
-boolean skipsStart = Stage.isCrash(episode.fault()) && stage.hasReplicas(List.of(victim)) && stage.random.nextInt(4) > 0;
-Script delay = skipsStart ? episode.waits().time(MAX_START_NANOS / stage.upTo(16)) : Script.NOTHING;
-return episode.end().then(delay).thenChoose(() -> stage.hasPoints(kind, Strikes.Phase.RECOVERY)
+        boolean skipsStart =
+                Stage.isCrash(episode.fault()) && stage.hasReplicas(List.of(victim)) && stage.random.nextInt(4) > 0;
+        Script delay = skipsStart ? episode.waits().time(MAX_START_NANOS / stage.upTo(16)) : Script.NOTHING;
+        return episode.end()
+                .then(delay)
+                .thenChoose(() -> stage.hasPoints(kind, Strikes.Phase.RECOVERY)
                         ? stage.atPoint(kind, List.of(victim), Strikes.Phase.RECOVERY, crash, () -> Script.NOTHING)
                         : episode.waits()
                                 .reaction(32)

@@ -29,6 +29,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -274,9 +276,11 @@ class EpisodesIT {
 
     @Test
     void aClusterGetsEachKindOfSequel() {
-        String story = story(
-                run(plan(3, 300, "partition", "kill")),
-                Map.of("start-partition", "P", "stop-partition", "p", "kill", "K", "start", "k"));
+        String story = LongStream.rangeClosed(1, 5)
+                .mapToObj(plan(3, 240, "partition", "kill")::withSeed)
+                .map(plan -> story(
+                        run(plan), Map.of("start-partition", "P", "stop-partition", "p", "kill", "K", "start", "k")))
+                .collect(Collectors.joining(" "));
 
         // n2 is the leader. A dot stands for ops that have succeeded.
         String rotation = "P0\\.pP1\\.pP2\\.p";
