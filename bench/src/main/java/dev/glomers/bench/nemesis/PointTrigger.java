@@ -1,5 +1,6 @@
 package dev.glomers.bench.nemesis;
 
+import java.util.function.Function;
 import dev.glomers.bench.sim.NetworkLog;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.sim.TestNode;
@@ -73,22 +74,10 @@ public final class PointTrigger implements NetworkLog {
         this.tally = new PointTally(earlier);
     }
 
-    /**
-     * Begins to follow the nodes, which must not have started yet.
-     *
-     * @param labels see {@link Points}
-     */
-    public void follow(FaultContext context, UnaryOperator<String> labels) {
+    /** @param source reports the visits to its argument, and returns what must see the packets for that */
+    void follow(FaultContext context, Function<Visit.Listener, NetworkLog> source) {
         test = context;
-        Map<String, String> roles = new LinkedHashMap<>();
-        context.victims()
-                .roles()
-                .forEach((role, nodes) -> nodes.stream()
-                        .filter(context.victims().all()::contains)
-                        .forEach(node -> roles.put(node, role)));
-        Points points = new Points(context.cluster(), roles, labels);
-        context.network().connections().setGate(points);
-        messages = points.reportTo(this::visited);
+        messages = source.apply(this::visited);
         context.setTrigger(this);
     }
 

@@ -72,8 +72,18 @@ public final class Points implements TcpGate {
         this.labels = labels;
     }
 
+    /** Lets a trigger follow the nodes of a test, which must not have started yet. */
+    public static void connect(PointTrigger trigger, FaultContext test, UnaryOperator<String> labels) {
+        Map<String, String> roles = new LinkedHashMap<>();
+        test.victims().roles().forEach((role, nodes) -> nodes.forEach(node -> roles.put(node, role)));
+        roles.keySet().retainAll(test.victims().all());
+        Points points = new Points(test.cluster(), roles, labels);
+        test.network().connections().setGate(points);
+        trigger.follow(test, points::reportTo);
+    }
+
     /** Reports all points of files and messages from now on. The result must see the packets of the network. */
-    NetworkLog reportTo(Visit.Listener visits) {
+    private NetworkLog reportTo(Visit.Listener visits) {
         roles.forEach((node, role) -> cluster.node(node)
                 .disk()
                 .ifPresent(disk -> disk.setListener(new FilePoints(node, role, cluster.loop(), visits))));
