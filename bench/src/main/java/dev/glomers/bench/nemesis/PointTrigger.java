@@ -1,6 +1,5 @@
 package dev.glomers.bench.nemesis;
 
-import java.util.function.Function;
 import dev.glomers.bench.sim.NetworkLog;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.sim.TestNode;
@@ -18,8 +17,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 

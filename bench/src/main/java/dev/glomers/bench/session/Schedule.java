@@ -15,6 +15,7 @@ import dev.glomers.bench.nemesis.MessageTriggers;
 import dev.glomers.bench.nemesis.Opening;
 import dev.glomers.bench.nemesis.PointLedger;
 import dev.glomers.bench.nemesis.PointTrigger;
+import dev.glomers.bench.nemesis.Points;
 import dev.glomers.bench.plan.FaultPlan;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.races.HeldThread;
@@ -320,7 +321,7 @@ final class Schedule {
         faultContext = new FaultContext(
                 network, cluster, plan.victims(), plan.faults().disk(), this::originNanos, intervalSeconds, seed);
         if (followsPoints()) {
-            points.follow(faultContext, ClientProtocols::label);
+            Points.connect(points, faultContext, ClientProtocols::label);
         }
         return Faults.create(isScripted() ? List.of(Fault.values()) : faults, faultContext);
     }
