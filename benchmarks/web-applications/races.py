@@ -26,6 +26,11 @@ def client(port: int, base: str, headers: dict[str, str]) -> Callable[..., Any]:
     return send
 
 
+def twice(pool: Executor, send: Callable[[str], Any]) -> None:
+    """Sends a request with the values a and b, and waits for both responses."""
+    list(pool.map(send, "ab"))
+
+
 powerdns = client(18081, "/api/v1/servers/localhost", {"X-API-Key": "test"})
 unleash = client(4242, "/api/admin", {"Authorization": "*:*.only-for-tests"})
 waline = client(8360, "/api", {})
@@ -35,14 +40,31 @@ def powerdns_metadata(name: str, pool: Executor) -> bool:
     """One of two added metadata values is lost."""
     powerdns("POST", "/zones", {"name": f"{name}.test.", "kind": "Native"})
     path = f"/zones/{name}.test./metadata"
-    list(pool.map(lambda value: powerdns("POST", path, {"kind": "X-NOTE", "metadata": [value]}), "ab"))
+    twice(pool, lambda value: powerdns("POST", path, {"kind": "X-NOTE", "metadata": [value]}))
     return sorted(powerdns("GET", f"{path}/X-NOTE")["metadata"]) != ["a", "b"]
+
+
+def survives_deletion(name: str, pool: Executor, change: dict[str, str]) -> bool:
+    """Whether a TSIG key exists after an edit and an acknowledged deletion."""
+    path = "/tsigkeys/" + powerdns("POST", "/tsigkeys", {"name": name, "algorithm": "hmac-sha256"})["id"]
+    requests = [pool.submit(powerdns, "DELETE", path), pool.submit(powerdns, "PUT", path, change)]
+    wait(requests)
+    requests[0].result()
+    return any(key["name"].startswith(name) for key in powerdns("GET", "/tsigkeys"))
+
+
+def powerdns_renamed_key(name: str, pool: Executor) -> bool:
+    return survives_deletion(name, pool, {"name": name + "new"})
+
+
+def powerdns_changed_key(name: str, pool: Executor) -> bool:
+    return survives_deletion(name, pool, {"key": "c2VjcmV0"})
 
 
 def unleash_legal_values(name: str, pool: Executor) -> bool:
     """One of two added legal values is lost."""
     unleash("POST", "/context", {"name": name})
-    list(pool.map(lambda value: unleash("POST", f"/context/{name}/legal-values", {"value": value}), "ab"))
+    twice(pool, lambda value: unleash("POST", f"/context/{name}/legal-values", {"value": value}))
     return len(unleash("GET", f"/context/{name}")["legalValues"]) != 2
 
 
@@ -61,34 +83,54 @@ def new_flag(name: str) -> str:
 def unleash_enable(name: str, pool: Executor) -> bool:
     """A flag that is enabled twice gets two default strategies."""
     path = new_flag(name)
-    list(pool.map(lambda _: unleash("POST", f"{path}/on"), "ab"))
+    twice(pool, lambda _: unleash("POST", f"{path}/on"))
     return len(unleash("GET", f"{path}/strategies")) != 1
 
 
 def unleash_positions(name: str, pool: Executor) -> bool:
     """Two added strategies get one position."""
     path = new_flag(name) + "/strategies"
-    list(pool.map(lambda _: unleash("POST", path, {"name": "flexibleRollout"}), "ab"))
+    twice(pool, lambda _: unleash("POST", path, {"name": "flexibleRollout"}))
     return len({strategy["sortOrder"] for strategy in unleash("GET", path)}) != 2
+
+
+def unleash_enable_and_add(name: str, pool: Executor) -> bool:
+    """The default strategy and an added one get one position."""
+    path = new_flag(name)
+    list(pool.map(unleash, ["POST", "POST"], [f"{path}/on", f"{path}/strategies"], [None, {"name": "flexibleRollout"}]))
+    positions = [strategy["sortOrder"] for strategy in unleash("GET", f"{path}/strategies")]
+    return len(set(positions)) < len(positions)
+
+
+def unleash_edit_events(name: str, pool: Executor) -> bool:
+    """The events of two edits name the same previous description."""
+    new_flag(name)
+    twice(pool, lambda text: unleash("PUT", f"/projects/default/features/{name}", {"description": text}))
+    events = unleash("GET", f"/events/{name}")["events"]
+    return len({event["preData"]["description"] for event in events if event["preData"]}) != 2
 
 
 def unleash_tag_events(name: str, pool: Executor) -> bool:
     """The events of two added tags do not show one tag and then two."""
     new_flag(name)
-    list(pool.map(lambda end: unleash("POST", f"/features/{name}/tags", {"type": "simple", "value": name + end}), "ab"))
+    twice(pool, lambda end: unleash("POST", f"/features/{name}/tags", {"type": "simple", "value": name + end}))
     return sorted(len(event["tags"]) for event in unleash("GET", f"/events/{name}")["events"]) != [0, 1, 2]
 
 
 def waline_likes(name: str, pool: Executor) -> bool:
     """One of two likes is lost."""
     comment = waline("POST", "/comment", {"comment": name, "nick": "tester", "url": name})["data"]["objectId"]
-    list(pool.map(lambda _: waline("PUT", f"/comment/{comment}", {"like": True}), "ab"))
+    twice(pool, lambda _: waline("PUT", f"/comment/{comment}", {"like": True}))
     return bool(waline("GET", f"/comment?path={name}")["data"]["data"][0]["like"] != 2)
 
 
 RACES = [
+    powerdns_changed_key,
     powerdns_metadata,
+    powerdns_renamed_key,
+    unleash_edit_events,
     unleash_enable,
+    unleash_enable_and_add,
     unleash_legal_values,
     unleash_positions,
     unleash_segments,

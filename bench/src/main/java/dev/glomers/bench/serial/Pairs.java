@@ -35,7 +35,7 @@ final class Pairs {
 
     Pairs(RequestGraph graph, long seed, long timeLimitSeconds) {
         this.graph = graph;
-        // A single run has the seed 0, and deserves the most promising pairs too.
+        // Hunts count from 1, but a scenario without a seed has 0.
         this.seed = seed == 0 ? 1 : seed;
         // Most rules are about actions on what exists already. Edits and plain creations have fewer.
         List<RoundClient.Outline> writes = graph.writes().stream()

@@ -84,7 +84,7 @@ class PairsTest {
     }
 
     @Test
-    void aSingleRunStartsWithActionsAndCachesAlsoIfAllRequestsNeedALogin() {
+    void theFirstTestStartsWithActionsAndCachesAlsoIfAllRequestsNeedALogin() {
         RequestGraph graph = graph("""
                 workload:
                   requests:
