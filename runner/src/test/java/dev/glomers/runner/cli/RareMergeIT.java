@@ -31,7 +31,7 @@ final class RareMergeIT {
                 experiment.toString(),
                 "--results",
                 directory.resolve("results").toString()));
-        line.addAll(List.of("-j 1 --seeds 18 --until lost-element --no-shrink".split(" ", -1)));
+        line.addAll(List.of("-j 1 --seeds 18 --budget 1h --until lost-element --no-shrink".split(" ", -1)));
 
         Printed hunt = Printed.by(line);
 
