@@ -21,6 +21,9 @@ public final class FakeEngine implements Engine {
     private LoadMonitor.Helpers helpers = LoadMonitor.Helpers.NONE;
     private int cores = 2;
 
+    /** How a second run ends. Without a store, nothing is compared. */
+    private HarnessOutcome replay = new HarnessOutcome.Ended(0, Optional.empty());
+
     /** How a cell ends. */
     @FunctionalInterface
     public interface Behaviour {
@@ -47,7 +50,7 @@ public final class FakeEngine implements Engine {
     public HarnessOutcome run(PreparedTest test, Attempt attempt) throws InterruptedException {
         if (attempt.isReplay()) {
             // Behaviours count their tests, and TwiceIT checks replays.
-            return new HarnessOutcome.Failed("it replays no failures");
+            return replay;
         }
         try {
             Path store = Files.createDirectories(attempt.directory().resolve("store/echo/1"));
@@ -95,6 +98,12 @@ public final class FakeEngine implements Engine {
     /** Has its tasks use the processors as this says. */
     public FakeEngine using(LoadMonitor.Helpers helpers) {
         this.helpers = helpers;
+        return this;
+    }
+
+    /** Ends each second run without a result. */
+    public FakeEngine withFailingReplays() {
+        this.replay = new HarnessOutcome.Failed("it replays no failures");
         return this;
     }
 

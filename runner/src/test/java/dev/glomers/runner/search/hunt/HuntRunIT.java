@@ -295,7 +295,8 @@ final class HuntRunIT {
 
     @Test
     void aFailureStandsIfItsReplayHasNoResult() {
-        Engine engine = new FakeEngine(true, (task, attempt, store) -> FakeEngine.ended(store, 1, "{:valid? false}"));
+        Engine engine = new FakeEngine(true, (task, attempt, store) -> FakeEngine.ended(store, 1, "{:valid? false}"))
+                .withFailingReplays();
 
         assertInvalidWithoutSecondRun(huntOneSeed(engine, new Found()).finds.get(0));
     }
