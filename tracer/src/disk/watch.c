@@ -62,7 +62,8 @@ static nanos hold_end;
 
 bool (*ask_controller)(void);
 
-// The goal of the step in which the controller has last answered with a hold.
+// Whether the controller has ever answered with a hold, and the goal of the step in which it last did.
+static bool has_held;
 static nanos held_goal;
 
 // The path is empty before the first change.
@@ -170,6 +171,7 @@ static bool report_call(const struct file_call *call) {
     bool asks = ask_controller && !fills_lock_file(call);
     emit_file_call(call, asks);
     if (!asks || !ask_controller()) return false;
+    has_held = true;
     held_goal = shared->goal;
     emit_held_change(*last_call.path ? &last_call : NULL, call);
     return true;
@@ -183,7 +185,8 @@ static bool hold_until(struct thread *t, nanos end) {
 
 // After an answer, the calls of all threads wait for a later step, so that the fault comes first.
 static bool hold_for_answer(struct thread *t, const struct file_call *call) {
-    return (shared->goal == held_goal || report_call(call)) && hold_until(t, shared->now + ANSWERED_HOLD_TIME);
+    bool is_step_held = has_held && shared->goal == held_goal;
+    return (is_step_held || report_call(call)) && hold_until(t, shared->now + ANSWERED_HOLD_TIME);
 }
 
 // A sync is no change, so hold_change does not count it.
