@@ -124,7 +124,7 @@ void apply_disk_fault(const struct disk_fault *fault, nanos time) {
         if (time > shared->now) shared->now = time;
         end_mappings();
         write_back_in_background();
-        cut_power(fault->has_seed, fault->seed);
+        cut_power(fault);
         mark_heap_consistent(true);
         exit(0);
     }

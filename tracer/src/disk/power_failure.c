@@ -92,10 +92,10 @@ static void settle_unexpected_files(void) {
     }
 }
 
-void cut_power(bool has_seed, uint64_t seed) {
+void cut_power(const struct disk_fault *fault) {
     static const int keep_percents[] = {0, 0, 50, 90};
-    struct power_failure failure = {.random_state = seed};
-    failure.loses_everything = !has_seed || !draw_up_to(&failure, 2);
+    struct power_failure failure = {.random_state = fault->seed, .tears = fault->tears};
+    failure.loses_everything = !fault->has_seed || (!fault->tears && !draw_up_to(&failure, 2));
     failure.keep_percent = keep_percents[draw_up_to(&failure, 3)];
     settle_unexpected_files();
     choose_operations(&failure);

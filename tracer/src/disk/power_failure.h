@@ -12,6 +12,7 @@
 struct power_failure {
     uint64_t random_state;
     bool loses_everything;
+    bool tears;                     // Each file keeps some of its growth, and each sector is decided on its own.
     int keep_percent;               // Each decision keeps everything with this chance, and otherwise keeps any part.
     sequence first_lost_operation;  // With ext4, nothing that needs the journal survives from this number on.
     size_t unsynced_count, lost_count;
@@ -20,7 +21,7 @@ struct power_failure {
 };
 
 // Without a seed, everything is lost that can be. Afterwards, the whole disk is durable.
-void cut_power(bool has_seed, uint64_t seed);
+void cut_power(const struct disk_fault *fault);
 
 // Returns a number from 0 to `max`.
 size_t draw_up_to(struct power_failure *failure, size_t max);

@@ -53,7 +53,9 @@ static size_t choose_size(struct restoration *r) {
         size = r->fates[i].change->to;
         sizes++;
     }
-    for (size_t left = draw_survivors(r->failure, sizes); left && count < r->count; count++) {
+    size_t survivors =
+        r->failure->tears && sizes ? 1 + draw_up_to(r->failure, sizes - 1) : draw_survivors(r->failure, sizes);
+    for (size_t left = survivors; left && count < r->count; count++) {
         if (!can_set_size(r, r->fates[count].change, r->size)) continue;
         r->size = r->fates[count].change->to;
         left--;
@@ -84,7 +86,8 @@ static void choose_versions(struct restoration *r, struct fate **fates, size_t c
     for (; max < count && !fates[max]->cannot_survive; max++)
         if (fates[max]->must_survive) min = max + 1;
     size_t version = min + draw_survivors(r->failure, max - min);
-    bool is_torn = !r->failure->loses_everything && version < max && draw_up_to(r->failure, 1);
+    bool is_torn =
+        r->failure->tears ? min < max : !r->failure->loses_everything && version < max && draw_up_to(r->failure, 1);
     // ext4 shows a fresh page only once all of it has been written.
     if (is_torn && !is_posix && !min && fates[0]->change->is_fresh) min = 1;
     for (int i = 0; i < SECTORS_PER_PAGE; i++)

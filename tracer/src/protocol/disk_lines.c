@@ -35,6 +35,8 @@ bool parse_disk_fault(const char *text, struct disk_fault *fault) {
     else if (!strcmp(text, "power-failure")) *fault = (struct disk_fault){.kind = DISK_POWER_FAILURE};
     else if (matches(text, "power-failure", 1, UINT64_MAX, n))
         *fault = (struct disk_fault){.kind = DISK_POWER_FAILURE, .has_seed = true, .seed = n[0]};
+    else if (matches(text, "power-failure-torn", 1, UINT64_MAX, n))
+        *fault = (struct disk_fault){.kind = DISK_POWER_FAILURE, .has_seed = true, .tears = true, .seed = n[0]};
     else if (matches(text, "disk-errors", 2, 100, n))
         *fault = (struct disk_fault){.kind = DISK_ERRORS, .write_percent = (int) n[0], .sync_percent = (int) n[1]};
     else if (matches(text, "disk-errors-beside-log", 2, 100, n))

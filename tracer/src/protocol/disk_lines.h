@@ -25,6 +25,7 @@ struct disk_fault {
     bool skips_log;                   // Whether they spare the syncs of the file that is synced most often.
     nanos delay;                      // Each sync takes this much longer with DISK_SLOW.
     bool has_seed;                    // Without a seed, DISK_POWER_FAILURE loses everything that it can.
+    bool tears;                       // With a seed, it keeps a part of the unsynced writes where it can.
     uint64_t seed;
     uint64_t change_number;  // DISK_HOLD_CHANGE holds the node before this change,
     bool skips_writes;       // and may count only from the first change that is not a write.

@@ -158,7 +158,8 @@ class Machines:
 def check_round(rng, machines, model, draws, log):
     machine = machines.main
     oracle = Oracle(machine.root)
-    failure = f"!power-failure {rng.randrange(1 << 64)}" if rng.random() < 0.9 else "!power-failure"
+    kind = rng.choice(["power-failure", "power-failure", "power-failure-torn"])
+    failure = f"!{kind} {rng.randrange(1 << 64)}" if rng.random() < 0.9 else "!power-failure"
     lives, fails_while_stopped = rng.choice([1, 1, 2]), rng.random() < 0.2
     for life in range(lives):
         oracle.begin_life()

@@ -47,6 +47,14 @@ record Episode(Stage stage, Waits waits, Decks decks, AimedOp op, int sequelsLef
         });
     }
 
+    /** The fault lasts until any peers have taken over. Afterwards, nothing is written that could cover up its damage. */
+    Script playAsLast() {
+        Interlude interlude = leavesPeers() ? Interlude.TAKEOVER : Interlude.BRIEF;
+        return begin().thenChoose(() -> interlude.script(this))
+                .then(stage.demand(Demand.READS))
+                .then(end());
+    }
+
     Script begin() {
         return stage.begin(op);
     }

@@ -25,6 +25,9 @@ public record FaultParameters(Map<?, ?> values) {
     /** Decides the random details of a fault. */
     public static final Parameter SEED = Parameter.number("seed", 1, Integer.MAX_VALUE);
 
+    /** A crash leaves a write partly done. */
+    static final Parameter TORN = Parameter.flag("torn");
+
     private static final int MAX_DRAWN_SEED = 9999;
 
     /** @param expected describes the values that it accepts, for errors */

@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Nodes lose their memory, and are started again. The files of a process keep even what it has not synced. */
 final class Kill implements NodeFault {
-    /** If the kill is aimed at a write of several pages, the first ones are written. */
-    static final Parameter TORN = Parameter.flag("torn");
 
     private static final int MAX_CHANGE = 1_000_000;
     private static final Parameter BEFORE_CHANGE = Parameter.number("before-change", 1, MAX_CHANGE);
@@ -45,7 +43,7 @@ final class Kill implements NodeFault {
 
     @Override
     public List<Parameter> parameters() {
-        return List.of(BEFORE_CHANGE, SKIP_WRITES, RESTART, TORN, DiskMoments.WAIT_MS);
+        return List.of(BEFORE_CHANGE, SKIP_WRITES, RESTART, FaultParameters.TORN, DiskMoments.WAIT_MS);
     }
 
     @Override
@@ -53,7 +51,7 @@ final class Kill implements NodeFault {
         Optional<String> problem = NodeFault.super.problem(value, hasTarget);
         FaultParameters given = FaultParameters.of(value);
         if (problem.isEmpty()
-                && !given.without(TORN).values().isEmpty()
+                && !given.without(FaultParameters.TORN).values().isEmpty()
                 && given.number(BEFORE_CHANGE).isEmpty()) {
             return Optional.of("the parameters of kill need :before-change, as in {:before-change 2, :restart true}");
         }
@@ -121,7 +119,7 @@ final class Kill implements NodeFault {
                 FaultParameters.NONE,
                 parameters.without(RESTART),
                 parameters.without(SKIP_WRITES),
-                parameters.without(TORN));
+                parameters.without(FaultParameters.TORN));
     }
 
     @Override
@@ -161,7 +159,7 @@ final class Kill implements NodeFault {
             return NodeResults.NOT_RUNNING;
         }
         test.node(id).disk().ifPresent(NodeDisk::noteKill);
-        if (parameters.isSet(TORN)) {
+        if (parameters.isSet(FaultParameters.TORN)) {
             test.node(id).running().ifPresent(RunningNode::tearWrite);
         }
         test.node(id).kill();

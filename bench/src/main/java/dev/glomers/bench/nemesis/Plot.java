@@ -18,6 +18,9 @@ final class Plot {
     /** The most ops of a stretch of work. A checkpoint or a compaction needs some calm, and can make damage permanent. */
     private static final int MAX_OPS = 32;
 
+    /** About as long as a takeover and the return of the old leader take. */
+    private static final int INTERVALS_OF_FAILOVER = 3;
+
     private final Stage stage;
     private final Waits waits;
     private final Pacing pacing;
@@ -25,6 +28,7 @@ final class Plot {
     private final Opening opening;
     private final Deck<Fault> faults;
     private final Episode.Decks decks;
+    private final boolean hasClosing;
 
     Plot(Stage stage, Opening opening) {
         this.stage = stage;
@@ -34,6 +38,7 @@ final class Plot {
         this.opening = opening;
         this.faults = new Deck<>(random);
         this.decks = new Episode.Decks(new Deck<>(random), new Deck<>(random));
+        this.hasClosing = stage.hasReplicas() && canFailOver() && random.nextBoolean();
     }
 
     /** Goes on until the test ends. */
@@ -46,7 +51,40 @@ final class Plot {
     }
 
     private void playNextEpisode() {
-        recovery().thenChoose(this::calm).thenChoose(() -> episode(false)).play(this::playNextEpisode);
+        recovery()
+                .thenChoose(this::calm)
+                .thenChoose(() -> isTimeToClose() ? closing() : episode(false))
+                .play(this::playNextEpisode);
+    }
+
+    private boolean isTimeToClose() {
+        return hasClosing
+                && pacing.lengthNanos() - pacing.elapsedNanos() < INTERVALS_OF_FAILOVER * pacing.intervalNanos();
+    }
+
+    /** A last failover, after which the clients only read. The final checks then see what a write would have replaced. */
+    private Script closing() {
+        Fault fault = failoverFault();
+        return stage.demand(Demand.USUAL)
+                .then(waits.opInFlight())
+                .thenChoose(() -> episodeOf(fault, Optional.of(stage.leader(fault, List.of())))
+                        .playAsLast())
+                .then(waits.time(pacing.lengthNanos()));
+    }
+
+    /** The kinds of faults that stop one node, so that another can take over. */
+    private List<Fault> stops() {
+        return kinds(fault -> Stage.stopsNodes(fault) && stage.victims(fault).size() > 1);
+    }
+
+    /** A failover would take up all of a short test. */
+    private boolean canFailOver() {
+        return !stops().isEmpty() && pacing.lengthNanos() >= INTERVALS_OF_FAILOVER * pacing.intervalNanos();
+    }
+
+    /** After a partition, the old leader still serves its clients. */
+    private Fault failoverFault() {
+        return stops().contains(Fault.PARTITION) ? Fault.PARTITION : draw(stops()::contains);
     }
 
     /** Builds up the state that the first fault meets. */
@@ -113,18 +151,11 @@ final class Plot {
     }
 
     private Script firstEpisode() {
-        List<Fault> stops =
-                kinds(fault -> Stage.stopsNodes(fault) && stage.victims(fault).size() > 1);
-        // A failover would take up all of a short test.
-        boolean canFailOver = !stops.isEmpty() && pacing.lengthNanos() >= 3 * pacing.intervalNanos();
-        if (opening == Opening.FAILOVER && canFailOver) {
-            // After a partition, the old leader still serves its clients.
-            return failover(
-                    stops.contains(Fault.PARTITION) ? Fault.PARTITION : draw(stops::contains),
-                    Interlude.TAKEOVER::equals);
+        if (opening == Opening.FAILOVER && canFailOver()) {
+            return failover(failoverFault(), Interlude.TAKEOVER::equals);
         }
-        if (opening == Opening.AGED && canFailOver) {
-            return failover(draw(stops::contains), Interlude::restartsPeers);
+        if (opening == Opening.AGED && canFailOver()) {
+            return failover(draw(stops()::contains), Interlude::restartsPeers);
         }
         if (opening == Opening.YOUNG || opening == Opening.FOLLOWERS && !stage.hasReplicas()) {
             Fault fault = draw(Fault::needsRestart);

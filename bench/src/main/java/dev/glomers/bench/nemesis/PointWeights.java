@@ -15,6 +15,10 @@ final class PointWeights {
     /** The node has taken away what it may not have replaced yet, or has made only some of its writes to a file. */
     private static final double GAP = 2;
 
+    /** A program can safely repeat a failed write, but not a failed sync, after which the kernel has dropped the data. */
+    private static final double FAILED_SYNC = 2;
+
+    private static final double FAILED_WRITE = 0.2;
     private static final double QUERY = 0.3;
     private static final double DIAGNOSTIC_LOG = 0.05;
 
@@ -63,7 +67,7 @@ final class PointWeights {
             // A program that lacks a sync has no other point in its update.
             case POWER_FAILURE ->
                 kind == Point.Kind.WRITE || kind == Point.Kind.SYNC || point.occurrence() > 1 ? UNFIT : LESS;
-            case DISK_ERROR -> kind == Point.Kind.SYNC ? USUAL : kind == Point.Kind.WRITE ? LESS : UNFIT;
+            case DISK_ERROR -> kind == Point.Kind.SYNC ? FAILED_SYNC : kind == Point.Kind.WRITE ? FAILED_WRITE : UNFIT;
             case DISK_FULL -> kind == Point.Kind.WRITE || kind == Point.Kind.ALLOCATE ? USUAL : UNFIT;
             case DISK_SLOW -> kind == Point.Kind.SYNC ? LESS : UNFIT;
             default -> UNFIT;

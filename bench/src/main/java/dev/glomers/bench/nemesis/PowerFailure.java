@@ -38,7 +38,7 @@ public final class PowerFailure implements NodeFault {
 
     @Override
     public List<Parameter> parameters() {
-        return List.of(DURING_SYNC, FaultParameters.SEED, DiskMoments.WAIT_MS);
+        return List.of(DURING_SYNC, FaultParameters.SEED, FaultParameters.TORN, DiskMoments.WAIT_MS);
     }
 
     /** A random instant seldom falls into a sync, so two thirds are aimed. A third lose all unsynced data. */
@@ -58,7 +58,11 @@ public final class PowerFailure implements NodeFault {
 
     @Override
     public List<FaultParameters> simpler(FaultParameters parameters) {
-        return List.of(FaultParameters.NONE, parameters.without(DURING_SYNC), parameters.without(FaultParameters.SEED));
+        return List.of(FaultParameters.NONE, parameters.without(DURING_SYNC), losingEverything(parameters));
+    }
+
+    static FaultParameters losingEverything(FaultParameters parameters) {
+        return parameters.without(FaultParameters.SEED).without(FaultParameters.TORN);
     }
 
     @Override
@@ -86,7 +90,9 @@ public final class PowerFailure implements NodeFault {
     public Keyword begin(FaultContext test, String id, FaultParameters parameters, Seed seed) {
         TestNode node = test.node(id);
         boolean wasRunning = node.isRunning();
-        if (!node.cutPower(parameters.number(FaultParameters.SEED).orElse(NodeDisk.LOSE_EVERYTHING))) {
+        NodeDisk.Loss loss = new NodeDisk.Loss(
+                parameters.number(FaultParameters.SEED).orElse(0), parameters.isSet(FaultParameters.TORN));
+        if (!node.cutPower(loss)) {
             return NodeResults.NOT_SUPPORTED;
         }
         if (wasRunning) {

@@ -47,14 +47,17 @@ enum Sequel {
         boolean mayDamageFiles = fault.has(FaultTrait.AFFECTS_STORAGE);
         boolean needsRecovery = fault.needsRestart() || interlude.hasTakeover();
         boolean hasReplicas = episode.stage().hasReplicas(episode.op().nodes());
-        // Most bugs that a mere kill shows need only the right point, so the restarts are better spent on more points.
-        boolean isLoneKill = fault == Fault.KILL && !hasReplicas;
+        // A recovery can leave a torn record or an unwritten page behind, which only the next one trips over.
+        boolean leavesDebris =
+                !hasReplicas && (Stage.isCrash(fault) ? episode.stage().tears(episode.op()) : mayDamageFiles);
+        // Most bugs that other crashes show need only the right point, so the restarts are better spent on more points.
+        boolean isPlainCrash = Stage.isCrash(fault) && !hasReplicas && !leavesDebris;
         return switch (this) {
-            case RETURN -> isLoneKill ? 3 : needsRecovery || mayDamageFiles ? 1 : 6;
-            case ONLY_READS -> isLoneKill ? 4 : needsRecovery ? 2 : 0;
+            case RETURN -> isPlainCrash ? 3 : needsRecovery || mayDamageFiles ? 1 : 6;
+            case ONLY_READS -> isPlainCrash ? 4 : needsRecovery ? 2 : 0;
             case CRASH_IN_RECOVERY -> interlude == Interlude.PEERS_RESTART ? 12 : needsRecovery ? 2 : 0;
-            case CRASH_BEFORE_WRITE -> mayDamageFiles && !hasReplicas ? 8 : needsRecovery ? 1 : 0;
-            case CRASH_AFTER_WRITES -> needsRecovery || fault.has(FaultTrait.NEEDS_MACHINE) ? 2 : 0;
+            case CRASH_BEFORE_WRITE -> leavesDebris ? 10 : needsRecovery ? 1 : 0;
+            case CRASH_AFTER_WRITES -> leavesDebris ? 5 : needsRecovery || fault.has(FaultTrait.NEEDS_MACHINE) ? 2 : 0;
             case ISOLATION -> mayDamageFiles && hasReplicas ? 12 : 1;
             case HANDOVER -> hasReplicas ? 3 : 1;
             case ROTATION ->

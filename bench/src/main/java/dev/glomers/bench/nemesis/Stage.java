@@ -126,6 +126,13 @@ final class Stage {
         allowsTears = false;
     }
 
+    /** Whether this op is a power failure that leaves writes partly done. */
+    boolean tears(AimedOp op) {
+        return allowsTears
+                && op.fault().has(FaultTrait.CUTS_POWER)
+                && FaultParameters.of(op.plan().value()).isSet(FaultParameters.TORN);
+    }
+
     boolean canBegin(Fault fault) {
         return endsByNode(fault) || active(fault::equals).isEmpty();
     }
@@ -221,7 +228,10 @@ final class Stage {
     }
 
     private static AimedOp withoutTear(AimedOp op) {
-        return op(op.fault(), FaultParameters.of(op.plan().value()).without(FaultParameters.SEED), op.nodes());
+        return op(
+                op.fault(),
+                PowerFailure.losingEverything(FaultParameters.of(op.plan().value())),
+                op.nodes());
     }
 
     private void activate(AimedOp op) {

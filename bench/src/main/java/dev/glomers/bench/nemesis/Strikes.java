@@ -251,7 +251,7 @@ final class Strikes {
         return switch (fault) {
             case KILL ->
                 visit.point().kind() == Point.Kind.WRITE && random.nextBoolean()
-                        ? aim.atNodes(fault, FaultParameters.NONE.with(Kill.TORN, true)::valueFor)
+                        ? aim.atNodes(fault, FaultParameters.NONE.with(FaultParameters.TORN, true)::valueFor)
                         : aim.atNodes(fault, kind -> kind);
             case POWER_FAILURE -> aim.atNodes(fault, drawTear(visit.point(), aim.seed())::valueFor);
             case DISK_ERROR -> {
@@ -263,10 +263,12 @@ final class Strikes {
         };
     }
 
-    /** A third of the seeds lose all unsynced data. That is the best test of a message, which may promise too much. */
+    /** Losing all unsynced data is the best test of a message, which may promise too much. A tear is the best test of a sync. */
     private FaultParameters drawTear(Point point, Seed seed) {
-        return point.kind().isOfMessage() && random.nextBoolean()
-                ? FaultParameters.NONE
-                : FaultParameters.NONE.withDrawnSeed(seed);
+        FaultParameters anyOutcome = FaultParameters.NONE.withDrawnSeed(seed);
+        if (random.nextBoolean()) {
+            return anyOutcome;
+        }
+        return point.kind().isOfMessage() ? FaultParameters.NONE : anyOutcome.with(FaultParameters.TORN, true);
     }
 }

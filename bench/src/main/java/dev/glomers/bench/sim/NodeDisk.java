@@ -10,8 +10,15 @@ import java.util.function.LongConsumer;
  * and its syncs take no time.
  */
 public interface NodeDisk {
-    /** The seed with which a power failure loses every change that was not synced. */
-    long LOSE_EVERYTHING = 0;
+    /**
+     * What a power failure loses of the changes that were not synced.
+     *
+     * @param seed decides which of them survive; 0 for none
+     * @param tears whether writes survive in part, as far as the file system allows that
+     */
+    record Loss(long seed, boolean tears) {
+        public static final Loss EVERYTHING = new Loss(0, false);
+    }
 
     /**
      * The percentages of the writes and of the syncs that fail with an I/O error.
@@ -62,12 +69,8 @@ public interface NodeDisk {
     /** How many changes of files the node has made in each of its latest updates, which end when it sends something. */
     List<Integer> updateLengths();
 
-    /**
-     * Ends the node's processes, if there are any, and undoes unsynced changes. The caller must then kill the node.
-     *
-     * @param seed decides which of the unsynced changes survive
-     */
-    void cutPower(long seed);
+    /** Ends the node's processes, if there are any, and undoes unsynced changes. The caller must then kill the node. */
+    void cutPower(Loss loss);
 
     /** Makes all changes of a stopped node durable, as if its machine had shut down cleanly. */
     void flush();

@@ -254,10 +254,10 @@ public final class TestNode implements AskedNode {
      * Has the node lose changes that it has not synced, even if it is down. The caller must then kill a running node.
      * Returns false if nodes of this kind can't have a power failure.
      *
-     * @param seed decides which changes survive on a {@link NodeDisk}
+     * @param loss decides which changes survive on a {@link NodeDisk}
      */
-    public boolean cutPower(long seed) {
-        disk().ifPresent(disk -> disk.cutPower(seed));
+    public boolean cutPower(NodeDisk.Loss loss) {
+        disk().ifPresent(disk -> disk.cutPower(loss));
         boolean isPossible = disk().isPresent() || life == null || life.node().losesUnsyncedChanges();
         if (isPossible) {
             machine.powerOff();

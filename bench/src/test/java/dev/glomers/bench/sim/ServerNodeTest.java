@@ -83,7 +83,7 @@ class ServerNodeTest {
     void nobodyIsToldOfAPowerFailureUntilTheMachineRunsAgain() throws Exception {
         network.connections().send(new Segment(CLIENT, SERVER, Kind.CONNECT));
         runUntil(50);
-        server.cutPower(NodeDisk.LOSE_EVERYTHING);
+        server.cutPower(NodeDisk.Loss.EVERYTHING);
         server.kill();
         network.connections().send(new Segment(CLIENT, SERVER, Kind.BYTES, "aGVsbG8="));
         network.connections().send(new Segment("198.18.0.1:10001", SERVER, Kind.CONNECT));
@@ -121,7 +121,7 @@ class ServerNodeTest {
             runUntil(millis);
             network.connections().send(new Segment(SERVER, CLIENT, Kind.BYTES, "aGVsbG8="));
         }
-        server.cutPower(NodeDisk.LOSE_EVERYTHING);
+        server.cutPower(NodeDisk.Loss.EVERYTHING);
         server.kill();
     }
 

@@ -22,8 +22,11 @@ final class DiskProtocol {
                 : "watch-sync";
     }
 
-    static String powerFailure(long seed) {
-        return seed == NodeDisk.LOSE_EVERYTHING ? "power-failure" : "power-failure " + seed;
+    static String powerFailure(NodeDisk.Loss loss) {
+        if (loss.equals(NodeDisk.Loss.EVERYTHING)) {
+            return "power-failure";
+        }
+        return (loss.tears() ? "power-failure-torn " : "power-failure ") + loss.seed();
     }
 
     static String errors(NodeDisk.Errors errors) {

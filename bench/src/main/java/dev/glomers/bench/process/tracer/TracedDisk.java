@@ -269,9 +269,9 @@ public final class TracedDisk implements NodeDisk {
     }
 
     @Override
-    public void cutPower(long seed) {
+    public void cutPower(Loss loss) {
         powerFailures++;
-        String fault = DiskProtocol.powerFailure(seed);
+        String fault = DiskProtocol.powerFailure(loss);
         elsewhere.warnIfStorageIsEmpty();
         TracerProcess running = node == null ? null : node.endWith(fault);
         if (running != null) {

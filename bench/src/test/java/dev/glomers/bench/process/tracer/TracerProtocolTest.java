@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.sim.NodeDisk;
 import dev.glomers.bench.sim.Segment;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -39,7 +40,9 @@ final class TracerProtocolTest {
         assertEquals("5!clock -7\n", written(new TracerCommand.SetClockOffset(5, -7)));
         assertEquals("5!disk-full\n", written(new TracerCommand.SetDiskFull(5, true)));
         assertEquals("5!disk-full-ends\n", written(new TracerCommand.SetDiskFull(5, false)));
-        assertEquals("5!power-failure\n", written(new TracerCommand.ChangeDisk(5, DiskProtocol.powerFailure(0))));
+        assertEquals(
+                "5!power-failure\n",
+                written(new TracerCommand.ChangeDisk(5, DiskProtocol.powerFailure(NodeDisk.Loss.EVERYTHING))));
         assertEquals("cpu\n", written(new TracerCommand.ReportCpu()));
     }
 
