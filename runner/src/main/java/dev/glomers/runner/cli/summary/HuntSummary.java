@@ -19,7 +19,7 @@ import dev.glomers.runner.cli.common.Terminal.Style;
 import dev.glomers.runner.report.command.NextStep;
 import dev.glomers.runner.report.command.RerunCommands;
 import dev.glomers.runner.report.command.TestHints;
-import dev.glomers.runner.report.hunt.Strikes;
+import dev.glomers.runner.report.hunt.StrikeSummary;
 import dev.glomers.runner.run.Timing;
 import dev.glomers.runner.support.TextTable;
 import java.nio.file.Files;
@@ -96,7 +96,7 @@ public record HuntSummary(Terminal terminal) {
     public void printResult(HuntRecord hunt) {
         hunt.describeWarnings().forEach(text -> terminal.remark("warning", Style.DOUBTFUL, text));
         terminal.println();
-        Optional<Strikes> strikes = hunt.news().isEmpty() ? Strikes.of(hunt) : Optional.empty();
+        Optional<StrikeSummary> strikes = hunt.news().isEmpty() ? StrikeSummary.of(hunt) : Optional.empty();
         strikes.ifPresent(struck -> struck.describe().forEach(terminal::text));
         terminal.println("Tried: " + Plural.of(hunt.played(), "test") + " in "
                 + Timing.show(Duration.ofMillis(hunt.spentMs()))

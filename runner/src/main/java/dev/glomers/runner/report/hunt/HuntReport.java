@@ -39,7 +39,7 @@ public record HuntReport(
         String hint,
         @Nullable Chart space,
         @Nullable BehaviourCurve behaviours,
-        @Nullable Strikes strikes) {
+        @Nullable StrikeSummary strikes) {
     public static final String SPACE = "hunt-space.svg";
     private static final List<Chart.Entry> LEGEND = List.of(
             new Chart.Entry(MarkStyle.ofSeries(1, true), "tests that failed"),
@@ -58,7 +58,7 @@ public record HuntReport(
                 coverage.hint(),
                 coverage.chart(),
                 BehaviourCurve.of(hunt).orElse(null),
-                Strikes.of(hunt).orElse(null));
+                StrikeSummary.of(hunt).orElse(null));
         AtomicFile.write(hunt.directory().resolve("report.md"), Markdown.render("hunt.jte", report));
         if (report.space != null) {
             AtomicFile.write(hunt.directory().resolve(SPACE), report.space.file());
@@ -93,7 +93,7 @@ public record HuntReport(
                         "",
                         null,
                         null,
-                        Strikes.of(hunt).orElse(null)));
+                        StrikeSummary.of(hunt).orElse(null)));
     }
 
     /** The failure rate of each cell, with its 95 % interval. */

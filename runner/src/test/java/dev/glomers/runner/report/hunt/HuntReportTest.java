@@ -207,12 +207,12 @@ final class HuntReportTest {
         writer.add(missing(2));
         writer.release();
 
-        Strikes strikes = Strikes.of(HuntRecord.read(writer.directory())).orElseThrow();
+        StrikeSummary strikes = StrikeSummary.of(HuntRecord.read(writer.directory())).orElseThrow();
 
         assertEquals(Map.of("kill", 6L), strikes.faults());
         assertEquals(
                 List.of(Map.of("kill", 0L), Map.of("kill", 4L, "pause", 0L)),
-                strikes.points().stream().map(Strikes.PointRow::strikes).toList());
+                strikes.points().stream().map(StrikeSummary.PointRow::strikes).toList());
         assertTrue(page(writer.directory()).contains("db writes &lt;img&gt;"));
     }
 

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  * @param faults how often each fault that fits the workload took effect, in all cells
  * @param points those that a node has passed, with the least tried first
  */
-public record Strikes(HuntRecord hunt, SortedMap<String, Long> faults, List<PointRow> points) {
+public record StrikeSummary(HuntRecord hunt, SortedMap<String, Long> faults, List<PointRow> points) {
     private static final int MAX_EXAMPLES = 3;
     private static final int MAX_EXAMPLE_LENGTH = 60;
 
@@ -49,7 +49,7 @@ public record Strikes(HuntRecord hunt, SortedMap<String, Long> faults, List<Poin
     }
 
     /** Empty for a hunt without tests, and for one whose release recorded no strikes. */
-    public static Optional<Strikes> of(HuntRecord hunt) {
+    public static Optional<StrikeSummary> of(HuntRecord hunt) {
         SortedMap<String, Long> faults = new TreeMap<>();
         SortedMap<String, SortedMap<String, PointRow>> cells = new TreeMap<>();
         StrikeFile.read(hunt, row -> {
@@ -65,7 +65,7 @@ public record Strikes(HuntRecord hunt, SortedMap<String, Long> faults, List<Poin
                 .flatMap(ofCell -> ofCell.values().stream())
                 .sorted(Comparator.comparingLong(PointRow::total))
                 .toList();
-        return cells.isEmpty() ? Optional.empty() : Optional.of(new Strikes(hunt, faults, points));
+        return cells.isEmpty() ? Optional.empty() : Optional.of(new StrikeSummary(hunt, faults, points));
     }
 
     public boolean hasSeveralCells() {
