@@ -80,6 +80,15 @@ static void order_appends(struct restoration *r, size_t within_size) {
     }
 }
 
+// Makes sure that the first and the last sector of a change have different versions, unless they are the same sector.
+static void tear_change(const struct change *change, size_t *versions, size_t oldest, size_t newest) {
+    size_t *first = &versions[change->from % PAGE_BYTES / SECTOR_BYTES];
+    size_t *last = &versions[(change->to - 1) % PAGE_BYTES / SECTOR_BYTES];
+    if (first == last || *first != *last) return;
+    *first = newest;
+    *last = oldest;
+}
+
 // Chooses how many of the changes to a page have reached each of its sectors.
 static void choose_versions(struct restoration *r, struct fate **fates, size_t count, size_t *versions) {
     size_t min = 0, max = 0;
@@ -92,6 +101,7 @@ static void choose_versions(struct restoration *r, struct fate **fates, size_t c
     if (is_torn && !is_posix && !min && fates[0]->change->is_fresh) min = 1;
     for (int i = 0; i < SECTORS_PER_PAGE; i++)
         versions[i] = is_torn ? min + draw_up_to(r->failure, max - min) : version;
+    if (r->failure->tears && min < max) tear_change(fates[max - 1]->change, versions, min, max);
 }
 
 // Undoes a change within the bytes from `from` up to `to` of the file. `bytes` has the page.

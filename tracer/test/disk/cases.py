@@ -79,6 +79,12 @@ def outcomes(calls, model="ext4", seeds=30):
 
 
 class Durability(unittest.TestCase):
+    def test_a_torn_power_failure_keeps_a_part_of_a_write(self):
+        for seed in range(5):
+            machine = Machine(DIRECTORY, "ext4")
+            machine.live([*OLD_FILE, f"write a 0 {len(OLD)} 120 write", f"!power-failure-torn {seed}"])
+            self.assertEqual({OLD[0], 120}, set(machine.tree()["a"]), seed)
+
     def test_synchronous_writes_survive_also_after_fallocate_or_truncate(self):
         calls, expected = [], {}
         for way in SYNCHRONOUS_WAYS:

@@ -108,6 +108,20 @@ class PowerFailureIT {
     }
 
     @ParameterizedTest
+    @CsvSource({"none, 0", "no-checksum, 255"})
+    void aTornRecordBreaksOnlyALogWithoutChecksums(String bug, int exitCode) {
+        String events = "1000 client 0 add 1\n2000 start-power-failure n0 {:during-sync 1, :torn true, :seed 3}\n"
+                + "2100 client 0 add 2\n3000 stop-power-failure\n";
+
+        BenchRun run = DiskRuns.scenario(directory, events, DiskRuns.store("log_store.py"), bug);
+
+        assertEquals(exitCode, run.exitCode(), run::toString);
+        assertEquals(
+                List.of(DiskEvent.Kind.TORN_WRITE),
+                DiskRuns.events(run).stream().map(DiskEvent::kind).toList());
+    }
+
+    @ParameterizedTest
     @CsvSource({"ext4, 0", "posix, 1"})
     void onlyPosixLetsARenameOvertakeItsData(String fileSystem, int exitCode) {
         String events = "1000 client 0 add 1\n2000 start-power-failure n0 {:during-sync 1, :seed 3193}\n"

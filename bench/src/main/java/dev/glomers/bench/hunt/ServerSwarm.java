@@ -80,7 +80,11 @@ final class ServerSwarm implements Hunt {
             case 2, 10 -> inEpisodes(sparingWorkers(dense(plan), usual));
             case 5 -> plan.with(TestOption.PREEMPT, true);
             case 6, 14 -> inEpisodes(sparingWorkers(forRaces(plan), usual));
-            case 8 -> atMessages(sparingWorkers(dense(withoutRestarts(plan)), usual));
+            // A single node has no messages of a protocol to aim at.
+            case 8 ->
+                plan.nodes().size() == 1
+                        ? inEpisodes(sparse(plan, position))
+                        : atMessages(sparingWorkers(dense(withoutRestarts(plan)), usual));
             default -> inEpisodes(sparse(plan, position));
         };
     }

@@ -2,8 +2,10 @@ package dev.glomers.bench.nemesis;
 
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.node.Timer;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +34,10 @@ final class Cues {
     /** The latency of the last op of each function that has succeeded. */
     private final Map<String, Long> latenciesNanos = new LinkedHashMap<>();
 
+    /** The functions of the ops that have not completed. */
+    private final List<String> pending = new ArrayList<>();
+
+    private List<String> interrupted = List.of();
     private long endNanos = Long.MAX_VALUE;
     private int maxRareCount = RARE_EVENTS_PER_FAULT;
     private @Nullable Wait current;
@@ -72,6 +78,7 @@ final class Cues {
     /** Each fault repeats the rare events of earlier ones, which must stay rare in a long test. */
     void faultBegins() {
         maxRareCount += RARE_EVENTS_PER_FAULT;
+        interrupted = List.copyOf(pending);
     }
 
     /** Runs a task after a delay. Unlike a wait, this keeps the {@link #node} of the last one. */
@@ -181,19 +188,27 @@ final class Cues {
         }
     }
 
+    /** The functions of the ops that were under way when the last fault began. */
+    List<String> interruptedFunctions() {
+        return interrupted;
+    }
+
     void invoked(Episodes.ClientOp op) {
+        pending.add(op.f());
         if (current != null && op.f().equals(current.function)) {
             end(op.node());
         }
     }
 
     void failed(Episodes.ClientOp op) {
+        pending.remove(op.f());
         if (current != null && current.endsAtFailure) {
             end(op.node());
         }
     }
 
     void succeeded(Episodes.ClientOp op) {
+        pending.remove(op.f());
         latenciesNanos.put(op.f(), Math.max(0, loop.nowNanos() - op.invokedNanos()));
         if (current != null && current.success.test(op)) {
             end(op.node());

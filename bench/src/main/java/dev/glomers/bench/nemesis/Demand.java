@@ -34,6 +34,12 @@ record Demand(Optional<Mix> mix, List<String> sparedNodes, boolean allowsWrites)
                 effects.contains(Mix.Effect.WRITE));
     }
 
+    /** Sends only those of these requests that are maintenance. Any other might write a damaged page again. */
+    static Demand retrying(List<String> requests) {
+        Mix mix = (request, effect) -> effect == Mix.Effect.MAINTENANCE && requests.contains(request) ? 1 : 0;
+        return new Demand(Optional.of(mix), List.of(), false);
+    }
+
     /** Favors a random half of the requests, however rare they usually are. */
     static Demand skewed(Seed seed) {
         Mix mix = (request, effect) -> seed.fork(request).below(2) == 0 ? FAVORED_WEIGHT : 1;

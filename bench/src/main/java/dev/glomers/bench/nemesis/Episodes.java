@@ -221,6 +221,9 @@ public final class Episodes implements NetworkLog {
         if (op.mayWrite()) {
             leader.acknowledgedWrite(op.node());
         }
+        if (stage != null) {
+            stage.endRecoveries();
+        }
         pacing.opCompleted(true);
         cues.succeeded(op);
     }

@@ -25,6 +25,9 @@ final class PointTally {
     /** A point is rare if another one of its role has come this many times as often. */
     private static final int RARITY = 12;
 
+    /** The same for an occasional point, such as one of a checkpoint that clients request. */
+    private static final int OCCASIONAL_RARITY = 3;
+
     /** A pair's lot delays it by this share of a round, up to three times. */
     private static final double LOT_DELAY = 0.01;
 
@@ -194,6 +197,10 @@ final class PointTally {
 
     boolean isRare(Pair pair) {
         return RARITY * pair.frequency <= highestFrequencies.getOrDefault(pair.role, 0L);
+    }
+
+    boolean isOccasional(Pair pair) {
+        return OCCASIONAL_RARITY * pair.frequency <= highestFrequencies.getOrDefault(pair.role, 0L);
     }
 
     Stream<Pair> pairs() {

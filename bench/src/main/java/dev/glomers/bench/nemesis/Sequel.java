@@ -113,7 +113,11 @@ enum Sequel {
                                 ? CRASHES_IN_CATCH_UP
                                 : stage.upTo(MAX_CRASHES_IN_RECOVERY));
             case CRASH_BEFORE_WRITE ->
-                endAmid(Demand.NO_WRITES, episode)
+                endAmid(
+                                episode.fault() == Fault.DISK_ERROR
+                                        ? Demand.retrying(stage.cues.interruptedFunctions())
+                                        : Demand.NO_WRITES,
+                                episode)
                         .then(waits.successes(
                                 stage.random.nextInt(1, FEW_OPS),
                                 op -> op.node().equals(episode.victim()),

@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -35,6 +36,9 @@ final class Stage {
     /** Oldest first. A kill or a pause of several nodes has an entry for each. */
     private final List<AimedOp> active = new ArrayList<>();
 
+    /** The nodes without replicas that may have restarted since the last op that succeeded. */
+    private final Set<String> recovering = new TreeSet<>();
+
     private final Set<Fault> begunKinds = EnumSet.noneOf(Fault.class);
     private boolean allowsTears = true;
 
@@ -53,7 +57,7 @@ final class Stage {
         this.leader = leader;
         this.controls = controls;
         this.random = random;
-        this.strikes = new Strikes(test, leader, kinds, random);
+        this.strikes = new Strikes(test, leader, kinds, recovering::contains, random);
     }
 
     /** Whether the other nodes no longer hear from the targets of this fault. */
@@ -242,6 +246,7 @@ final class Stage {
         }
         if (fault.needsRestart()) {
             pacing.countRestarts(Math.max(1, op.nodes().size()));
+            op.nodes().stream().filter(node -> !hasReplicas(List.of(node))).forEach(recovering::add);
         }
         if (!endsByNode(fault)) {
             active.add(op);
@@ -251,6 +256,11 @@ final class Stage {
             active.removeIf(other -> other.fault() == fault && other.nodes().contains(node));
             active.add(op(fault, FaultParameters.NONE, List.of(node)));
         }
+    }
+
+    /** Notes that an op has succeeded. The many files that a recovery touches would crowd out the points of usual work. */
+    void endRecoveries() {
+        recovering.removeIf(node -> !isHit(node, Fault::needsRestart));
     }
 
     /** Ends the fault that this op has begun, unless it is over. The last op of a kind of fault is for all nodes. */

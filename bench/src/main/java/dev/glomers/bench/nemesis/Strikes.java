@@ -58,6 +58,7 @@ final class Strikes {
     private final FaultContext test;
     private final LeaderGuess leader;
     private final RandomGenerator random;
+    private final Predicate<String> isRecovering;
     private final PointTally tally;
     private final EarlyPoints early = new EarlyPoints();
     private final Map<String, List<Fault>> faultsByNode = new TreeMap<>();
@@ -73,7 +74,14 @@ final class Strikes {
 
     private Optional<AimedOp> chosen = Optional.empty();
 
-    Strikes(FaultContext test, LeaderGuess leader, List<Fault> kinds, RandomGenerator random) {
+    /** @param isRecovering tells the nodes that may already send, but do not serve yet */
+    Strikes(
+            FaultContext test,
+            LeaderGuess leader,
+            List<Fault> kinds,
+            Predicate<String> isRecovering,
+            RandomGenerator random) {
+        this.isRecovering = isRecovering;
         this.test = test;
         this.leader = leader;
         this.random = random;
@@ -103,7 +111,9 @@ final class Strikes {
         if (visit.point().kind() == Point.Kind.REQUEST) {
             return Phase.WORK;
         }
-        return visit.isInStart() ? Phase.RECOVERY : phases.getOrDefault(visit.node(), Phase.WORK);
+        return visit.isInStart() || isRecovering.test(visit.node())
+                ? Phase.RECOVERY
+                : phases.getOrDefault(visit.node(), Phase.WORK);
     }
 
     /** A leader reaches most points before its followers do, and would take all their strikes. */
@@ -182,7 +192,8 @@ final class Strikes {
 
     /**
      * Accepts a pair unless a less tried one has come lately, and so is likely to come again. A patient wait first
-     * accepts only rare pairs, which lets a process live until it compacts its files or takes a snapshot.
+     * accepts only rare pairs and untried occasional ones, which lets a process live until it compacts its files or takes
+     * a snapshot.
      */
     private Predicate<Pair> inWork(Supplier<Stream<Pair>> rivals, List<String> nodes, long maxWaitNanos) {
         long memoryNanos = maxWaitNanos >> random.nextInt(MIN_MEMORY_SHIFT, MAX_MEMORY_SHIFT + 1);
@@ -198,7 +209,7 @@ final class Strikes {
                 return false;
             }
             if (!tally.isRare(pair)) {
-                return test.nowNanos() >= patientUntilNanos;
+                return test.nowNanos() >= patientUntilNanos || pair.strikes() == 0 && tally.isOccasional(pair);
             }
             // The first points of rare work would otherwise hide its later ones.
             boolean strikes = random.nextLong(1 + 2 * pair.strikes()) == 0;

@@ -293,6 +293,16 @@ class EpisodesIT {
     }
 
     @Test
+    void manyTestsOfAClusterEndWithAFailoverAfterWhichNothingIsWritten() {
+        List<String> stories = LongStream.rangeClosed(1, 20)
+                .mapToObj(plan(3, 10, "partition")::withSeed)
+                .map(plan -> story(run(plan), Map.of("start-partition", "P", "stop-partition", "p")))
+                .toList();
+
+        assertTrue(stories.stream().filter(story -> story.matches(".*P2\\.p+")).count() >= 4, stories::toString);
+    }
+
+    @Test
     void thePowerOftenFailsAfterADiskErrorAndBeforeTheNextWrite() {
         String story = story(
                 run(plan(1, 60, "disk-error", "power-failure")),

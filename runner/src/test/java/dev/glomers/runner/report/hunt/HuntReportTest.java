@@ -207,7 +207,8 @@ final class HuntReportTest {
         writer.add(missing(2));
         writer.release();
 
-        StrikeSummary strikes = StrikeSummary.of(HuntRecord.read(writer.directory())).orElseThrow();
+        StrikeSummary strikes =
+                StrikeSummary.of(HuntRecord.read(writer.directory())).orElseThrow();
 
         assertEquals(Map.of("kill", 6L), strikes.faults());
         assertEquals(
