@@ -65,6 +65,9 @@ final class PointTally {
         private double weight;
         boolean isOfStatement;
 
+        /** Whether it is the first call of its kind on a file in an update. */
+        boolean isFirstCallOnFile;
+
         private String role = "";
 
         /** In how many updates or messages the event had come at the last visit, in any phase and position. */
@@ -89,6 +92,10 @@ final class PointTally {
             return seen > 1
                     && other.latestNanos >= previousNanos
                     && other.latestNanos < Math.min(latestNanos, previousNanos + SOON_NANOS);
+        }
+
+        boolean wasStruckInTest() {
+            return struck > 0;
         }
 
         /** In this test and in earlier ones. */
@@ -153,6 +160,7 @@ final class PointTally {
                 pair.weight = pairs.containsKey(new Key(inWork, fault)) ? weight : weight * WEIGHT_BEYOND_WORK;
                 pair.seen++;
                 pair.isOfStatement = point.kind() == Point.Kind.REQUEST;
+                pair.isFirstCallOnFile = !point.kind().isOfMessage() && point.occurrence() == 1;
                 pair.updates += point.occurrence() == firstOfRange(point.occurrence()) ? 1 : 0;
                 pair.role = point.role();
                 pair.frequency = Math.max(1, frequency);

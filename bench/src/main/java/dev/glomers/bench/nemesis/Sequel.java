@@ -30,7 +30,7 @@ enum Sequel {
     private static final int MAX_CRASHES_IN_RECOVERY = 4;
 
     /** A catch-up from the files of restarted peers is expensive to bring about, so it is worth more crashes. */
-    private static final int CRASHES_IN_CATCH_UP = 6;
+    private static final int CRASHES_IN_CATCH_UP = 10;
 
     /** Computing takes no virtual time, so most servers have opened their files by then. */
     private static final long MAX_START_NANOS = Duration.ofMillis(100).toNanos();
@@ -55,7 +55,7 @@ enum Sequel {
         return switch (this) {
             case RETURN -> isPlainCrash ? 3 : needsRecovery || mayDamageFiles ? 1 : 6;
             case ONLY_READS -> isPlainCrash ? 4 : needsRecovery ? 2 : 0;
-            case CRASH_IN_RECOVERY -> interlude == Interlude.PEERS_RESTART ? 12 : needsRecovery ? 2 : 0;
+            case CRASH_IN_RECOVERY -> interlude == Interlude.PEERS_RESTART ? 40 : needsRecovery ? 2 : 0;
             case CRASH_BEFORE_WRITE -> leavesDebris ? 10 : needsRecovery ? 1 : 0;
             case CRASH_AFTER_WRITES -> leavesDebris ? 5 : needsRecovery || fault.has(FaultTrait.NEEDS_MACHINE) ? 2 : 0;
             case ISOLATION -> mayDamageFiles && hasReplicas ? 12 : 1;
@@ -106,12 +106,9 @@ enum Sequel {
         return switch (this) {
             case RETURN, ONLY_READS -> throw new IllegalStateException(this + " has no fault");
             case CRASH_IN_RECOVERY ->
-                crashInRecovery(
-                        episode,
-                        kind,
-                        interlude == Interlude.PEERS_RESTART
-                                ? CRASHES_IN_CATCH_UP
-                                : stage.upTo(MAX_CRASHES_IN_RECOVERY));
+                interlude == Interlude.PEERS_RESTART
+                        ? crashAgain(episode, kind, Strikes.Phase.CATCH_UP, CRASHES_IN_CATCH_UP)
+                        : crashAgain(episode, kind, Strikes.Phase.RECOVERY, stage.upTo(MAX_CRASHES_IN_RECOVERY));
             case CRASH_BEFORE_WRITE ->
                 endAmid(
                                 episode.fault() == Fault.DISK_ERROR
@@ -152,23 +149,25 @@ enum Sequel {
         return stage.demand(demand).then(early).then(episode.end());
     }
 
-    private static Script crashInRecovery(Episode episode, Fault kind, int times) {
+    private static Script crashAgain(Episode episode, Fault kind, Strikes.Phase phase, int times) {
         Stage stage = episode.stage();
         Function<AimedOp, Script> crash = op -> {
             Episode next = episode.followedBy(op);
             return next.begin()
                     .thenChoose(() ->
-                            times > 1 ? crashInRecovery(next, kind, times - 1) : next.continueWith(Interlude.BRIEF));
+                            times > 1 ? crashAgain(next, kind, phase, times - 1) : next.continueWith(Interlude.BRIEF));
         };
         String victim = episode.victim();
         // The many points of a replica's start would otherwise hide those of its catching up.
-        boolean skipsStart =
-                Stage.isCrash(episode.fault()) && stage.hasReplicas(List.of(victim)) && stage.random.nextInt(4) > 0;
+        boolean skipsStart = phase == Strikes.Phase.RECOVERY
+                && Stage.isCrash(episode.fault())
+                && stage.hasReplicas(List.of(victim))
+                && stage.random.nextInt(4) > 0;
         Script delay = skipsStart ? episode.waits().time(MAX_START_NANOS / stage.upTo(16)) : Script.NOTHING;
         return episode.end()
                 .then(delay)
-                .thenChoose(() -> stage.hasPoints(kind, Strikes.Phase.RECOVERY)
-                        ? stage.atPoint(kind, List.of(victim), Strikes.Phase.RECOVERY, crash, () -> Script.NOTHING)
+                .thenChoose(() -> stage.hasPoints(kind, phase)
+                        ? stage.atPoint(kind, List.of(victim), phase, crash, () -> Script.NOTHING)
                         : episode.waits()
                                 .reaction(32)
                                 .thenChoose(() -> crash.apply(stage.aim(kind, Optional.of(victim)))));

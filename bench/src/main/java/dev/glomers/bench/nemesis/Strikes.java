@@ -27,7 +27,9 @@ final class Strikes {
         /** The nodes get their first requests, for which they create files and indexes. */
         FIRST_USE(" at first"),
         /** The nodes have just been started or reconnected, and pass most points only once. */
-        RECOVERY(" in recovery");
+        RECOVERY(" in recovery"),
+        /** A replica installs what it has missed, and begins anew after each crash. */
+        CATCH_UP(" in a catch-up");
 
         /** They follow the role in the name of a point. */
         final String words;
@@ -137,7 +139,9 @@ final class Strikes {
      */
     void await(
             List<Fault> faults, List<String> nodes, Phase phase, long maxWaitNanos, Consumer<Optional<AimedOp>> done) {
-        Optional<AimedOp> inStart = faults.contains(Fault.KILL) ? drawKillInStart(nodes, phase) : Optional.empty();
+        Optional<AimedOp> inStart = faults.contains(Fault.KILL) && phase != Phase.CATCH_UP
+                ? drawKillInStart(nodes, phase)
+                : Optional.empty();
         if (inStart.isPresent() || test.trigger().isEmpty()) {
             test.loop().schedule(0, () -> done.accept(inStart));
             return;
@@ -152,6 +156,7 @@ final class Strikes {
             case WORK -> inWork(rivals, nodes, maxWaitNanos);
             case FIRST_USE -> inFirstUse();
             case RECOVERY -> inRecovery(rivals);
+            case CATCH_UP -> this::isNextStepOfCatchUp;
         };
         nodes.forEach(node -> phases.put(node, phase));
         Predicate<Pair> accepts = pair -> pair.weight() > minWeight && deserves.test(pair);
@@ -233,6 +238,14 @@ final class Strikes {
         int skips = drawSkips(SKIPS_IN_FIRST_USE);
         int[] passed = {0};
         return pair -> random.nextLong(1 + 2 * pair.strikes()) == 0 && ++passed[0] > skips;
+    }
+
+    /** A catch-up that completes does not come again, so the crashes follow its changes of files in their order. */
+    private boolean isNextStepOfCatchUp(Pair pair) {
+        return pair.phase == Phase.CATCH_UP
+                && pair.isFirstCallOnFile
+                && !pair.wasStruckInTest()
+                && random.nextLong(1 + pair.strikes()) == 0;
     }
 
     /** Prefers few, since there may be few points. */
