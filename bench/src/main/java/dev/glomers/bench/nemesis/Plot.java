@@ -157,6 +157,12 @@ final class Plot {
         if (opening == Opening.AGED && canFailOver()) {
             return failover(draw(stops()::contains), Interlude::restartsPeers);
         }
+        if (opening == Opening.FOLLOWERS && hasOnlyStandby()) {
+            // It can take over only once, so that chance goes to the sync of a write that it may have acknowledged.
+            FaultParameters inSync = FaultParameters.NONE.with(PowerFailure.DURING_SYNC, 1);
+            AimedOp op = Stage.op(Fault.POWER_FAILURE, inSync, List.of(stage.follower(Fault.POWER_FAILURE, List.of())));
+            return Episode.of(stage, waits, decks, op).play(Interlude.BRIEF::equals);
+        }
         if (opening == Opening.YOUNG || opening == Opening.FOLLOWERS && !stage.hasReplicas()) {
             Fault fault = draw(Fault::needsRestart);
             return stage.hasPoints(fault, Strikes.Phase.FIRST_USE)
@@ -164,6 +170,13 @@ final class Plot {
                     : episodeOf(fault, Optional.empty()).play();
         }
         return laterEpisode();
+    }
+
+    /** Whether power failures may hit exactly two nodes, which are replicas. */
+    private boolean hasOnlyStandby() {
+        return kinds(Fault.POWER_FAILURE::equals).stream()
+                .map(stage::victims)
+                .anyMatch(nodes -> nodes.size() == 2 && stage.hasReplicas(nodes));
     }
 
     private Script laterEpisode() {
