@@ -28,6 +28,9 @@ record CrashPlace(int status, Optional<String> fault, Optional<Panic> panic, Lis
     private static final Pattern TROUBLE = Pattern.compile(
             "(?i)error|exception|fatal|panic|fail|abort|assert|corrupt|invalid|unexpected|cannot|unable|\\bbug\\b");
 
+    /** Other threads go on with such lines while one of them exits. */
+    private static final Pattern ROUTINE = Pattern.compile("\\b(INFO|DEBUG|TRACE)\\b");
+
     /** Such as {@code KeyError at node.py:12}, or {@code exit status 3 after: the log has a gap at #}. */
     String describe() {
         // What is indented belongs to the line above it, as the properties of an error do in Node.js.
@@ -75,7 +78,9 @@ record CrashPlace(int status, Optional<String> fault, Optional<Panic> panic, Lis
     }
 
     private static Optional<String> lastComplaint(List<String> lines) {
-        return last(lines.stream().skip(Math.max(0, lines.size() - LAST_LINES)).filter(TROUBLE.asPredicate()));
+        return last(lines.stream()
+                .skip(Math.max(0, lines.size() - LAST_LINES))
+                .filter(TROUBLE.asPredicate().and(ROUTINE.asPredicate().negate())));
     }
 
     private static Optional<String> last(Stream<String> lines) {

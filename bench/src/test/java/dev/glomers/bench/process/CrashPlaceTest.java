@@ -97,6 +97,13 @@ class CrashPlaceTest {
     }
 
     @Test
+    void aRoutineLineAfterTheErrorIsNotItsCause() throws IOException {
+        String routine = "[sender] INFO Will not authenticate (unknown error)\n";
+
+        assertEquals(place(1, recorded("python-key")), place(1, recorded("python-key") + routine));
+    }
+
+    @Test
     void aServersLogMayBeOnStdoutButAMessageIsNoLog() {
         assertEquals("exit status 1 after: Bad file format", place(1, "", "Bad file format"));
         assertEquals("exit status 1", place(1, "", "{\"src\":\"n1\",\"dest\":\"c1\",\"body\":{\"type\":\"error\"}}"));
