@@ -139,7 +139,7 @@ final class HuntVerdictsIT {
     @Test
     void theBacklogOfADenseTestIsNoLossEvenIfNoReadShowsProgress() throws IOException {
         String slow = SET + "options: {node-count: 1, time-limit: 4, rate: 2, nemesis: pause, nemesis-interval: 1}\n";
-        String dense = "hunt --hunt swarm --from 8 --seeds 1 --no-shrink";
+        String dense = "hunt --hunt swarm --from 6 --seeds 1 --no-shrink";
 
         glomers(0, dense, slow, "batches");
         assertTrue(lastHunt().evidence().okOps() > 60, "The batch must take longer than the limit.");
