@@ -111,6 +111,7 @@ cases:
         note: a CRDT, its whole state gossiped
         source: https://github.com/teleivo/gossip-gloomers-go/blob/d29beb840fc7d3b533707b6b1324b8f952d2fbef/maelstrom-counter/test.sh
 
+  # We have no source for a published result of 5c, or of 6a to 6c.
   - name: 5c-efficient
     workload: kafka
     node: {program: kafka, args: {strategy: lamport}}
@@ -119,14 +120,7 @@ cases:
       msgs-per-op: "<= 0.05"
       ok-fraction: ">= 0.999"
       realtime-lag.max: "< 300 ms"
-    records:
-      # We have read the page, but could not find out in whose repository it stands.
-      - metric: msgs-per-op
-        value: 1.369
-        by: a README that begins with "Kafka Challenge"
-        note: keys hashed to owners (rendezvous hashing); its author is not known to us
 
-  # We know of no published results for 6a to 6c.
   - name: 6a-single-node
     workload: txn-rw-register
     node: txn-rw-register
