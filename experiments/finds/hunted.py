@@ -11,7 +11,7 @@ from systems import CACHE, System, read_system
 FINDS = Path(__file__).resolve().parent
 PAGES = FINDS.parents[1] / "results/finds"
 # What a bug does to its users, beginning with the worst. The table of finds has this order.
-HARMS = "lost writes", "no restart", "wrong data", "broken lock", "stuck work", "wrong job"
+HARMS = "lost writes", "no restart", "lost update", "wrong data", "broken lock", "stuck work", "wrong job"
 # For each kind of source file, the language and the file of its function library.
 LIBRARIES = {"*.py": ("python", "glomers.py"), "*js": ("javascript", "glomers.cjs"), "*.java": ("java", "Glomers.java")}
 
@@ -38,6 +38,11 @@ class Find:
     @property
     def page(self) -> Path:
         return PAGES / f"{self.name}.md"
+
+    def count_events(self) -> int:
+        """Returns the number of ops and faults in its scenario, whose lines begin with a time. It is 0 if that file is missing."""
+        lines = self.scenario.read_text().splitlines() if self.scenario.exists() else []
+        return sum(line[:1].isdigit() for line in lines)
 
 
 @dataclass(frozen=True)

@@ -15,7 +15,8 @@ def row_of_find(system: HuntedSystem, find: Find) -> list[str]:
 
 
 def table_of_finds(systems: list[HuntedSystem]) -> str:
-    rows = [row_of_find(system, find) for harm in HARMS for system in systems for find in system.finds if find.harm == harm]
+    shortest_first = sorted(((system, find) for system in systems for find in system.finds), key=lambda each: each[1].count_events())
+    rows = [row_of_find(system, find) for harm in HARMS for system, find in shortest_first if find.harm == harm]
     return table("| system | bug | harm | found by |\n|---|---|---|---|\n", rows)
 
 
