@@ -12,7 +12,7 @@ public final class LoginNames {
     private static final Pattern LOGIN = Pattern.compile(
             "(?i).*(log[_-]?[io]n(_check)?|sign[_-]?in|token|sessions?|auth|authenticat(e|ion)|with-password)(\\.\\w+)?/?");
     private static final Pattern REGISTRATION = Pattern.compile(
-            "(?i).*(regist\\w+|sign[_-]?up|/(user|member|account|customer|client|player|student|patient|patron|guest)s)(\\.\\w+)?/?");
+            "(?i).*(regist\\w+|sign[_-]?up|/(user|member|account|customer|client|player|student|patient|patron|guest)s(/open)?)(\\.\\w+)?/?");
     private static final Pattern TOKEN =
             Pattern.compile("(?i)((access|auth|id|jwt|api|bearer|session)[_-]?)?token|access|jwt|key");
 

@@ -57,6 +57,15 @@ record DeclaredOperation(String method, String key, JsonNode item, JsonNode node
         return Values.text(node.path("operationId"));
     }
 
+    /**
+     * Whether it declares that it needs credentials. An empty requirement makes them optional. The requirements of the whole
+     * description do not count, because authors often forget to exempt the registration from those.
+     */
+    boolean needsCredentials() {
+        JsonNode requirements = node.path("security");
+        return !requirements.isEmpty() && requirements.valueStream().noneMatch(JsonNode::isEmpty);
+    }
+
     /** The base path that replaces those of the whole description. */
     Optional<String> ownBasePath() {
         return Stream.of(node, item)

@@ -27,12 +27,15 @@ final class DescribedLogin {
 
     private final String basePath;
     private final List<Operation> operations;
+    /** The paths at which a POST needs credentials, so that nobody can register there. */
+    private final Set<String> restrictedPaths;
     /** Those that the whole description requires come first. */
     private final List<JsonNode> schemes;
 
-    DescribedLogin(References references, String basePath, List<Operation> operations) {
+    DescribedLogin(References references, String basePath, List<Operation> operations, Set<String> restrictedPaths) {
         this.basePath = basePath;
         this.operations = operations;
+        this.restrictedPaths = restrictedPaths;
         JsonNode root = references.root();
         JsonNode declared = references.resolve(
                 root.has("securityDefinitions")
@@ -57,8 +60,9 @@ final class DescribedLogin {
                             ? Map.of("Authorization", "Basic " + Placeholder.CREDENTIALS)
                             : header(Placeholder.TOKEN.name()));
         }
-        List<Map<String, Object>> registration = withPassword(
-                        path -> LoginNames.isRegistrationPath(path) && !path.contains("admin"))
+        List<Map<String, Object>> registration = withPassword(path -> LoginNames.isRegistrationPath(path)
+                        && !path.contains("admin")
+                        && !restrictedPaths.contains(path))
                 .map(operation -> request(operation, true))
                 .stream()
                 .toList();

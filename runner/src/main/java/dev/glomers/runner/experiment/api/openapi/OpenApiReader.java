@@ -14,8 +14,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -96,7 +98,11 @@ public final class OpenApiReader {
                         .map(each -> reader.read(each, paths.apply(each)))
                         .toList(),
                 notes);
-        Login login = new DescribedLogin(references, isShared ? base : "", operations).login();
+        Set<String> restrictedPaths = declared.stream()
+                .filter(each -> each.method().equals("POST") && each.needsCredentials())
+                .map(paths)
+                .collect(Collectors.toSet());
+        Login login = new DescribedLogin(references, isShared ? base : "", operations, restrictedPaths).login();
         notes.addAll(references.notes());
         if (operations.isEmpty() && !notes.isEmpty()) {
             throw new UserError(name + ": found no operation. " + String.join(" ", notes));

@@ -207,6 +207,34 @@ class OpenApiReaderTest {
         assertTrue(login.withInventedUser().isComplete());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        /users/signup | [{token: []}]     | [POST /users/signup]
+        /users/open   | [{token: []}]     | [POST /users/open]
+        /users/import | [{token: []}]     | []
+        /users/signup | [{token: []}, {}] | [POST /users]
+        /users/signup | []                | [POST /users]
+        """)
+    void anOperationThatNeedsCredentialsIsNoRegistration(String otherPath, String security, String expected)
+            throws IOException {
+        Login login = read("""
+                openapi: 3.0.0
+                paths:
+                  /login:
+                    post: &open
+                      requestBody: {content: {application/json: {schema: {properties: {email: {}, password: {}}}}}}
+                  /users: {post: {<<: *open, security: %s}}
+                  %s: {post: *open}
+                """.formatted(security, otherPath)).login();
+
+        assertEquals(
+                expected,
+                login.registration().stream()
+                        .map(each -> each.get("http"))
+                        .toList()
+                        .toString());
+    }
+
     @Test
     void megabytesOfYamlWithUnusualCharactersAreRead() throws IOException {
         // One of the two runs has a pair of surrogates across the end of the parser's buffer.
