@@ -46,6 +46,7 @@ public final class SerialRun {
 
     private final PairTrial.Settings settings;
     private final List<String> remarks = new ArrayList<>();
+    private final List<String> deferrals = new ArrayList<>();
     private final Map<Pair, Comparison> comparisons = new LinkedHashMap<>();
     private final Map<String, Footprint> footprints = new TreeMap<>();
     private final Map<String, UntriedException> unusable = new TreeMap<>();
@@ -81,7 +82,7 @@ public final class SerialRun {
             this.pairs = PairEvents.pairsIn(scenario.get());
         } else {
             this.pairs = all.ofTest();
-            all.remark().ifPresent(remarks::add);
+            all.remark().ifPresent(deferrals::add);
         }
     }
 
@@ -161,9 +162,8 @@ public final class SerialRun {
     }
 
     private void leaveOutFrom(int index) {
-        untried.put(
-                "the test had failed already",
-                pairs.stream().skip(index).map(Pair::toString).toList());
+        List<String> names = pairs.stream().skip(index).map(Pair::toString).toList();
+        deferrals.add(didNotTry(names, "the test had failed already"));
         pairs = pairs.subList(0, index);
     }
 
@@ -199,11 +199,15 @@ public final class SerialRun {
         return Objects.requireNonNull(footprints.get(request));
     }
 
-    /** What was not tried, and what deserves attention although it fails no test. */
+    /** Says which pairs the test has left to those of other seeds. */
+    public List<String> deferrals() {
+        return List.copyOf(deferrals);
+    }
+
+    /** What could not be tried, and what deserves attention although it fails no test. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>();
-        untried.forEach((reason, names) ->
-                warnings.add(Sentences.sentence("Did not try " + some(names) + ", because " + reason)));
+        untried.forEach((reason, names) -> warnings.add(didNotTry(names, reason)));
         comparisons.values().forEach(comparison -> comparison.statusWarning().ifPresent(warnings::add));
         List<String> forgetful = comparisons.values().stream()
                 .flatMap(comparison -> comparison.changedByRestart().stream())
@@ -217,6 +221,10 @@ public final class SerialRun {
         }
         warnings.addAll(remarks);
         return warnings;
+    }
+
+    private static String didNotTry(List<String> pairs, String reason) {
+        return Sentences.sentence("Did not try " + some(pairs) + ", because " + reason);
     }
 
     private static String some(List<String> names) {

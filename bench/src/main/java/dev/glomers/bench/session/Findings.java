@@ -317,6 +317,7 @@ final class Findings {
         add(all, Warning.Kind.REMARK, workload.checker().warnings());
         add(all, Warning.Kind.REMARK, workload.client().get().warnings());
         add(all, Warning.Kind.REMARK, schedule.warnings());
+        add(all, Warning.Kind.DEFERRED_PAIRS, schedule.deferredPairs());
         if (!schedule.isScripted()) {
             add(all, Warning.Kind.IDLE_NODES, evidence.warnings());
         }

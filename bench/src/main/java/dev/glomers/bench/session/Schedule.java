@@ -437,6 +437,11 @@ final class Schedule {
         return episodes == null ? ops : episodes.steering(ops, plan.clients()::nodeOfClient, isFromYaml);
     }
 
+    /** Says which pairs of requests the test has left to those of other seeds. */
+    List<String> deferredPairs() {
+        return pairs == null ? List.of() : pairs.deferrals();
+    }
+
     /** Warnings about parts of the scenario or the plan that had no effect. */
     List<String> warnings() {
         List<String> warnings = new ArrayList<>(scenario == null ? List.of() : scenario.remarks());

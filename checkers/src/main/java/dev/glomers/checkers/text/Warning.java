@@ -40,6 +40,8 @@ public record Warning(Kind kind, String node, Sentences advice) {
         NODE_CPU,
         /** Responses arrived after their clients had timed out. */
         LATE_RESPONSES,
+        /** The test left pairs of requests to the tests of other seeds. */
+        DEFERRED_PAIRS,
         /** A remark on the history, the workload or the scenario, which does not affect the verdict. */
         REMARK,
         /** The bench itself has no memory left. */

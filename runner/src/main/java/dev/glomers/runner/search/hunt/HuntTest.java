@@ -178,7 +178,7 @@ public record HuntTest(
                         .toList();
     }
 
-    /** The warnings that the hunt has not caused itself. It judges missed faults over all tests. */
+    /** The warnings that the hunt has not caused itself. It judges missed faults and untried pairs over all tests. */
     List<String> warningsOf(TestResult result) {
         List<String> ofFaults = result.observed().stream()
                 .filter(each -> each.kind() == Explanation.Kind.MISSED_FAULT)
@@ -186,6 +186,7 @@ public record HuntTest(
                 .toList();
         return result.warnings().stream()
                 .filter(warning -> !isVaried() || !OF_CONDITIONS.contains(warning.kind()))
+                .filter(warning -> warning.kind() != Warning.Kind.DEFERRED_PAIRS)
                 .map(Warning::text)
                 .filter(text -> !ofFaults.contains(text))
                 .map(text -> "seed " + test.plan().seed() + ": " + text)
