@@ -89,6 +89,15 @@ record FirstWorkload(Path file, WorkloadGeneration.Choices choices, PrintWriter 
             say("Wrote no workload to " + file + ". To try again, run: " + command());
             return ExitCode.BAD_INPUT;
         }
+        if (result instanceof Result.NotStarted notStarted) {
+            say(notStarted.why());
+            say(
+                    "Wrote " + file
+                            + " with only a placeholder request, because the system could not be asked for an OpenAPI description.");
+            say("Glomers' docs/guides/own-system.md says how to change a service or leave it out. Then run: "
+                    + command());
+            return ExitCode.MET;
+        }
         say(((Result.NoDescription) result).why());
         say("Wrote " + file + " with a placeholder request. See whether the system responds: glomers run " + name);
         say("To find bugs, replace that request with your own, as in Glomers' docs/guides/own-system.md.");

@@ -1,6 +1,7 @@
 package dev.glomers.runner.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -119,6 +120,16 @@ final class InitWorkloadIT {
     }
 
     @Test
+    void aSystemThatDoesNotStartLeadsToAnotherInit() throws IOException {
+        glomers(0, "init", service("missing.py") + " plain", "--port=8000");
+        assertTrue(output.strip().endsWith("glomers init " + file), output);
+
+        edit("missing.py", "notes.py");
+        glomers(0, "init");
+        assertWritten("tests 3 of 3");
+    }
+
+    @Test
     void aDescriptionBehindAKeyIsReadOnceTheWorkloadHasTheKey() throws IOException {
         glomers(2, "init", service("quirks.py key"), "--openapi=/openapi.json");
         assertTrue(output.contains("status 401") && output.contains("  headers:"), output);
@@ -175,5 +186,7 @@ final class InitWorkloadIT {
                 "--no-shrink",
                 "--results=" + file.resolveSibling("results"));
         assertTrue(output.contains("transfer"), output);
+        assertTrue(output.contains("disturbed round"), output);
+        assertFalse(output.contains("One test tries") || output.contains("had failed already"), output);
     }
 }

@@ -46,6 +46,9 @@ public final class WorkloadGeneration {
 
         record NoDescription(String why) implements Result {}
 
+        /** The system could not be asked for a description, and may well have one. */
+        record NotStarted(String why) implements Result {}
+
         record Failed(String why) implements Result {}
     }
 
@@ -99,9 +102,8 @@ public final class WorkloadGeneration {
             return new Result.Failed(
                     "Gave up after " + MAX_STARTS + " starts. List the operations above in skip, below the key init.");
         } catch (NotRunning e) {
-            return api.isPresent()
-                    ? new Result.Failed(String.valueOf(e.getMessage()))
-                    : failure(String.valueOf(e.getMessage()));
+            String why = String.valueOf(e.getMessage());
+            return api.isPresent() || isWorkloadExpected() ? new Result.Failed(why) : new Result.NotStarted(why);
         }
     }
 
@@ -178,20 +180,20 @@ public final class WorkloadGeneration {
         }
         String advice =
                 "Found no OpenAPI description. Name one with --openapi FILE or --openapi /PATH, or a browser's recording with --har FILE.";
-        return failure(
-                isDenied
-                        ? advice + "\n" + answer
-                                + "\nIf the description needs a login, the workload needs a line such as "
-                                + WorkloadText.of(Login.UNKNOWN).get(0)
-                        : advice);
+        String why = isDenied
+                ? advice + "\n" + answer + "\nIf the description needs a login, the workload needs a line such as "
+                        + WorkloadText.of(Login.UNKNOWN).get(0)
+                : advice;
+        return isWorkloadExpected() ? new Result.Failed(why) : new Result.NoDescription(why);
     }
 
     /** A service without a description is no mistake, unless the user counts on one. */
-    private Result failure(String why) {
-        boolean isExpected = choices.source.isNamed() || !choices.resources.isEmpty() || hasLogin || selection != null;
-        return isExpected || !experiment.expectsOnlyResponses()
-                ? new Result.Failed(why)
-                : new Result.NoDescription(why);
+    private boolean isWorkloadExpected() {
+        return choices.source.isNamed()
+                || !choices.resources.isEmpty()
+                || hasLogin
+                || selection != null
+                || !experiment.expectsOnlyResponses();
     }
 
     private Result result(Api api, Exploration finished) throws NotRunning {
