@@ -113,6 +113,13 @@ class PairsTest {
     }
 
     @Test
+    void aMisspelledCheckIsTheOnlyMistake() {
+        Exception error = assertThrows(IllegalArgumentException.class, () -> graph(SHOP.replace("serial", "serail")));
+        String message = String.valueOf(error.getMessage());
+        assertTrue(message.contains("did you mean serial?") && !message.contains("requests."), message);
+    }
+
+    @Test
     void ofSharedDataOnlyTheNewItemsAndTheGrowthCount() {
         Object before = Edn.read("{:total 7 :items [{\"id\" 1 :n 1}]}");
         Object now = Edn.read("{:total 8 :items [{\"id\" 2 :n 5} {\"id\" 1 :n 2}]}");

@@ -116,10 +116,7 @@ record CheckReader(Path directory, Yaml.Mapping declared, Map<String, Request> r
                         entry.found(),
                         "one of " + String.join(", ", checkerNames())
                                 + "; or a class of yours, such as my.jar:com.example.MyChecker",
-                        Nearest.hint(
-                                entry.name(),
-                                Stream.concat(checkerNames().stream(), Stream.of(SerialChecker.NAME))
-                                        .toList()));
+                        Nearest.hint(entry.name(), checkerNames()));
     }
 
     private Optional<Check> readDefinedCheck(CheckEntry entry, CheckDefinition checker, boolean isOnlyCheck) {
@@ -237,7 +234,8 @@ record CheckReader(Path directory, Yaml.Mapping declared, Map<String, Request> r
     }
 
     private static List<String> checkerNames() {
-        return Stream.concat(LibraryChecker.labels().stream(), Workloads.names().stream())
+        return Stream.of(LibraryChecker.labels(), Workloads.names(), List.of(SerialChecker.NAME))
+                .flatMap(Collection::stream)
                 .toList();
     }
 }

@@ -72,6 +72,12 @@ record DefinitionReader(Path directory) {
                 .flatMap(count -> count.asNumber(1, MAX_KEYS))
                 .map(Long::intValue);
 
+        // By the rules of any other check, most requests of such a workload would be mistakes too.
+        Optional<Yaml> misspelling = SerialReader.misspellingIn(workload);
+        if (misspelling.isPresent()) {
+            return misspelling.get().refuse("the name of a check", "did you mean serial?");
+        }
+
         Map<String, Request> requests = new LinkedHashMap<>();
         Optional<SerialReader> serial = written.filter(all -> hasServers && SerialReader.isChosenBy(workload))
                 .map(all -> new SerialReader(workload, all, reader));

@@ -56,6 +56,14 @@ final class SerialReader {
                 || check instanceof Yaml.Mapping map && map.entries().size() == 1 && map.has(SerialChecker.NAME);
     }
 
+    /** The workload's only check, if its name is a slip for {@code serial}. */
+    static Optional<Yaml> misspellingIn(Yaml.Mapping workload) {
+        return Optional.ofNullable(onlyCheck(workload))
+                .filter(check -> !isChosenBy(workload)
+                        && check instanceof Yaml.Scalar name
+                        && Nearest.to(name.text(), List.of(SerialChecker.NAME)).isPresent());
+    }
+
     private boolean allowsKills() {
         Optional<Yaml.Mapping> options = onlyCheck(workload) instanceof Yaml.Mapping check
                 ? check.get(SerialChecker.NAME).flatMap(value -> value.asMap("options, such as {kills: false}"))
