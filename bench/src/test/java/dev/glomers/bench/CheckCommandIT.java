@@ -86,6 +86,25 @@ class CheckCommandIT {
         assertTrue(told.get(0).contains("Process 1 read 0 at 2.1513 s"), run::toString);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "., '{:valid? false}', true",
+        "history.edn, '{:valid? false}', true",
+        "excerpt.edn, '{:valid? false}', false",
+        "., '{:valid? true}', false",
+        "., '{:valid?', false"
+    })
+    void aValidHistoryOfAnInvalidTestGetsAWarning(String checked, String results, boolean isWarned) throws IOException {
+        Files.copy(HISTORY, directory.resolve("history.edn"));
+        Files.copy(HISTORY, directory.resolve("excerpt.edn"));
+        write("results.edn", results);
+
+        BenchRun run = bench("check -w broadcast " + checked);
+
+        assertEquals(0, run.exitCode(), run::toString);
+        assertEquals(isWarned, run.console().contains("The test itself was invalid"), run::toString);
+    }
+
     @Test
     void aLostValueIsFollowedByTheTestAndByALaterCheck() {
         BenchRun run = bench("test -w broadcast --node-count 1 --rate 60 --time-limit 1 --bin "

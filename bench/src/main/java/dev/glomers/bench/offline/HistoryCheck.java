@@ -6,12 +6,14 @@ import dev.glomers.bench.check.StoredSpacetime;
 import dev.glomers.bench.explain.UnknownVerdict;
 import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.checkers.BackgroundPart;
+import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnException;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.picture.Scene;
 import java.io.EOFException;
 import java.io.IOException;
@@ -50,6 +52,11 @@ public final class HistoryCheck {
         if (results.isPresent()) {
             explanations.addAll(results.get().write(judgement, store));
         }
+        List<String> allWarnings = new ArrayList<>(warnings.get());
+        if (judgement.verdict().validity() == Validity.VALID && hasFailed(store, whole)) {
+            allWarnings.add("The test itself was invalid, as its results.edn says. This check judges only the history,"
+                    + " and neither server errors nor assertions.");
+        }
         CheckBasis basis = judgement.basis();
         return new CheckReport(
                 basis.kind(),
@@ -57,8 +64,21 @@ public final class HistoryCheck {
                 countOperations(found.history()),
                 judgement.verdict(),
                 basis.notes(),
-                warnings.get(),
+                allWarnings,
                 explanations);
+    }
+
+    /** Whether the checked path is a store or its history, and that store has the results of an invalid test. */
+    private static boolean hasFailed(Path store, Path checked) {
+        if (!checked.equals(store) && !StoreFile.history(store).equals(Optional.of(checked))) {
+            return false;
+        }
+        try {
+            return Boolean.FALSE.equals(Edn.at(Edn.read(store.resolve("results.edn")), "valid?"));
+        } catch (IOException | EdnException e) {
+            // A history needs no results beside it.
+            return false;
+        }
     }
 
     private static long countOperations(History history) {
