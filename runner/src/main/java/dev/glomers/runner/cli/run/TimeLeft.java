@@ -8,6 +8,8 @@ import java.util.Optional;
 /** Predicts the rest of a run from its speed so far. Each cell counts with its estimate, since they can differ a hundredfold. */
 final class TimeLeft {
     private static final Duration LOG_INTERVAL = Duration.ofSeconds(30);
+    /** The speed of a few short cells says little about the long ones, whose time so far also counts as elapsed. */
+    private static final int MIN_DONE_PERCENT = 10;
 
     private final Map<String, Duration> estimates;
     private final long totalMillis;
@@ -29,9 +31,9 @@ final class TimeLeft {
         doneMillis += estimateMillis(cell);
     }
 
-    /** Empty until a cell has ended. */
+    /** Empty until enough cells have ended. */
     Optional<Duration> after(Duration elapsed) {
-        return doneMillis == 0
+        return doneMillis == 0 || doneMillis * 100 < totalMillis * MIN_DONE_PERCENT
                 ? Optional.empty()
                 : Optional.of(elapsed.multipliedBy(totalMillis - doneMillis).dividedBy(doneMillis));
     }

@@ -18,6 +18,13 @@ final class TimeLeftTest {
     }
 
     @Test
+    void aSmallShareOfTheWorkPredictsNothing() {
+        TimeLeft uneven = new TimeLeft(Map.of("short", ofSeconds(1), "long", ofSeconds(30)));
+        uneven.ended("short");
+        assertEquals(Optional.empty(), uneven.after(ofSeconds(45)));
+    }
+
+    @Test
     void aLogGetsALineEveryHalfMinuteAndNoneAtTheEnd() {
         left.ended("short");
         assertEquals(Optional.empty(), left.nextLogLine(ofSeconds(29)));
