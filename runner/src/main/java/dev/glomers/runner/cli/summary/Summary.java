@@ -406,7 +406,7 @@ public record Summary(Terminal terminal, Run run) {
         return byDistance.values().stream().findFirst();
     }
 
-    /** {@code It needs 11.2 messages per op; the fewest published are 7.75, by tirasundaraa/gossip-glomers.} */
+    /** {@code It needs 11.2 messages per op; the best published result that we know is 7.75, by tirasundaraa/gossip-glomers.} */
     private static Optional<String> best(CellRecord cell, List<Cell> published) {
         double measurement = Objects.requireNonNullElse(cell.metric(Metric.MSGS_PER_OP), Double.NaN);
         return published.stream()
@@ -417,8 +417,8 @@ public record Summary(Terminal terminal, Run run) {
                 .map(each -> {
                     double times = measurement / each.value();
                     String many = times >= 2 && each.value() > 0 ? ", %.1f times as many as published" : "";
-                    String format = (times < 1 ? "A record: " : "It needs ") + "%.2f messages per op"
-                            + String.format(Locale.ROOT, many, times) + "; the fewest published are %.2f, by %s.";
+                    String format = "It needs %.2f messages per op" + String.format(Locale.ROOT, many, times)
+                            + "; the best published result that we know is %.2f, by %s.";
                     return String.format(Locale.ROOT, format, measurement, each.value(), each.by());
                 });
     }

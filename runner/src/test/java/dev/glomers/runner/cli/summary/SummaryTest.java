@@ -101,9 +101,9 @@ final class SummaryTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "0.9  | A record: 0.90 messages per op; the fewest published are 7.75",
-                "8    | It needs 8.00 messages per op; the fewest published are 7.75",
-                "29   | It needs 29.00 messages per op, 3.7 times as many as published; the fewest published are 7.75"
+                "0.9  | It needs 0.90 messages per op; the best published result that we know is 7.75",
+                "8    | It needs 8.00 messages per op; the best published result that we know is 7.75",
+                "29   | It needs 29.00 messages per op, 3.7 times as many as published; the best published result that we know is 7.75"
             })
     void aNodeThatMeetsItsLimitsIsComparedWithTheBestPublishedOne(double messages, String words) {
         SampleCells cell = SampleCells.cell("3d")
@@ -111,7 +111,7 @@ final class SummaryTest {
                 .with(Metric.MSGS_PER_OP, messages)
                 .expectBelow(Metric.MSGS_PER_OP, 30, "< 30");
         String summary = summaryOf(SampleRuns.write(Archive.open(folder), "trial", "Does it hold?", List.of(cell), 1));
-        assertTrue(summary.contains(words), summary);
+        assertTrue(summary.replaceAll("\\s+", " ").contains(words), summary);
     }
 
     @Test
