@@ -37,9 +37,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class PublishedResultsIT {
     private static final Path RESULTS = Path.of("../results");
     private static final String INDEX = "published.html";
-    /** Its files were not kept, as the README says. The run that replaces it must have them. */
-    private static final String WITHOUT_JEPSENS_RESULTS = "gossip-glomers/20261229T203440Z";
-
     private static final Pattern LISTED = Pattern.compile("\\(([a-z0-9-]+/\\d{8}T\\d{6}Z(?:-\\d+)?)/report\\.md\\)");
 
     @TempDir
@@ -64,7 +61,6 @@ final class PublishedResultsIT {
     private static List<String> runsOnMaelstrom() throws IOException {
         return runs().stream()
                 .filter(run -> !RunClock.isOfBench(Archive.manifest(RESULTS.resolve(run))))
-                .filter(run -> !run.equals(WITHOUT_JEPSENS_RESULTS))
                 .toList();
     }
 
