@@ -191,6 +191,25 @@ final class TwiceIT {
     }
 
     @Test
+    void aReplayWithoutAStoredHistorySaysWhatElseAFailureDependsOn() throws IOException {
+        Path node = Files.copy(NODE, directory.resolve("node.sh"));
+        Path file = experiment("repeats", "verdict: valid");
+        Files.writeString(
+                file,
+                Files.readString(file)
+                        .replace(NODE.toString(), node.toString())
+                        .replace(counter.toString(), "/dev/null"));
+        glomers(1, "hunt --seeds 1 --no-shrink " + file);
+        Files.writeString(node, Files.readString(node).replace("id=$runs ;;", "id=$request ;;"));
+
+        Path hunt = Archive.open(directory.resolve("results")).hunts().get(0);
+        String screen = glomers(0, "replay " + hunt).out().replaceAll("\\s+", " ");
+
+        assertTrue(screen.contains("Not reproduced: the stored test was invalid"), screen);
+        assertTrue(screen.contains("such as PATH"), screen);
+    }
+
+    @Test
     void aHuntReportsAFailureThatVanishesInItsSecondRun() throws IOException {
         Printed printed = glomers(1, "hunt --seeds 1 " + experiment("fails-once", "verdict: valid"));
 

@@ -48,10 +48,19 @@ record Reproduction(Answer answer, String explanation) {
             String ending = status == CellStatus.CRASHED ? "ended by a crash" : status.label();
             return new Reproduction(Answer.YES, "Reproduced: the stored test was " + ending + ", too.");
         }
-        String chance = now.plan().clock() == TestPlan.Clock.REAL
-                ? " On the real clock, a seed does not reproduce the timing."
+        return new Reproduction(
+                Answer.NO, "Not reproduced: the stored test was " + describe(earlier) + "." + causes(now.plan()));
+    }
+
+    /** What else a seed needs to give the same history, as a sentence after a space. Empty for Java protocols in virtual time. */
+    private static String causes(TestPlan plan) {
+        if (plan.clock() == TestPlan.Clock.REAL) {
+            return " On the real clock, a seed does not reproduce the timing.";
+        }
+        return plan.hasProcesses()
+                ? " A history also depends on the version of Glomers, on the programs, and on the environment"
+                        + " variables that they inherit, such as PATH."
                 : "";
-        return new Reproduction(Answer.NO, "Not reproduced: the stored test was " + describe(earlier) + "." + chance);
     }
 
     /**
@@ -77,13 +86,10 @@ record Reproduction(Answer answer, String explanation) {
             return new Reproduction(Answer.YES, "Reproduced: the history is identical to the stored one." + ended);
         }
         int index = difference.get().index();
-        String causes = now.plan().hasProcesses()
-                ? " A history also depends on the version of Glomers, on the programs, and on the environment"
-                        + " variables that they inherit, such as PATH."
-                : "";
         return new Reproduction(
                 Answer.NO,
-                "Not reproduced: the history differs from the stored one at index " + index + "." + ended + causes);
+                "Not reproduced: the history differs from the stored one at index " + index + "." + ended
+                        + causes(now.plan()));
     }
 
     private static String describe(EarlierResult earlier) {
