@@ -108,18 +108,16 @@ def most_telling_control(results: Results, entry: Entry) -> Hunt | None:
     return max(measured, key=lambda hunt: (bool(hunt["failures"]), hunt["cpu_seconds"])) if measured else None
 
 
-def overview(entries: list[Entry], results: Results, others: dict[str, Results]) -> str:
-    """Returns a Markdown table of a measurement, with the held-out entries first, and two more columns for each other one."""
+def overview(entries: list[Entry], results: Results) -> str:
+    """Returns a Markdown table of a measurement, with the held-out entries first."""
     rows = [["entry", "search developed on it", "found", "CPU time", "control"]]
-    rows[0] += [f"{column} ({name})" for name in others for column in ("found", "CPU time")]
     for entry in sorted(entries, key=lambda each: not each.is_held_out):
         if entry.name in results["entries"] or entry.name in results["controls"]:
             control = most_telling_control(results, entry)
             row = [entry.name, "no" if entry.is_held_out else "yes", *describe_finds(seconds_of_finds(results, entry))]
             row.append(describe_control(control) + (f" in {control['cpu_seconds']:.0f} s" if control else ""))
-            rows.append(row + [cell for other in others.values() for cell in describe_finds(seconds_of_finds(other, entry))])
-    budgets = "".join(f", and {other['settings']['budget_seconds']:g} s in {name}" for name, other in others.items())
+            rows.append(row)
     return (
-        f"{markdown(rows)}\n\nEach hunt had {results['settings']['budget_seconds']:g} s of CPU time{budgets}."
+        f"{markdown(rows)}\n\nEach hunt had {results['settings']['budget_seconds']:g} s of CPU time."
         " The times are those until the find, one for each starting seed."
     )
