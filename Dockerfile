@@ -15,10 +15,8 @@ ARG MAELSTROM_VERSION=0.2.4
 ARG MAELSTROM_SHA256=301ec71d6b12af0d765edb413f5cf5aa1046b5609bd4e31376a0b549548e5799
 
 FROM ${BASE} AS java
-RUN apt-get update \
- && apt-get install -y --no-install-recommends openjdk-21-jre-headless \
- && apt-get clean \
- && rm -rf /var/lib/apt/lists/*
+COPY docker/install-packages /usr/local/sbin/
+RUN install-packages openjdk-21-jre-headless
 # "glomers image build" finds the stages that earlier builds left by this label, and removes them.
 LABEL glomers.stage=java
 
@@ -26,8 +24,7 @@ LABEL glomers.stage=java
 FROM java AS jars
 LABEL glomers.stage=jars
 ARG JARS=compiled
-RUN [ "$JARS" = given ] \
- || { apt-get update && apt-get install -y --no-install-recommends maven openjdk-21-jdk-headless; }
+RUN [ "$JARS" = given ] || install-packages maven openjdk-21-jdk-headless
 ARG MAVEN_MIRROR=
 WORKDIR /src
 # First without sources, so that the libraries are in a layer of their own, which lasts until a pom.xml changes.
@@ -42,6 +39,7 @@ COPY checkers/src/main checkers/src/main
 COPY node/src/main node/src/main
 COPY bench/src/main bench/src/main
 COPY runner/src/main runner/src/main
+COPY docker/seccomp.json docker/
 RUN [ "$JARS" = given ] || ./compile
 # A pattern may match nothing, if another source is there. BuildKit wants the folder that stands before a pattern.
 COPY docker/compile nod[e]/target/node.jar benc[h]/target/bench.jar runne[r]/target/glomers.jar /jars/
@@ -49,7 +47,7 @@ COPY docker/compile nod[e]/target/node.jar benc[h]/target/bench.jar runne[r]/tar
 # Runs tests and nodes in virtual time.
 FROM java AS tracer
 LABEL glomers.stage=tracer
-RUN apt-get update && apt-get install -y --no-install-recommends gcc libc6-dev make
+RUN install-packages gcc libc6-dev make
 COPY tracer /tracer
 RUN make -C /tracer \
  && find /tracer/build -mindepth 1 ! -name virtual-time -delete
@@ -61,7 +59,7 @@ COPY bench/bin /opt/glomers/bench/bin
 COPY --from=jars /jars/node.jar /opt/glomers/node/target/
 COPY --from=jars /jars/bench.jar /opt/glomers/bench/target/
 COPY --from=jars /jars/glomers.jar /opt/glomers/runner/target/
-COPY docker/entrypoint docker/bench-as-maelstrom docker/maelstrom /opt/glomers/docker/
+COPY docker/entrypoint docker/bench-as-maelstrom docker/maelstrom docker/check-patch /opt/glomers/docker/
 COPY docker/shortcuts /opt/glomers/docker/shortcuts
 COPY experiments /opt/glomers/experiments
 COPY --from=tracer /tracer/build /opt/glomers/tracer/build
@@ -81,8 +79,7 @@ RUN chmod -R a+rX /opt/glomers \
 FROM java AS base
 # What nodes need stands below all else: the plain builder would install it twice for the bench and Maelstrom.
 ARG PACKAGES=
-RUN [ -z "$PACKAGES" ] \
- || { apt-get update && apt-get install -y --no-install-recommends $PACKAGES && apt-get clean && rm -rf /var/lib/apt/lists/*; }
+RUN install-packages $PACKAGES
 LABEL glomers.stage=base
 # docker/entrypoint uses the link /work/results. In a sticky directory, all users may follow a link only if both have one owner.
 RUN useradd --uid 1000 --no-create-home --home-dir /tmp glomers \
@@ -114,17 +111,14 @@ FROM base AS tools
 LABEL glomers.stage=tools
 # git: Jepsen calls it at the start of every test. gnuplot, graphviz: its plots, and the verdict depends on them.
 # procps: Maelstrom 0.2.5 pauses nodes with its kill.
-RUN apt-get update \
- && apt-get install -y --no-install-recommends git gnuplot-nox graphviz procps \
- && apt-get clean \
- && rm -rf /var/lib/apt/lists/*
+RUN install-packages git gnuplot-nox graphviz procps
 
 FROM java AS release
 LABEL glomers.stage=release
 ARG MAELSTROM_VERSION
 ARG MAELSTROM_SHA256
 ARG MAELSTROM_URL=https://github.com/jepsen-io/maelstrom/releases/download/v${MAELSTROM_VERSION}/maelstrom.tar.bz2
-RUN apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl unzip
+RUN install-packages bzip2 ca-certificates curl unzip
 # The jar stays as it was released. To put our patch on its class path, docker/maelstrom needs the name of its main class.
 COPY docker/unpack-release .maelstro[m]/maelstrom.tar.bz2 /tmp/release/
 RUN /tmp/release/unpack-release "$MAELSTROM_URL" "$MAELSTROM_SHA256" /tmp/release/maelstrom.tar.bz2 /opt \
@@ -148,6 +142,7 @@ RUN cp /opt/glomers/docker/maelstrom /opt/maelstrom/maelstrom \
       test -w echo --bin /opt/glomers/node/bin/node --node-count 1 --time-limit 1 --rate 10 -- echo > training.log 2>&1 \
     || { cat training.log; exit 1; } \
  && test -f /opt/maelstrom/lib/maelstrom.jsa \
+ && /opt/glomers/docker/check-patch /opt/maelstrom /opt/glomers/node/bin/node \
  && rm -rf /tmp/*
 ENV MAELSTROM_HOME=/opt/maelstrom
 LABEL glomers.stage=maelstrom glomers.harness="maelstrom ${MAELSTROM_VERSION}" glomers.version="${VERSION}" \

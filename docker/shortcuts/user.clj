@@ -5,9 +5,14 @@
 (import 'java.io.FileNotFoundException 'java.nio.ByteBuffer 'java.nio.channels.FileChannel
         '(java.util ArrayList Collection Collections Random))
 
+; What this file has tried to change, as pairs of a namespace and one or more names. check_patch.clj reads them.
+(def ^:private wrapped (atom []))
+(def ^:private deferred (atom []))
+
 (defn- wrap!
   "Replaces the function or value that has this name in a namespace. Does nothing in a version of Jepsen without it."
   [space function wrapper]
+  (swap! wrapped conj [space function])
   (when (try (require space) true (catch FileNotFoundException _ false))
     (some-> (ns-resolve space function) (alter-var-root wrapper))))
 
@@ -18,6 +23,7 @@
 (defn- defer!
   "Postpones loading a namespace until the first call of one of these functions, which must be all that other code uses of it."
   [space functions]
+  (swap! deferred conj [space functions])
   (let [loaded (delay (require space :reload))]
     (create-ns space)
     (dosync (commute @#'clojure.core/*loaded-libs* conj space))
@@ -125,3 +131,6 @@
          (fn [& arguments]
            (binding [*random* (Random. (.nextLong seeds))]
              (apply grudge arguments)))))
+
+(when (System/getProperty "glomers.patch-problems")
+  (load "/check_patch"))

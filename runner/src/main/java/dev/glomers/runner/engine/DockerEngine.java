@@ -81,6 +81,7 @@ public final class DockerEngine implements Engine {
             Docker.orphans().forEach(orphan -> Docker.remove(orphan.id()));
         }
         this.contents = ImageContents.of(imageName, image, host());
+        contents.patchProblem().ifPresent(maelstrom::omitPatch);
         this.withNodeJar = nodeJar.map(jar -> new NodeJarImage(image, jar, sha256(jar)))
                 .filter(added -> !contents.nodeJar().equals(Optional.of(added.sha256())));
     }

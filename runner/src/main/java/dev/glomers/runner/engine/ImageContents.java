@@ -12,12 +12,18 @@ import java.util.regex.Pattern;
  * What is really in an image: the SHA-256 of our files, and the JDK that runs nodes. Each is empty if the image lacks
  * it. Labels can't tell, since {@code docker build} sets none for the jars, and an image inherits those of its base
  * whatever it replaces.
+ *
+ * @param patchProblem why our patch does not apply to the image's Maelstrom
  */
 record ImageContents(
-        Optional<String> nodeJar, Optional<String> benchJar, Optional<String> patch, Optional<String> jdk) {
+        Optional<String> nodeJar,
+        Optional<String> benchJar,
+        Optional<String> patch,
+        Optional<String> patchProblem,
+        Optional<String> jdk) {
     /** Chooses the JVM as the launcher of nodes does. */
-    private static final String SCRIPT =
-            "sha256sum \"$@\"; \"${JAVA_HOME:+$JAVA_HOME/bin/}java\" -XX:-UsePerfData -XshowSettings:properties -version";
+    private static final String SCRIPT = "sha256sum \"$@\"; grep -Hs . " + ImagePaths.PATCH_PROBLEM
+            + "; \"${JAVA_HOME:+$JAVA_HOME/bin/}java\" -XX:-UsePerfData -XshowSettings:properties -version";
 
     /** Starts a container, which takes a second. */
     static ImageContents of(String name, GlomersImage image, HostConfig host) {
@@ -37,6 +43,7 @@ record ImageContents(
                 hash(ImagePaths.NODE_JAR, output),
                 hash(ImagePaths.BENCH_JAR, output),
                 hash(ImagePaths.PATCH, output),
+                find("^" + Pattern.quote(ImagePaths.PATCH_PROBLEM) + ":(.+)$", output),
                 vm.isPresent() && version.isPresent() ? Optional.of(vm.get() + " " + version.get()) : Optional.empty());
     }
 

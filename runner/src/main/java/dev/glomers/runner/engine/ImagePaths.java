@@ -10,6 +10,7 @@ final class ImagePaths {
     static final String NODE_JAR = "/opt/glomers/node/target/node.jar";
     static final String BENCH_JAR = "/opt/glomers/bench/target/bench.jar";
     static final String PATCH = "/opt/glomers/docker/shortcuts/" + MaelstromPatch.FILE;
+    static final String PATCH_PROBLEM = "/opt/maelstrom/" + MaelstromPatch.PROBLEM_FILE;
 
     /** Every user can write here. */
     static final String WORK = "/work";

@@ -52,6 +52,7 @@ public final class LocalEngine implements Engine {
         this.nodeLauncher = nodeLauncher;
         this.shortcuts = shortcuts;
         this.maelstrom = new Maelstrom(harness, memoryLimits, this::askForFaults);
+        noteOfImage(MaelstromPatch.PROBLEM_FILE).ifPresent(maelstrom::omitPatch);
         this.processors = processors;
         OrphanedProcesses.end();
     }
@@ -85,14 +86,17 @@ public final class LocalEngine implements Engine {
         SortedMap<String, String> facts = maelstrom.provenance(patchSha256());
         facts.remove(MemoryLimits.NODES_FACT);
         facts.put("maelstrom", executable.toString());
-        try {
-            // Our image has the hash of the tarball in this file.
-            String hash = Files.readString(executable.resolveSibling("SHA256"));
-            facts.put("maelstrom-sha256", hash.strip());
-        } catch (IOException e) {
-            // The tarball is unknown.
-        }
+        noteOfImage("SHA256").ifPresent(hash -> facts.put("maelstrom-sha256", hash));
         return facts;
+    }
+
+    /** The text of a file that the build of our image has left beside Maelstrom. */
+    private Optional<String> noteOfImage(String name) {
+        try {
+            return Optional.of(Files.readString(executable.resolveSibling(name)).strip());
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 
     /** Empty if a script of the user starts Maelstrom, since that may load anything. */

@@ -35,6 +35,7 @@ public final class Maelstrom {
     private final HarnessKind kind;
     private final MemoryLimits memory;
     private final Supplier<String> asked;
+    private Optional<String> patchProblem = Optional.empty();
     private Optional<Tracer> tracer = Optional.empty();
     private MaelstromPatch patch = MaelstromPatch.DEFAULT;
     private @Nullable List<String> faults;
@@ -77,6 +78,19 @@ public final class Maelstrom {
         patch = newPatch;
     }
 
+    /** Records why the image's script leaves our patch out: the image's build has found that it does not apply. */
+    void omitPatch(String problem) {
+        patchProblem = Optional.of(problem);
+    }
+
+    /** Says that the tests run without our patch, although the user has not turned it off. */
+    public Optional<String> patchWarning() {
+        return patchProblem
+                .filter(problem -> patch.isOn())
+                .map(problem -> "Maelstrom runs without the patch of Glomers, because " + problem
+                        + ". So tests take longer, and the same seed gives each setting other partitions.");
+    }
+
     /** Whether nodes may be killed and started again, and so need {@link #STORAGE}. */
     static boolean restartsNodes(PreparedTest test) {
         return test.plan().faults().kinds().contains(Fault.KILL);
@@ -102,7 +116,7 @@ public final class Maelstrom {
     SortedMap<String, String> provenance(Optional<String> patchSha256) {
         SortedMap<String, String> facts = memory.provenance();
         if (!isBench()) {
-            facts.putAll(patch.provenance(patchSha256));
+            facts.putAll(patch.provenance(patchSha256, patchProblem));
         }
         tracer.ifPresent(present -> facts.put("clock", "virtual"));
         return facts;

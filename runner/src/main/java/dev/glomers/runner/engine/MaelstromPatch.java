@@ -16,6 +16,10 @@ public record MaelstromPatch(boolean isOn, String plots) {
     public static final String FLAG = "--no-maelstrom-patch";
 
     static final String FILE = "user.clj";
+
+    /** Beside the image's Maelstrom, {@code docker/check-patch} writes this file if a part of the patch does not apply. */
+    static final String PROBLEM_FILE = "PATCH_PROBLEM";
+
     static final MaelstromPatch DEFAULT = new MaelstromPatch(true, "");
 
     /** The image's script {@code maelstrom} leaves the patch off its class path if this is {@code off}. */
@@ -48,10 +52,12 @@ public record MaelstromPatch(boolean isOn, String plots) {
     /**
      * @param sha256 the hash of the patch that the harness loads unless it is off; empty if the runner can't tell what
      *     it loads
+     * @param problem why the harness runs without the patch in any case
      */
-    SortedMap<String, String> provenance(Optional<String> sha256) {
+    SortedMap<String, String> provenance(Optional<String> sha256, Optional<String> problem) {
         SortedMap<String, String> facts = new TreeMap<>();
-        if (!isOn) {
+        problem.ifPresent(reason -> facts.put(FACT + "-problem", reason));
+        if (!isOn || problem.isPresent()) {
             facts.put(FACT, OFF);
         } else if (sha256.isPresent()) {
             facts.put(FACT, "docker/shortcuts/" + FILE);

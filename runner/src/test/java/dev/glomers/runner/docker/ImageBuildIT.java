@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -113,6 +116,43 @@ final class ImageBuildIT {
 
         assertEquals(1, stale.output().lines().filter(warning::equals).count(), stale.output());
         assertFalse(fresh.output().contains("Warning"), fresh.output());
+    }
+
+    @Test
+    void aMirrorThatLimitsItsRateIsAFailedDownload() throws Exception {
+        HttpServer proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        proxy.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(429, -1);
+            exchange.close();
+        });
+        proxy.start();
+        String address = "http://127.0.0.1:" + proxy.getAddress().getPort();
+        Path reason = folder.resolve("reason");
+        try {
+            Command.glomers(
+                            "image",
+                            "build",
+                            "--target=bench",
+                            "--tag",
+                            TAG,
+                            "--no-cache",
+                            "--unreachable-to=" + reason)
+                    .with("http_proxy", address)
+                    .with("https_proxy", address)
+                    .run()
+                    .expect(3);
+        } finally {
+            proxy.stop(0);
+        }
+
+        assertTrue(Files.readString(reason).contains("Debian's packages: Failed to fetch"), Files.readString(reason));
+    }
+
+    @Test
+    void aPackageThatDoesNotExistIsNoFailedDownload() throws Exception {
+        Command.docker("run", "--rm", "--entrypoint", "install-packages", BenchImage.name(), "no-such-package")
+                .run()
+                .expect(100);
     }
 
     @Test

@@ -1,6 +1,9 @@
 package dev.glomers.runner.docker;
 
 import dev.glomers.bench.cli.Main;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,7 +14,13 @@ import java.util.List;
 public final class MaelstromStandIn {
     private MaelstromStandIn() {}
 
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws IOException {
+        // It has no Clojure, so it answers docker/check-patch in place of the patch.
+        String problems = System.getProperty("glomers.patch-problems");
+        if (problems != null) {
+            Files.writeString(Path.of(problems), System.getenv().getOrDefault("STAND_IN_PATCH_PROBLEMS", ""));
+            return;
+        }
         List<String> words = List.of(arguments);
         int bin = words.indexOf("--bin");
         int end = words.indexOf("--");

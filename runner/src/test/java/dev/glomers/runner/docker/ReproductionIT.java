@@ -154,6 +154,32 @@ final class ReproductionIT {
         }
     }
 
+    @Test
+    void aPatchThatDoesNotApplyIsLeftOutAndTheRunSaysWhy() throws Exception {
+        writeNode();
+        String image = "glomers-it:unpatched";
+        Files.writeString(folder.resolve("Dockerfile"), """
+                FROM %s
+                RUN STAND_IN_PATCH_PROBLEMS='a has no b' /opt/glomers/docker/check-patch /opt/maelstrom true
+                """.formatted(MaelstromImage.name()));
+        Command.docker("build", "--tag", image, folder.toString()).run().expect(0);
+        try {
+            String output = glomers("--image", image, "--node", "./node/echo.sh")
+                    .expect(0)
+                    .output();
+
+            assertTrue(output.contains("without the patch of Glomers, because a has no b"), output);
+            Run run = run(mine);
+            for (Run each : List.of(run, paste(run, 0))) {
+                assertEquals("off", each.manifest().provenance().get("maelstrom-patch"));
+                assertEquals("a has no b", each.manifest().provenance().get("maelstrom-patch-problem"));
+                assertFalse(nodeLog(each).contains("shortcuts"), nodeLog(each));
+            }
+        } finally {
+            Command.docker("rmi", image).run();
+        }
+    }
+
     /**
      * A node that logs what could change a history: its path, the time, its environment, and the class path of the
      * harness.

@@ -1,6 +1,7 @@
 package dev.glomers.runner.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -122,6 +123,23 @@ final class ShortcutsIT {
                 """;
 
         assertEquals("{:same true, :distinct 12}\n", run(program, Map.of()));
+    }
+
+    @Test
+    void theCheckNamesEachPartThatDoesNotApply() throws Exception {
+        write("jepsen/tests", "kafka.clj", KAFKA.replace("plot-unseen!", "renamed!"));
+        write(
+                "jepsen/generator",
+                "interpreter.clj",
+                "(ns jepsen.generator.interpreter) (def ^:const max-pending-interval 1)");
+
+        run("nil", Map.of("JAVA_TOOL_OPTIONS", "-Dglomers.traced=true -Dglomers.patch-problems=problems"));
+
+        String problems = Files.readString(folder.resolve("problems"));
+        assertTrue(problems.contains("jepsen.tests.kafka has no plot-unseen!"), problems);
+        assertTrue(problems.contains("jepsen.nemesis.combined has no grudge"), problems);
+        assertTrue(problems.contains("max-pending-interval is inlined"), problems);
+        assertFalse(problems.contains("plot-realtime-lag!"), problems);
     }
 
     @Test

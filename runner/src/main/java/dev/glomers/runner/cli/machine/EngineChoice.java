@@ -23,6 +23,7 @@ import dev.glomers.runner.engine.EmbeddedEngine;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.engine.GlomersImage;
 import dev.glomers.runner.engine.LocalEngine;
+import dev.glomers.runner.engine.Maelstrom;
 import dev.glomers.runner.engine.MaelstromPatch;
 import dev.glomers.runner.engine.MemoryLimits;
 import dev.glomers.runner.experiment.Cell;
@@ -130,7 +131,11 @@ public final class EngineChoice {
         /** {@code the simulator (bench 1.1.0), in virtual time. For the real Maelstrom, use --engine docker.} */
         public String describe() {
             String name = engine instanceof EmbeddedEngine ? "the simulator" : engine.name();
-            return name + " (" + engine.harness() + ")" + clock.text() + "." + other;
+            String warning = engine.maelstrom()
+                    .flatMap(Maelstrom::patchWarning)
+                    .map(text -> " " + text)
+                    .orElse("");
+            return name + " (" + engine.harness() + ")" + clock.text() + "." + warning + other;
         }
 
         @Override

@@ -15,7 +15,7 @@ import dev.glomers.runner.engine.image.Checkout;
 import dev.glomers.runner.engine.image.ImageBuild;
 import dev.glomers.runner.engine.image.MaelstromRelease;
 import dev.glomers.runner.engine.image.ProxySettings;
-import dev.glomers.runner.engine.image.Unreachable;
+import dev.glomers.runner.engine.image.Unobtainable;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.run.Provenance;
 import dev.glomers.runner.support.UserError;
@@ -90,13 +90,13 @@ public final class ImageBuildCommand extends GlomersCommand {
             description = "Rebuild all layers of the image, for example to get Debian's newest packages.")
     private boolean fromScratch;
 
-    /** For runner/bin/compare-engines, since the exit code is the same for all failures of a build. */
+    /** For runner/bin/verify-matrix, since the exit code is the same for all failures of a build. */
     @Option(
             names = "--unreachable-to",
             paramLabel = "FILE",
             hidden = true,
             description =
-                    "If the build fails for lack of a Docker daemon or a network, write the reason to this new file.")
+                    "If the build fails for lack of a Docker daemon or of a download, write the reason to this new file.")
     private @Nullable Path reasonFile;
 
     @Override
@@ -109,7 +109,7 @@ public final class ImageBuildCommand extends GlomersCommand {
         try {
             make(terminal());
         } catch (UserError error) {
-            Unreachable.reasonOf(error).ifPresent(this::writeReason);
+            Unobtainable.reasonOf(error).ifPresent(this::writeReason);
             throw error;
         }
         return ExitCode.MET;
@@ -145,7 +145,7 @@ public final class ImageBuildCommand extends GlomersCommand {
             Optional<MaelstromRelease> wanted =
                     target == Target.bench ? Optional.empty() : Optional.of(release(checkout));
             Docker.problem().ifPresent(why -> {
-                throw Unreachable.error(why, "no image can be built: " + why);
+                throw Unobtainable.error(why, "no image can be built: " + why);
             });
             Optional<ImageBuild.WithRelease> release = wanted.map(
                     each -> new ImageBuild.WithRelease(each, each.file(checkout, tarball, proxies, progress)));

@@ -19,13 +19,8 @@ final class BuildOutput extends ResultCallback.Adapter<BuildResponseItem> {
     private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;]*m|\\p{Cntrl}");
     private static final int LAST_LINES = 20;
 
-    /** How the daemon reports a registry that it can't reach. Like apt, it has no code for that, only text. */
-    private static final Pattern NO_REGISTRY = Pattern.compile(
-            "dial (tcp|udp)|proxyconnect|Client\\.Timeout|context deadline exceeded|TLS handshake timeout");
-
-    private static final Pattern NO_MIRROR = Pattern.compile(
-            "^[WE]: Failed to fetch .*(Temporary failure resolving"
-                    + "|Could not (resolve|connect)|Unable to connect|Cannot initiate the connection|Connection (failed|timed out))");
+    /** The exit code of {@code docker/install-packages} after a failed download. */
+    private static final int DOWNLOAD_FAILED = 75;
 
     private final ImageBuild.Watcher watcher;
     final List<String> lastLines = new ArrayList<>();
@@ -34,6 +29,7 @@ final class BuildOutput extends ResultCallback.Adapter<BuildResponseItem> {
 
     String lastStep = "";
     Optional<String> failure = Optional.empty();
+    private boolean hasDownloadFailed;
     private String unfinished = "";
 
     BuildOutput(ImageBuild.Watcher watcher) {
@@ -45,6 +41,7 @@ final class BuildOutput extends ResultCallback.Adapter<BuildResponseItem> {
         if (item.getErrorDetail() != null) {
             String message = item.getErrorDetail().getMessage();
             failure = Optional.of(Objects.requireNonNullElse(message, "it does not say why"));
+            hasDownloadFailed = Objects.equals(item.getErrorDetail().getCode(), DOWNLOAD_FAILED);
         } else if (item.getStream() != null) {
             String[] lines = (unfinished + item.getStream()).split("[\r\n]", -1);
             unfinished = lines[lines.length - 1];
@@ -54,14 +51,19 @@ final class BuildOutput extends ResultCallback.Adapter<BuildResponseItem> {
         }
     }
 
-    /** What the failed step could not download for lack of a network. Empty if it failed for another reason. */
-    Optional<String> unreachable() {
+    /** What the failed step could not download, with the cause. Empty if it failed for another reason. */
+    Optional<String> unobtainable() {
         if (lastStep.startsWith("FROM ")) {
-            return failure.filter(NO_REGISTRY.asPredicate()).map(message -> "the base image");
+            return failure.map(message -> "the base image: " + message.strip());
         }
-        return lastLines.stream().anyMatch(NO_MIRROR.asPredicate())
-                ? Optional.of("Debian's packages")
-                : Optional.empty();
+        if (!hasDownloadFailed) {
+            return Optional.empty();
+        }
+        // apt's first error has the cause.
+        Optional<String> cause =
+                lastLines.stream().filter(line -> line.startsWith("E: ")).findFirst();
+        return Optional.of("Debian's packages"
+                + cause.map(line -> line.substring("E".length())).orElse(""));
     }
 
     private void line(String line) {

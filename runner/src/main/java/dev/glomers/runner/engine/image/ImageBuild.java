@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -84,8 +83,8 @@ public record ImageBuild(
         }
         output.failure.ifPresent(failure -> {
             String message = failed(output, failure);
-            throw output.unreachable()
-                    .map(what -> Unreachable.error("Docker has no network to download " + what, message))
+            throw output.unobtainable()
+                    .map(what -> Unobtainable.error("Docker can't download " + what, message))
                     .orElseGet(() -> UserError.ofMachine(message));
         });
         GlomersImage image = Docker.image(tag)
@@ -150,12 +149,11 @@ public record ImageBuild(
                 .append("\n    ")
                 // Without the instruction, which the message repeats.
                 .append(failure.strip().replaceFirst("(?s)^The command '.*' returned", "it returned"));
-        String step = output.lastStep.toUpperCase(Locale.ROOT);
-        if (step.startsWith("FROM ")) {
+        if (output.lastStep.startsWith("FROM ")) {
             text.append("\n    the base image is not on this machine, and Docker can't fetch it. Behind a proxy,"
                     + " Docker's daemon needs it in its own configuration;\n    on a Debian, .ci/docker-engine makes"
                     + " the base image from Debian's packages, as root");
-        } else if (step.contains("APT-GET")) {
+        } else if (output.unobtainable().isPresent()) {
             text.append("\n    Debian's packages have to be reached from inside the build; " + proxies.described()
                     + "\n    behind a proxy: http_proxy=http://HOST:PORT https_proxy=http://HOST:PORT"
                     + " ./glomers image build");

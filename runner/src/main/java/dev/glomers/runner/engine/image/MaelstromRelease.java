@@ -17,9 +17,13 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import javax.net.ssl.SSLException;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
@@ -34,7 +38,8 @@ public record MaelstromRelease(String version, URI url, String sha256) {
     static final String PINNED_SHA256 = "MAELSTROM_SHA256";
 
     private static final String PINNED_VERSION = "MAELSTROM_VERSION";
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(60);
     private static final int BUFFER = 1 << 16;
 
     /** The release for these options. Null means the Dockerfile's default. */
@@ -125,10 +130,9 @@ public record MaelstromRelease(String version, URI url, String sha256) {
                     + "\n    download it on another machine, and copy it to " + file
                     + "\n    use a proxy: https_proxy=http://HOST:PORT ./glomers image build"
                     + "\n    use the simulator instead of Maelstrom: ./glomers image build --target bench";
-            throw e instanceof NoResponse
-                    ? Unreachable.error(
-                            "Maelstrom's release can't be downloaded from " + url.getHost() + ": " + reason(e), message)
-                    : UserError.ofMachine(message);
+            String cause = "Maelstrom's release can't be downloaded from " + url.getHost() + ": " + reason(e)
+                    + ". Download " + url + " on another machine, and copy it to " + file;
+            throw Unobtainable.error(cause, message);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw UserError.ofMachine("interrupted while downloading " + url);
@@ -137,30 +141,9 @@ public record MaelstromRelease(String version, URI url, String sha256) {
         }
     }
 
-    /** The request did not get through to the server. */
-    private static final class NoResponse extends IOException {
-        private static final long serialVersionUID = 1L;
-
-        NoResponse(IOException cause) {
-            super(cause);
-        }
-    }
-
-    private static HttpResponse<InputStream> send(HttpClient client, HttpRequest request)
-            throws IOException, InterruptedException {
-        try {
-            return client.send(request, HttpResponse.BodyHandlers.ofInputStream());
-        } catch (SSLException e) {
-            // A server has answered, for example with a wrong certificate.
-            throw e;
-        } catch (IOException e) {
-            throw new NoResponse(e);
-        }
-    }
-
     private void fetch(ProxySettings proxies, Path to, Download watcher) throws IOException, InterruptedException {
         HttpClient.Builder client = HttpClient.newBuilder()
-                .connectTimeout(PATIENCE)
+                .connectTimeout(CONNECT_TIMEOUT)
                 .followRedirects(HttpClient.Redirect.NORMAL)
                 .proxy(proxies);
         proxies.authenticator(url).ifPresent(authenticator -> {
@@ -169,8 +152,8 @@ public record MaelstromRelease(String version, URI url, String sha256) {
             client.authenticator(authenticator);
         });
         HttpRequest request =
-                HttpRequest.newBuilder(url).timeout(PATIENCE.multipliedBy(3)).build();
-        HttpResponse<InputStream> response = send(client.build(), request);
+                HttpRequest.newBuilder(url).timeout(RESPONSE_TIMEOUT).build();
+        HttpResponse<InputStream> response = client.build().send(request, HttpResponse.BodyHandlers.ofInputStream());
         try (InputStream in = response.body();
                 OutputStream out = Files.newOutputStream(to)) {
             if (response.statusCode() != 200) {
@@ -178,11 +161,24 @@ public record MaelstromRelease(String version, URI url, String sha256) {
             }
             long length = response.headers().firstValueAsLong("content-length").orElse(-1);
             long total = 0;
-            for (byte[] block = in.readNBytes(BUFFER); block.length > 0; block = in.readNBytes(BUFFER)) {
+            for (byte[] block = nextBlock(in); block.length > 0; block = nextBlock(in)) {
                 out.write(block);
                 total += block.length;
                 watcher.progressed(total, length);
             }
+        }
+    }
+
+    /** The request's timeout ends with the headers, and a proxy can also stall in the body. */
+    private static byte[] nextBlock(InputStream body) throws IOException, InterruptedException {
+        FutureTask<byte[]> block = new FutureTask<>(() -> body.readNBytes(BUFFER));
+        ForkJoinPool.commonPool().execute(block);
+        try {
+            return block.get(RESPONSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            throw new IOException(e.getCause());
+        } catch (TimeoutException e) {
+            throw new IOException("the download has stalled");
         }
     }
 

@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The plain builder's output, taken apart. */
@@ -43,25 +45,29 @@ final class BuildOutputTest {
         assertEquals(Set.of("0123456789ab", "fedcba987654"), output.layers);
     }
 
-    @Test
-    void aMirrorThatIsUnreachableDiffersFromAPackageThatIsMissing() {
-        String missing = "E: Unable to locate package git\n";
-        says("Step 1/2 : RUN apt-get update\n");
-        says("W: Failed to fetch http://mirror/InRelease  Temporary failure resolving 'mirror'\n", missing);
-        assertEquals(Optional.of("Debian's packages"), output.unreachable());
-
-        says("Step 2/2 : RUN apt-get update\n", "E: Failed to fetch http://mirror/git.deb  404  Not Found\n", missing);
-        assertEquals(Optional.empty(), output.unreachable());
+    private void fails(Map<String, Object> detail) {
+        output.onNext(
+                MAPPER.readValue(MAPPER.writeValueAsString(Map.of("errorDetail", detail)), BuildResponseItem.class));
     }
 
     @Test
-    void aRegistryThatIsUnreachableDiffersFromAnImageThatIsMissing() {
-        says("Step 1/2 : FROM debian:x\n");
-        output.failure = Optional.of("Get \"https://registry/v2/\": dial tcp: lookup registry: no such host");
-        assertEquals(Optional.of("the base image"), output.unreachable());
+    void theExitCodeTellsAFailedDownloadOfPackagesFromAnyOtherFailure() {
+        says("Step 1/2 : RUN install-packages git\n", "E: Failed to fetch git.deb  429\n", "E: Some files failed\n");
 
-        output.failure = Optional.of("manifest for debian:x not found: manifest unknown");
-        assertEquals(Optional.empty(), output.unreachable());
+        fails(Map.of("code", 75));
+        assertEquals(Optional.of("Debian's packages: Failed to fetch git.deb  429"), output.unobtainable());
+
+        fails(Map.of("code", 100));
+        assertEquals(Optional.empty(), output.unobtainable());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"toomanyrequests: rate limit", "x509: unknown authority", "dial tcp: no such host"})
+    void anyFailureToPullTheBaseImageIsAFailedDownload(String message) {
+        says("Step 1/2 : FROM debian:x\n");
+        fails(Map.of("message", message));
+
+        assertEquals(Optional.of("the base image: " + message), output.unobtainable());
     }
 
     @Test

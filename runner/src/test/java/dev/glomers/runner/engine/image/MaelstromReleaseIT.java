@@ -125,7 +125,7 @@ final class MaelstromReleaseIT {
                 assertThrows(UserError.class, () -> maelstromRelease.file(checkout(), null, NO_PROXIES, watcher));
 
         assertFalse(failed.isInput());
-        assertTrue(Unreachable.reasonOf(failed).isEmpty());
+        assertTrue(Unobtainable.reasonOf(failed).orElseThrow().contains("HTTP status 404"));
         assertEquals("""
             Maelstrom's release can't be downloaded: the response had HTTP status 404
                 from http://%s/absent; http_proxy and https_proxy are not set
@@ -145,7 +145,7 @@ final class MaelstromReleaseIT {
         for (MaelstromRelease each : List.of(unknown, deaf)) {
             UserError failed = assertThrows(UserError.class, () -> each.file(checkout(), null, NO_PROXIES, watcher));
             assertFalse(failed.text().contains("Exception"), failed.text());
-            assertTrue(Unreachable.reasonOf(failed).isPresent(), failed.text());
+            assertTrue(Unobtainable.reasonOf(failed).isPresent(), failed.text());
         }
     }
 

@@ -3,11 +3,11 @@ package dev.glomers.runner.engine.image;
 import dev.glomers.runner.support.UserError;
 import java.util.Optional;
 
-/** The cause of a build that failed only because this machine has no Docker daemon or no network. */
-public final class Unreachable extends Exception {
+/** The cause of a build that failed only because this machine has no Docker daemon, or could not download something. */
+public final class Unobtainable extends Exception {
     private static final long serialVersionUID = 1L;
 
-    private Unreachable(String reason) {
+    private Unobtainable(String reason) {
         super(reason);
     }
 
@@ -19,13 +19,13 @@ public final class Unreachable extends Exception {
      */
     public static UserError error(String reason, String message) {
         UserError error = UserError.ofMachine(message);
-        error.initCause(new Unreachable(reason));
+        error.initCause(new Unobtainable(reason));
         return error;
     }
 
     /** Empty if the error has another cause. */
     public static Optional<String> reasonOf(UserError error) {
-        return error.getCause() instanceof Unreachable cause
+        return error.getCause() instanceof Unobtainable cause
                 ? Optional.ofNullable(cause.getMessage())
                 : Optional.empty();
     }
