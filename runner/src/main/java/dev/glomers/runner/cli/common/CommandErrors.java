@@ -2,6 +2,7 @@ package dev.glomers.runner.cli.common;
 
 import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.process.tracer.Handover;
+import dev.glomers.bench.process.tracer.TracerFailure;
 import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.support.UserError;
@@ -25,8 +26,10 @@ public final class CommandErrors {
             err.println(Terminal.multiline(String.valueOf(failure.getMessage())));
             return ExitCode.BAD_INPUT;
         }
-        if (failure instanceof ArchiveException || failure instanceof UncheckedIOException) {
-            err.println(failure.getMessage());
+        if (failure instanceof ArchiveException
+                || failure instanceof UncheckedIOException
+                || failure instanceof TracerFailure) {
+            err.println(Terminal.multiline(String.valueOf(failure.getMessage())));
             return ExitCode.ENGINE_FAILED;
         }
         err.println("Internal error in glomers. Please report it:");
