@@ -79,6 +79,9 @@
     <!-- Only the listed checks are on, so that a new Error Prone release can't break the build. -->
     <compiler.plugin>-Xplugin:ErrorProne -XepDisableAllChecks -XepExcludedPaths:.*/target/generated-.* -XepOpt:NullAway:AnnotatedPackages=dev.glomers -Xep:NullAway:ERROR -Xep:ArrayEquals:ERROR -Xep:BadInstanceof:ERROR -Xep:BoxedPrimitiveEquality:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:ClassCanBeStatic:ERROR -Xep:CollectionIncompatibleType:ERROR -Xep:DeadException:ERROR -Xep:DefaultCharset:ERROR -Xep:EqualsHashCode:ERROR -Xep:EqualsIncompatibleType:ERROR -Xep:FallThrough:ERROR -Xep:FormatString:ERROR -Xep:FutureReturnValueIgnored:ERROR -Xep:IdentityBinaryExpression:ERROR -Xep:InconsistentCapitalization:ERROR -Xep:IntLongMath:ERROR -Xep:LoopOverCharArray:ERROR -Xep:MissingOverride:ERROR -Xep:MissingSuperCall:ERROR -Xep:NarrowingCompoundAssignment:ERROR -Xep:NonOverridingEquals:ERROR -Xep:OptionalEquality:ERROR -Xep:OptionalNotPresent:ERROR -Xep:ReferenceEquality:ERROR -Xep:ReturnValueIgnored:ERROR -Xep:SelfAssignment:ERROR -Xep:SelfComparison:ERROR -Xep:SelfEquals:ERROR -Xep:StreamResourceLeak:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:StringSplitter:ERROR -Xep:SynchronizeOnNonFinalField:ERROR -Xep:ThreadJoinLoop:ERROR -Xep:UnnecessaryParentheses:ERROR -Xep:UnusedMethod:ERROR -Xep:UnusedNestedClass:ERROR -Xep:UnusedVariable:ERROR -Xep:WaitNotInLoop:ERROR</compiler.plugin>
 
+    <!-- For the last lines of the build. See the profile untested-jdk. -->
+    <linters.skipped>false</linters.skipped>
+
     <!-- Tests of processes mostly wait, so those with @Execution(CONCURRENT) run side by side. A test that hangs ends, at a limit far
          above what any test takes on a busy machine. -->
     <junit.settings>
@@ -115,12 +118,14 @@
     <formatted.commit>NONE</formatted.commit>
     <!-- Whether to run the tests that need Docker. The profile docker-it sets this. -->
     <docker.it>false</docker.it>
-    <!-- Failsafe no longer reads -DskipTests itself, and would run the full matrix. -DskipITs skips only the matrix. -->
+    <!-- Failsafe no longer reads -DskipTests itself. -DskipITs skips only the integration tests and the matrix. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
-    <!-- After the tests, verify runs the matrix on Maelstrom, unless the command skips tests or selects some. -->
-    <maelstrom.skip>${skipITs}</maelstrom.skip>
-    <!-- Whether the build fails without a Docker daemon, or without a network for the image. -->
+    <!-- After the tests, verify adds a run of the matrix to results, unless the command skips tests or selects some. -->
+    <matrix.skip>${skipITs}</matrix.skip>
+    <!-- Whether the matrix runs only on the simulator. -->
+    <maelstrom.skip>false</maelstrom.skip>
+    <!-- Whether the build fails without a Docker daemon, or if something for the image cannot be downloaded. -->
     <maelstrom.required>false</maelstrom.required>
     <!-- The cells to run on Maelstrom, as for glomers run, and options for glomers image build. -->
     <maelstrom.only>*,repeat=1</maelstrom.only>
@@ -171,6 +176,13 @@
         <groupId>dev.glomers</groupId>
         <artifactId>bench</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.glomers</groupId>
+        <artifactId>bench</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>tools.jackson.core</groupId>
@@ -659,35 +671,6 @@
       </build>
     </profile>
     <profile>
-      <!-- Follows a plain verify, and runs the tests that it has left out, except those with the tag long. -->
-      <id>remaining</id>
-      <properties>
-        <packed>true</packed>
-        <maelstrom.skip>true</maelstrom.skip>
-        <spotless.check.skip>true</spotless.check.skip>
-        <integration.forks>2</integration.forks>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <skip>true</skip>
-            </configuration>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <includesFile combine.self="override"/>
-              <excludesFile>${short.tests}</excludesFile>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
       <!-- A test that is named with -Dtest runs, even if it has the tag long. -->
       <id>named-test</id>
       <activation>
@@ -697,7 +680,7 @@
       </activation>
       <properties>
         <skipped.tests/>
-        <maelstrom.skip>true</maelstrom.skip>
+        <matrix.skip>true</matrix.skip>
       </properties>
     </profile>
     <profile>
@@ -709,7 +692,7 @@
         </property>
       </activation>
       <properties>
-        <maelstrom.skip>true</maelstrom.skip>
+        <matrix.skip>true</matrix.skip>
       </properties>
     </profile>
     <profile>
@@ -721,8 +704,33 @@
         </property>
       </activation>
       <properties>
-        <maelstrom.skip>true</maelstrom.skip>
+        <matrix.skip>true</matrix.skip>
       </properties>
+    </profile>
+    <profile>
+      <!-- Error Prone and the formatter use the compiler's internals, and each JDK adds warnings. So they check the code only up to
+           the newest JDK with which we have tested them, and never break the build on a newer one. -->
+      <id>untested-jdk</id>
+      <activation>
+        <jdk>[26,)</jdk>
+      </activation>
+      <properties>
+        <linters.skipped>true</linters.skipped>
+        <compiler.warnings>-nowarn</compiler.warnings>
+        <compiler.plugin/>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <annotationProcessorPaths combine.self="override"/>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Checking the format of all files takes a minute. That only happens if the variable CI is set, or outside a clone. -->
@@ -775,7 +783,7 @@
         <make-archive>[ -z "$GLOMERS_ARCHIVES" ] || [ "$1.jsa" -nt "$1.jar" ] || ../node/bin/make-archive --nice "$1.jar" "$2" &lt;/dev/null >/dev/null 2>&amp;1 &amp;</make-archive>
         <compiler.warnings>-nowarn</compiler.warnings>
         <compiler.plugin>-proc:none</compiler.plugin>
-        <maelstrom.skip>true</maelstrom.skip>
+        <matrix.skip>true</matrix.skip>
       </properties>
       <build>
         <plugins>
@@ -944,7 +952,7 @@
       <id>maelstrom</id>
       <properties>
         <skipTests>true</skipTests>
-        <maelstrom.skip>false</maelstrom.skip>
+        <matrix.skip>false</matrix.skip>
         <maelstrom.required>true</maelstrom.required>
         <maelstrom.only>*</maelstrom.only>
       </properties>
@@ -965,7 +973,7 @@
       <id>docker-it</id>
       <properties>
         <docker.it>true</docker.it>
-        <maelstrom.skip>true</maelstrom.skip>
+        <matrix.skip>true</matrix.skip>
         <runner.forks>1</runner.forks>
       </properties>
       <build>

@@ -17,8 +17,6 @@
     <main.class>dev.glomers.runner.cli.Main</main.class>
     <runnable.name>glomers</runnable.name>
     <training.class>dev.glomers.runner.cli.ArchiveTraining</training.class>
-    <!-- For bin/summary. -->
-    <maven.build.timestamp.format>yyyyMMddHHmm.ss</maven.build.timestamp.format>
   </properties>
 
   <dependencies>
@@ -288,24 +286,23 @@
         <executions>
           <execution>
             <!-- Follows Failsafe in this phase, so it runs only if all tests have passed. -->
-            <id>compare-engines</id>
+            <id>matrix</id>
             <phase>verify</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
-              <skip>${maelstrom.skip}</skip>
-              <target xmlns:if="ant:if" xmlns:unless="ant:unless">
-                <!-- Otherwise FullMatrixIT has just filled this directory. -->
-                <delete dir="${project.build.directory}/full-matrix" quiet="true" if:true="${skipITs}"/>
-                <exec executable="${project.basedir}/bin/compare-engines" dir="${maven.multiModuleProjectDirectory}"
+              <skip>${matrix.skip}</skip>
+              <target xmlns:if="ant:if">
+                <exec executable="${project.basedir}/bin/verify-matrix" dir="${maven.multiModuleProjectDirectory}"
                       resultproperty="status">
-                  <arg value="--if-possible" unless:true="${maelstrom.required}"/>
-                  <arg value="${project.build.directory}/full-matrix"/>
-                  <arg value="${maelstrom.only}"/>
+                  <arg value="--maelstrom=required" if:true="${maelstrom.required}"/>
+                  <arg value="--maelstrom=skip" if:true="${maelstrom.skip}"/>
+                  <arg value="--only=${maelstrom.only}"/>
+                  <arg value="--summary=${project.build.directory}/matrix-summary.txt"/>
                   <arg line="${maelstrom.image-options}"/>
                 </exec>
-                <fail message="The matrix did not pass on both engines. The lines above say why. -Dmaelstrom.skip leaves Maelstrom out.">
+                <fail message="The matrix did not pass. The lines above say why. -Dmaelstrom.skip leaves Maelstrom out.">
                   <condition>
                     <isfailure code="${status}"/>
                   </condition>
@@ -328,6 +325,11 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>dev.glomers</groupId>
+          <artifactId>bench</artifactId>
+          <type>test-jar</type>
+        </dependency>
         <dependency>
           <groupId>org.seleniumhq.selenium</groupId>
           <artifactId>selenium-chrome-driver</artifactId>
@@ -365,8 +367,13 @@
                   <classpathScope>test</classpathScope>
                   <cleanupDaemonThreads>false</cleanupDaemonThreads>
                   <arguments>
-                    <argument>${project.basedir}/bin/summary</argument>
+                    <argument>${java.home}/bin/java</argument>
+                    <argument>-cp</argument>
+                    <argument>${project.build.testOutputDirectory}</argument>
+                    <argument>dev.glomers.runner.BuildSummary</argument>
+                    <argument>${project.parent.basedir}</argument>
                     <argument>${maven.build.timestamp}</argument>
+                    <argument>${linters.skipped}</argument>
                   </arguments>
                 </configuration>
               </execution>

@@ -1,12 +1,11 @@
 package dev.glomers.bench;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.Bench;
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -21,11 +20,13 @@ class AssertionsIT {
 
     @BeforeAll
     static void needsPython() {
-        assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not installed");
+        needs(Need.PYTHON);
     }
 
     private static BenchRun run(Path directory, String clock, String argument) {
-        assumeTrue(clock.equals("real") || TracerProgram.ourProblem().isEmpty(), "no virtual time");
+        if (!clock.equals("real")) {
+            needs(Need.VIRTUAL_TIME);
+        }
         return BenchRun.of(
                 directory,
                 "test -w echo --node-count 1 --time-limit 2 --rate 10 --seed 7 --clock " + clock + " --bin " + NODE
@@ -59,7 +60,7 @@ class AssertionsIT {
     }
 
     private static BenchRun runWithSdk(Path directory, String more) {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "no virtual time");
+        needs(Need.VIRTUAL_TIME);
         return BenchRun.of(
                 directory,
                 "test -w echo --node-count 1 --time-limit 4 --seed 7 --clock virtual --bin "

@@ -1,12 +1,11 @@
 package dev.glomers.bench;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.Bench;
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,8 +30,7 @@ class BeginnersNodesIT {
     void theFirstLineNamesTheCauseAndTheSecondTheFix(
             String language, String mistake, String workload, String cause, String fix, @TempDir Path directory) {
         String interpreter = language.equals("py") ? "python3" : language.equals("js") ? "node" : "ruby";
-        assumeTrue(SearchPath.ours().find(interpreter).isPresent(), interpreter + " is not installed");
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "no virtual time");
+        needs(Need.program(interpreter), Need.VIRTUAL_TIME);
         boolean isLong = mistake.equals("msg-id-in-a-byte");
         List<String> words = new ArrayList<>(List.of("test", "-w", workload, "--seed", "7", "--clock", "virtual"));
         words.addAll(List.of("--time-limit", mistake.equals("answers-late") ? "7" : "2"));
@@ -55,7 +53,7 @@ class BeginnersNodesIT {
 
     @Test
     void whatAReadShowsTwiceIsAWarningAndStrictlyAMistake(@TempDir Path directory) {
-        assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not installed");
+        needs(Need.PYTHON);
         String test =
                 "test -w broadcast --node-count 1 --time-limit 2 --rate 10 --seed 7 --bin " + NODES.resolve("node.py");
         BenchRun usual = BenchRun.of(directory, test + " -- shows-values-twice");

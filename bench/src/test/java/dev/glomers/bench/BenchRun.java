@@ -34,9 +34,13 @@ public record BenchRun(int exitCode, String console, Path directory) {
     private static final Keyword ERROR = Keyword.of("error");
     private static final Pattern SLOW_INIT = Pattern.compile("Node \\S+ took \\S+ s to answer init; above 10 s");
 
-    /** Runs {@code bench} with these arguments, separated by blanks. */
+    /** Runs {@code bench} with these arguments, separated by blanks. Those in the path of this project separate nothing. */
     public static BenchRun of(Path directory, String commandLine) {
-        return of(directory, List.of(commandLine.trim().split("\\s+", -1)));
+        String project = Path.of("..").toAbsolutePath().normalize().toString();
+        String[] words = commandLine.replace(project, "\0").trim().split("\\s+", -1);
+        return of(
+                directory,
+                Stream.of(words).map(word -> word.replace("\0", project)).toList());
     }
 
     /** Runs {@code bench} with these arguments. */

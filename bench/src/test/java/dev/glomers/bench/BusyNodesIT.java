@@ -1,10 +1,10 @@
 package dev.glomers.bench;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.support.store.WarningsFile;
 import dev.glomers.checkers.text.Warning;
 import java.io.IOException;
@@ -34,8 +34,7 @@ class BusyNodesIT {
 
     @BeforeAll
     static void buildTheNode() throws IOException, InterruptedException {
-        String problem = TracerProgram.ourProblem().orElse("");
-        assumeTrue(problem.isEmpty(), problem);
+        needs(Need.VIRTUAL_TIME);
         Process compiler = new ProcessBuilder(
                         "cc", "-O1", "-pthread", "-o", built + "/computing", NODES + "/computing.c")
                 .redirectErrorStream(true)

@@ -1,13 +1,12 @@
 package dev.glomers.bench;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.Bench;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import java.io.IOException;
@@ -76,7 +75,7 @@ class ClientFaultsIT {
 
     @BeforeAll
     static void needsTheTracer() {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
+        needs(Need.NAMESPACES, Need.PYTHON);
     }
 
     private BenchRun test(String system, String fault, String workload) throws IOException {
@@ -114,8 +113,8 @@ class ClientFaultsIT {
     @ParameterizedTest
     @CsvSource({"redis", "postgres"})
     void aRequestToADatabaseWhoseResponseIsLostIsIndeterminate(String database) throws IOException {
+        needs(database.equals("redis") ? Need.REDIS : Need.POSTGRESQL);
         BenchRun run = test(database.equals("redis") ? REDIS : SQL, "partition", "system.yaml");
-        assumeFalse(run.console().contains("which is not installed"), database + " is not installed");
         assertLostResponsesAreIndeterminate(run);
     }
 

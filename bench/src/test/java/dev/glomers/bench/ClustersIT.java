@@ -1,17 +1,17 @@
 package dev.glomers.bench;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.needs.Need;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,12 +23,6 @@ class ClustersIT {
                 directory,
                 "test --clock virtual --node-count 3 --latency 2 " + options + " --bin "
                         + Path.of(node).toAbsolutePath().normalize());
-    }
-
-    private static void needs(String program) {
-        assumeTrue(
-                Stream.of(System.getenv("PATH").split(":")).anyMatch(folder -> Files.exists(Path.of(folder, program))),
-                program + " is not installed");
     }
 
     /** Those that must be the same each time. */
@@ -43,7 +37,7 @@ class ClustersIT {
     @Test
     @Tag("long")
     void etcdIsLinearizableAndATestOfItRepeats(@TempDir Path directory) throws IOException {
-        needs("etcd");
+        needs(Need.NAMESPACES, Need.program("etcd"));
         // So many faults may leave no majority, so only the warm-up is sure to have ops that succeed.
         String options = "-w lin-kv --concurrency 4n --rate 30 --time-limit 15 --seed 4"
                 + " --nemesis partition,kill,pause,reset --nemesis-interval 3 --nemesis-warmup 3";
@@ -61,9 +55,8 @@ class ClustersIT {
     @Tag("long")
     void grpcClientsOfEtcdDontTakeATimeoutForAFailure(@TempDir Path directory)
             throws IOException, InterruptedException {
-        needs("etcd");
-        Process python = new ProcessBuilder("sh", "-c", "/usr/bin/python3 -c 'import grpc'").start();
-        assumeTrue(python.waitFor() == 0, "Debian's package python3-grpcio is not installed");
+        needs(Need.NAMESPACES, Need.program("etcd"));
+        needs(Need.pythonModule("grpc"));
         BenchRun run = play(
                 directory,
                 "../experiments/servers/etcd/adapters/etcd-grpc.py",
@@ -83,7 +76,7 @@ class ClustersIT {
     @Test
     @Tag("long")
     void redisLosesWhatItHasAcknowledged(@TempDir Path directory) {
-        needs("redis-server");
+        needs(Need.NAMESPACES, Need.program("redis-server"));
         BenchRun run = play(
                 directory,
                 "../experiments/servers/redis/sentinel/redis_sentinel.py",
@@ -96,7 +89,7 @@ class ClustersIT {
     @Test
     @Tag("long")
     void aWriteThatRedisLostIsDrawnWithItsFailover(@TempDir Path directory) throws IOException {
-        needs("redis-server");
+        needs(Need.NAMESPACES, Need.program("redis-server"));
         BenchRun run = BenchRun.of(
                 directory,
                 "shrink -w g-set --clock virtual --node-count 3 --rate 20 --time-limit 20 --seed 1 --nemesis partition"

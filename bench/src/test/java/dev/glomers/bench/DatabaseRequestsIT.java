@@ -1,15 +1,14 @@
 package dev.glomers.bench;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.Bench;
 import dev.glomers.bench.input.workload.WorkloadLoader;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.checkers.history.OpType;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,17 +53,15 @@ class DatabaseRequestsIT {
     private BenchRun test(String yaml, String flags) throws IOException {
         Files.writeString(directory.resolve("logins.sql"), LOGINS);
         Files.writeString(directory.resolve("w.yaml"), yaml);
-        BenchRun run = BenchRun.of(
+        return BenchRun.of(
                 directory,
                 ("test -w w.yaml --bin w.yaml --time-limit 3 --rate 40 --concurrency 4 --seed 1 " + flags).strip());
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
-        assumeFalse(run.console().contains("which is not installed"), "the server is not installed");
-        return run;
     }
 
     @Tag("long")
     @Test
     void readCommittedLosesAnUpdate() throws IOException {
+        needs(Need.NAMESPACES, Need.POSTGRESQL);
         BenchRun run = test(COUNTER.formatted("user: hashed, password: c", "read-committed"), "");
         assertEquals(Bench.INVALID, run.exitCode(), run::toString);
         assertTrue(run.console().contains("but the counter had to be"), run::toString);
@@ -73,6 +70,7 @@ class DatabaseRequestsIT {
     @Tag("long")
     @Test
     void serializableTransactionsPassUnderKills() throws IOException {
+        needs(Need.NAMESPACES, Need.POSTGRESQL);
         // A stock that tends to fall runs out whatever the timing is, so some updates find no row.
         String falling = COUNTER.replace("$-3..4", "$-5..3");
         BenchRun run = test(falling.formatted("user: salted, password: b", "serializable"), KILLS);
@@ -85,6 +83,7 @@ class DatabaseRequestsIT {
     @Tag("long")
     @Test
     void valuesStayValuesAndBothProtocolsShareAWorkload() throws IOException {
+        needs(Need.NAMESPACES, Need.POSTGRESQL, Need.REDIS);
         BenchRun run = test("""
             services: {db: {use: postgres, env: {SCHEMA: logins.sql}, serves-clients: true}, cache: {use: redis}}
             workload:
@@ -141,7 +140,7 @@ class DatabaseRequestsIT {
     @CsvSource({"read-committed, 1, but the counter had to be", "serializable, 0, Checked: counter"})
     void mariaDbLosesAnUpdateUnlessItIsSerializableAndValuesStayValues(String isolation, int exitCode, String text)
             throws IOException {
-        assumeTrue(Files.exists(Path.of("/usr/sbin/mariadbd")), "MariaDB is not installed");
+        needs(Need.NAMESPACES, Need.MARIADB);
         BenchRun run = test(MARIADB.formatted(isolation), "");
 
         assertEquals(exitCode, run.exitCode(), run::toString);
@@ -155,6 +154,7 @@ class DatabaseRequestsIT {
     @Tag("long")
     @Test
     void aMariaDbWithBinaryKeysAndWithoutAutocommitIsValid() throws IOException {
+        needs(Need.NAMESPACES, Need.MARIADB);
         BenchRun run = test("""
             services: {db: {use: mariadb}}
             workload:
@@ -183,6 +183,7 @@ class DatabaseRequestsIT {
 
     @Test
     void anUnknownServiceIsReportedWithItsPlace() throws IOException {
+        needs(Need.NAMESPACES, Need.REDIS);
         BenchRun run = test(redis("[GET, n]").replace("add: {value: $-2..5, redis: cache", "add: {redis: cach"), "");
 
         assertTrue(
@@ -203,6 +204,7 @@ class DatabaseRequestsIT {
 
     @Test
     void aRedisCounterPassesUnderKillsAndReproduces() throws IOException {
+        needs(Need.NAMESPACES, Need.REDIS);
         BenchRun run = test(redis("[INCRBY, n, $value]"), KILLS);
         assertEquals(Bench.VALID, run.exitCode(), run::toString);
         String history = run.text("history.edn");
@@ -212,6 +214,7 @@ class DatabaseRequestsIT {
 
     @Test
     void aRequestThatNeverWorksEndsTheTestWithoutAVerdict() throws IOException {
+        needs(Need.NAMESPACES, Need.REDIS);
         BenchRun run = test(redis("[[INCRBY, n, $value], [SADD, n, 1]]"), "");
         assertTrue(
                 run.console().replaceAll("\\s+", " ").contains("the request add never succeeded: WRONGTYPE"),
@@ -220,6 +223,7 @@ class DatabaseRequestsIT {
 
     @Test
     void aWrongPortIsNotBlamedOnTheSystem() throws IOException {
+        needs(Need.NAMESPACES, Need.REDIS);
         BenchRun run = test(redis("[INCRBY, n, $value]") + "  databases: {cache: {port: 6380}}\n", "");
         assertNotEquals(Bench.INVALID, run.exitCode(), run::toString);
         assertTrue(run.console().replaceAll("\\s+", " ").contains("cache:6380 never accepted"), run::toString);
@@ -227,6 +231,7 @@ class DatabaseRequestsIT {
 
     @Test
     void anErrorAfterAWriteIsIndeterminate() throws IOException {
+        needs(Need.NAMESPACES, Need.REDIS);
         // SETEX rejects a negative time, after INCRBY has taken effect.
         BenchRun run = test(redis("[[INCRBY, n, $value], [SETEX, other, $value, 1]]"), "");
         assertEquals(Bench.VALID, run.exitCode(), run::toString);

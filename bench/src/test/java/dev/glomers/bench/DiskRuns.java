@@ -1,5 +1,8 @@
 package dev.glomers.bench;
 
+import static dev.glomers.bench.needs.Need.needs;
+
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.sim.DiskEvent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,6 +23,7 @@ final class DiskRuns {
     }
 
     static String fixture(String name) {
+        needs(Need.NAMESPACES, Need.PYTHON);
         return absolute("src/test/resources/disk/" + name);
     }
 

@@ -1,17 +1,16 @@
 package dev.glomers.bench;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.Bench;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.checkers.history.OpType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,8 +26,7 @@ class HttpServicesIT {
 
     @BeforeAll
     static void needsTheTracer() {
-        Optional<String> problem = TracerProgram.ourProblem();
-        assumeTrue(problem.isEmpty(), () -> problem.orElse(""));
+        needs(Need.NAMESPACES, Need.PYTHON);
     }
 
     /** The paths are relative to the directory of the cases. */

@@ -1,14 +1,13 @@
 package dev.glomers.bench;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.Bench;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.process.image.ArchiveBuilder;
-import dev.glomers.bench.process.tracer.NamespaceSupport;
-import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.process.volume.StepsImage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,14 +41,10 @@ class ImagesIT {
 
     @BeforeEach
     void writeImage() throws IOException {
-        assumeTrue(
-                TracerProgram.ourProblem().isEmpty()
-                        && NamespaceSupport.ofThisMachine().hasMounts(),
-                "no namespaces");
-        assumeTrue(!Files.getFileStore(directory).type().equals("overlay"), "an overlay cannot hold another one");
+        needs(Need.IMAGES);
         Set<String> files = new TreeSet<>();
         for (String program : List.of("/bin/sh", "/bin/sed", "/bin/chown", "/usr/bin/id", "/usr/bin/setpriv")) {
-            assumeTrue(Files.exists(Path.of(program)), program + " is missing");
+            needs(Need.program(program));
             files.add(program);
             String libraries = new String(
                     new ProcessBuilder("ldd", program).start().getInputStream().readAllBytes(), UTF_8);

@@ -1,14 +1,13 @@
 package dev.glomers.bench;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.Bench;
-import dev.glomers.bench.process.tracer.NamespaceSupport;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
 import java.io.IOException;
@@ -35,8 +34,7 @@ class IsolationIT {
 
     @BeforeAll
     static void needsNamespaces() {
-        assumeTrue(TracerProgram.ourProblem().isEmpty());
-        assumeTrue(NamespaceSupport.ofThisMachine().problem().isEmpty());
+        needs(Need.NAMESPACES);
     }
 
     private static Path node(String name) {

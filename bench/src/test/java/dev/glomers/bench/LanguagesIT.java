@@ -1,16 +1,15 @@
 package dev.glomers.bench;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,8 +27,7 @@ class LanguagesIT {
 
     @BeforeAll
     static void needsTheTracer() {
-        Optional<String> problem = TracerProgram.ourProblem();
-        assumeTrue(problem.isEmpty(), () -> problem.orElse(""));
+        needs(Need.VIRTUAL_TIME);
     }
 
     @ParameterizedTest
@@ -66,9 +64,8 @@ class LanguagesIT {
     }
 
     private static String find(String tool) {
-        Optional<Path> found = SearchPath.ours().find(tool);
-        assumeTrue(found.isPresent(), tool + " is not installed");
-        return found.orElseThrow().toString();
+        needs(Need.program(tool));
+        return SearchPath.ours().find(tool).orElseThrow().toString();
     }
 
     private static void assertRepeats(Path directory, String program, List<String> arguments) {

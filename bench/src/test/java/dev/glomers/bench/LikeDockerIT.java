@@ -1,15 +1,14 @@
 package dev.glomers.bench;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.Bench;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.process.image.ArchiveBuilder;
-import dev.glomers.bench.process.tracer.NamespaceSupport;
-import dev.glomers.bench.process.tracer.TracerProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,11 +26,7 @@ class LikeDockerIT {
 
     @BeforeAll
     static void runServices() throws IOException {
-        assumeTrue(
-                TracerProgram.ourProblem().isEmpty()
-                        && NamespaceSupport.ofThisMachine().hasMounts(),
-                "no namespaces");
-        assumeTrue(!Files.getFileStore(directory).type().equals("overlay"), "an overlay cannot hold another one");
+        needs(Need.IMAGES);
         new ArchiveBuilder()
                 .programs("/bin/sh", "/usr/bin/perl", "/usr/bin/getent")
                 .file("etc/nsswitch.conf", "hosts: dns\n")

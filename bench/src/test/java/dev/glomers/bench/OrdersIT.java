@@ -1,16 +1,15 @@
 package dev.glomers.bench;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.Bench;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,8 +37,7 @@ class OrdersIT {
     @Test
     @Tag("long")
     void aNodeThatWasLuckyFailsInAnotherOrder() throws IOException {
-        Optional<String> problem = TracerProgram.ourProblem();
-        assumeTrue(problem.isEmpty(), () -> problem.orElse(""));
+        needs(Need.VIRTUAL_TIME);
         String node = "lost-updates.py";
         Files.copy(Path.of("src/test/resources/nodes", node), directory.resolve(node), COPY_ATTRIBUTES);
         BenchRun lucky = BenchRun.of(directory, "test --scenario shrunk.txt");

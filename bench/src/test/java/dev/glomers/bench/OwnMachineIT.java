@@ -1,5 +1,6 @@
 package dev.glomers.bench;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,8 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.Bench;
-import dev.glomers.bench.process.tracer.NamespaceSupport;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,8 +31,7 @@ class OwnMachineIT {
 
     @BeforeAll
     static void needsNamespaces() {
-        assumeTrue(TracerProgram.ourProblem().isEmpty());
-        assumeTrue(NamespaceSupport.ofThisMachine().problem().isEmpty());
+        needs(Need.NAMESPACES);
     }
 
     private static BenchRun valid(Path directory, String flagsAndArguments) {

@@ -1,13 +1,12 @@
 package dev.glomers.bench;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.Bench;
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.simulation.Simulation;
@@ -38,7 +37,7 @@ class RacesIT {
 
     @BeforeAll
     static void buildNodeInC() throws Exception {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
+        needs(Need.VIRTUAL_TIME);
         build(
                 "cc",
                 "-g",
@@ -50,7 +49,7 @@ class RacesIT {
     }
 
     private static void build(String... command) throws IOException, InterruptedException {
-        assumeTrue(SearchPath.ours().find(command[0]).isPresent(), command[0] + " is not in the PATH");
+        needs(Need.program(command[0]));
         assertEquals(
                 0,
                 new ProcessBuilder(command)
@@ -85,7 +84,7 @@ class RacesIT {
     @Test
     @Tag("long")
     void workerProcessesThatShareAFileLoseAnUpdateUnlessTheyUseATransaction() throws IOException {
-        assumeTrue(Files.exists(Path.of("/usr/bin/python3")), "python3 is not installed");
+        needs(Need.PYTHON);
         BenchRun racy = firstFailure(workers("autocommit"));
         assertEquals(Bench.INVALID, racy.exitCode(), racy::toString);
         assertTrue(racy.text("results.edn").contains("duplicate"), racy::toString);

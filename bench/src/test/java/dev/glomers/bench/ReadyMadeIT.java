@@ -1,13 +1,13 @@
 package dev.glomers.bench;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.Bench;
 import dev.glomers.bench.input.system.ReadyMade;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.checkers.edn.Edn;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,9 +50,9 @@ class ReadyMadeIT {
     @ParameterizedTest
     @MethodSource("services")
     void aWriteSurvivesAKill(String use) throws IOException, InterruptedException {
-        assumeTrue(TracerProgram.ourProblem().isEmpty() && Files.exists(Path.of(PYTHON)), "Python cannot run here");
+        needs(Need.NAMESPACES, Need.PYTHON);
         String driver = DRIVERS.getOrDefault(use, "json");
-        assumeTrue(new ProcessBuilder(PYTHON, "-c", "import " + driver).start().waitFor() == 0, driver + " is missing");
+        needs(Need.pythonModule(driver));
         String image = System.getProperty("glomers.image", "");
         Files.writeString(directory.resolve("schema.sql"), "CREATE TABLE numbers (\n  n int\n);\n");
         Files.writeString(directory.resolve("system.yaml"), """

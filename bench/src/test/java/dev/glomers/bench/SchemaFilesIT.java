@@ -1,13 +1,12 @@
 package dev.glomers.bench;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.Bench;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +25,7 @@ class SchemaFilesIT {
 
     /** Loads the schema, adds the order 7, and reads the notes of all orders. */
     private BenchRun load(String use, String schema) throws IOException {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
+        needs(Need.NAMESPACES, Need.POSTGRESQL, Need.MARIADB);
         Files.writeString(directory.resolve("schema.sql"), schema);
         Files.writeString(directory.resolve("w.yaml"), """
                 services:
@@ -45,9 +44,7 @@ class SchemaFilesIT {
                 1000 client 0 notes nil
                 2000 client 0 read nil
                 """);
-        BenchRun run = BenchRun.of(directory, "test --scenario ops.txt");
-        assumeFalse(run.console().contains("which is not installed"), use + " is not installed");
-        return run;
+        return BenchRun.of(directory, "test --scenario ops.txt");
     }
 
     private static void assertNotes(List<String> notes, BenchRun run) throws IOException {

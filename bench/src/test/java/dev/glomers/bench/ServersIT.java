@@ -1,18 +1,17 @@
 package dev.glomers.bench;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.Bench;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -28,8 +27,7 @@ class ServersIT {
 
     @BeforeAll
     static void needsTheTracer() {
-        Optional<String> problem = TracerProgram.ourProblem();
-        assumeTrue(problem.isEmpty(), () -> problem.orElse(""));
+        needs(Need.NAMESPACES, Need.PYTHON);
     }
 
     private BenchRun run(String more) {

@@ -1,14 +1,12 @@
 package dev.glomers.bench;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.Bench;
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
@@ -41,7 +39,7 @@ class ServicesIT {
 
     @BeforeEach
     void writeNode() throws IOException {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
+        needs(Need.NAMESPACES);
         assertTrue(Files.writeString(directory.resolve("echo"), ECHO).toFile().setExecutable(true));
     }
 
@@ -171,7 +169,7 @@ class ServicesIT {
     }
 
     private static void assumePython() {
-        assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not in the PATH");
+        needs(Need.PYTHON);
     }
 
     /** Each of the two is ready only once the other one listens. */
@@ -259,10 +257,10 @@ class ServicesIT {
     @ParameterizedTest
     @CsvSource({"postgres, 5432", "redis, 6379", "etcd, 2379"})
     void aReadyMadeServiceAcceptsConnectionsUnderItsName(String use, int port) throws IOException {
+        needs(Need.POSTGRESQL, Need.REDIS, Need.program("etcd"));
         String probe = "  probe: {command: [sleep, 1000], ready: {command: \"bash -c '</dev/tcp/db/" + port + "'\"}}\n";
         BenchRun run = test("  db: {use: " + use + "}\n" + probe + APP);
 
-        assumeFalse(run.console().contains("which is not installed"), use + " is not installed");
         assertEquals(Bench.VALID, run.exitCode(), run::toString);
     }
 }

@@ -1,18 +1,17 @@
 package dev.glomers.bench;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.Bench;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,8 +104,7 @@ class ShrinkIT {
 
     @Test
     void aProcessInVirtualTimeFailsAgainInAnyFolderAfterShrinking(@TempDir Path other) throws IOException {
-        Optional<String> problem = TracerProgram.ourProblem();
-        assumeTrue(problem.isEmpty(), () -> problem.orElse(""));
+        needs(Need.VIRTUAL_TIME);
         for (String file : List.of("sends-once.sh", "node.sh")) {
             Files.copy(Path.of("src/test/resources/nodes", file), directory.resolve(file), COPY_ATTRIBUTES);
         }

@@ -1,10 +1,10 @@
 package dev.glomers.bench;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.program.SearchPath;
+import dev.glomers.bench.needs.Need;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ class SocketsLikeLinuxIT {
 
     @Test
     void nodesDifferFromLinuxOnlyAsTheManualSays() throws Exception {
-        assumeTrue(SearchPath.ours().find("ip").isPresent(), "iproute2 is not installed");
+        needs(Need.program("ip"));
         List<String> onLinux = probeLinux();
         List<String> onNodes = probeNodes();
 

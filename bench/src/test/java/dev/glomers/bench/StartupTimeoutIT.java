@@ -1,16 +1,16 @@
 package dev.glomers.bench;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.input.SavedTests;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
 import java.nio.file.Path;
@@ -28,8 +28,7 @@ class StartupTimeoutIT {
 
     @BeforeAll
     static void requireVirtualTime() {
-        String problem = TracerProgram.ourProblem().orElse("");
-        assumeTrue(problem.isEmpty(), problem);
+        needs(Need.VIRTUAL_TIME);
     }
 
     @Test

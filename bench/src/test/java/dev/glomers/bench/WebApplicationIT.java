@@ -1,12 +1,12 @@
 package dev.glomers.bench;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.Bench;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import java.io.IOException;
@@ -40,7 +40,7 @@ class WebApplicationIT {
     Path directory;
 
     private BenchRun test(String yaml) throws IOException {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
+        needs(Need.NAMESPACES, Need.PYTHON);
         Files.writeString(directory.resolve("w.yaml"), yaml);
         return BenchRun.of(directory, "test -w w.yaml --bin w.yaml --time-limit 1 --rate 20 --concurrency 3 --seed 1");
     }

@@ -1,12 +1,12 @@
 package dev.glomers.bench;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.Bench;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.checkers.history.Op;
@@ -45,7 +45,7 @@ class WebVerdictsIT {
     Path directory;
 
     private BenchRun run(String command, String traits, String workload, String flags) throws IOException {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
+        needs(Need.NAMESPACES, Need.PYTHON);
         Files.writeString(
                 directory.resolve("w.yaml"),
                 "services: {app: {command: [/usr/bin/python3, \"%s\", %s]}}\nworkload:\n%s"
@@ -214,7 +214,7 @@ class WebVerdictsIT {
 
     @Test
     void theStoryOfALostValueSaysOnlyThatTheProgramsCallSucceeded() throws IOException {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
+        needs(Need.NAMESPACES, Need.PYTHON);
         Files.writeString(directory.resolve("client.py"), """
                 import json, urllib.request
                 def perform(f, value, data):

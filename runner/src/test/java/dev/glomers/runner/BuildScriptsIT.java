@@ -1,17 +1,17 @@
 package dev.glomers.runner;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.needs.Need;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,27 +37,18 @@ final class BuildScriptsIT {
         return Files.writeString(file, text);
     }
 
-    private void writeReport(String module, int tests, int failures, String written) throws IOException {
-        String suite =
-                "<testsuite version=\"3\" name=\"a.%sTest\" time=\"%s.5\" tests=\"%s\" errors=\"0\" skipped=\"1\""
-                        + " failures=\"%s\">\n";
-        Path report =
-                write(module + "/target/surefire-reports/TEST-a.xml", suite.formatted(module, tests, tests, failures));
-        Files.setLastModifiedTime(report, FileTime.from(Instant.parse(written)));
-    }
-
     @Test
-    void theSummaryLeavesOutTheReportsOfEarlierBuilds() throws Exception {
-        writeReport("checkers", 100, 7, "2026-11-23T08:14:59Z");
-        writeReport("node", 3, 0, "2026-11-23T08:15:01Z");
-        writeReport("bench", 20, 2, "2026-11-23T08:20:00Z");
-        Path summary = Files.createDirectories(folder.resolve("runner/bin")).resolve("summary");
-        Files.copy(Path.of("bin", "summary"), summary, StandardCopyOption.COPY_ATTRIBUTES);
+    void theTracerIsBuiltInAPathWithASpaceAndNothingAppearsBesideTheClone() throws Exception {
+        needs(Need.VIRTUAL_TIME, Need.program("make"), Need.program("cc"));
+        Path makefile = write("My Projects/tracer/Makefile", "all:\n\ttouch built\n");
+        Path script =
+                Files.createDirectories(folder.resolve("My Projects/bench/bin")).resolve("make-tracer");
+        Files.copy(Path.of("../bench/bin/make-tracer"), script, StandardCopyOption.COPY_ATTRIBUTES);
 
-        assertEquals(
-                List.of("Tests: 23, of which 2 failed and 2 were skipped", "Slowest: benchTest 20 s, nodeTest 3 s"),
-                output("bash", summary.toString(), "202611230815.00").lines().toList());
-        assertTrue(output("bash", summary.toString()).startsWith("Tests: 123, of which 9 failed"));
+        assertEquals("", output(script.toString()));
+
+        assertTrue(Files.exists(makefile.resolveSibling("built")));
+        assertEquals(List.of("My Projects"), List.of(folder.toFile().list()));
     }
 
     /** The nice value of the JVM that makes the archive. */
@@ -68,7 +59,7 @@ final class BuildScriptsIT {
 
     @Test
     void anArchiveIsOnlyMadeWithALowPriorityIfThatIsAskedFor() throws Exception {
-        assumeTrue(Files.exists(Path.of("/proc/self/stat")), "needs Linux");
+        needs(Need.LINUX);
         int ours = Integer.parseInt(output("cut", "-d", " ", "-f19", "/proc/self/stat"));
         assumeTrue(ours < 10, "the tests have a low priority themselves");
         Path java = write("bin/java", "#!/bin/sh\ncut -d ' ' -f19 /proc/self/stat >made.jsa\n");

@@ -1,11 +1,12 @@
 package dev.glomers.runner;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -37,7 +38,7 @@ final class FindsIT {
 
     @BeforeEach
     void needsPython() {
-        assumeTrue(Files.isExecutable(Path.of(PYTHON)), "python3 is not installed");
+        needs(Need.PYTHON);
     }
 
     @Test
@@ -71,7 +72,7 @@ final class FindsIT {
     @Tag("release")
     @Timeout(3600)
     void everyScenarioShowsItsBug() throws Exception {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
+        needs(Need.NAMESPACES);
 
         Ended replay = finds(PROJECT, "replay");
 

@@ -1,9 +1,10 @@
 package dev.glomers.runner;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.manual.Tutorial;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,7 +59,7 @@ final class InstalledLibraryIT {
 
     @BeforeEach
     void prepareMaven() throws IOException {
-        assumeTrue(Files.exists(PROJECT.resolve(".git")), "this is not a clone");
+        needs(Need.CLONE);
         maven = new PrivateMaven(folder);
     }
 

@@ -1,10 +1,11 @@
 package dev.glomers.runner;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.process.program.SearchPath;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,11 +44,11 @@ final class LaunchersIT {
 
     @BeforeEach
     void takeTheToolsOfBusyBox() throws IOException, InterruptedException {
-        Optional<Path> busybox = SearchPath.ours().find("busybox");
-        assumeTrue(busybox.isPresent(), "busybox is not in the PATH; on Debian: apt-get install busybox");
-        for (String applet : said(busybox.get().toString(), "--list").lines().toList()) {
+        needs(Need.program("busybox"));
+        Path busybox = SearchPath.ours().find("busybox").orElseThrow();
+        for (String applet : said(busybox.toString(), "--list").lines().toList()) {
             if (!NOT_ON_MACOS.contains(applet) && !applet.equals("bash")) {
-                Files.createSymbolicLink(tools.resolve(applet), busybox.get());
+                Files.createSymbolicLink(tools.resolve(applet), busybox);
             }
         }
         // For the scripts that measure.
@@ -100,11 +100,9 @@ final class LaunchersIT {
     }
 
     @Test
-    void allProgramsHaveOneLauncher() throws IOException {
-        // Tools that edit files in place turn links into copies, which then stay as they are.
-        Path launcher = PROJECT.resolve("node/bin/launch");
-        assertTrue(Files.isSameFile(launcher, PROJECT.resolve("glomers")));
-        assertTrue(Files.isSameFile(launcher, PROJECT.resolve("bench/bin/bench")));
+    void aLinkToAProgramOfACloneStartsIt() throws IOException, InterruptedException {
+        Path link = Files.createSymbolicLink(tools.resolve("my glomers"), PROJECT.resolve("glomers"));
+        assertTrue(said(link.toString(), "--version").startsWith("glomers "));
     }
 
     @ParameterizedTest
@@ -210,12 +208,14 @@ final class LaunchersIT {
     private Path cloneWithMaven(String script) throws IOException {
         Path clone = folder.resolve("clone");
         for (String file : List.of(
+                "glomers",
                 "node/bin/launch",
                 "node/bin/find-java",
                 "runner/bin/build",
                 "pom.xml",
                 "mvnw",
                 ".mvn/wrapper/setup",
+                ".mvn/wrapper/maven-wrapper.properties",
                 ".mvn/wrapper/has-maven")) {
             Files.createDirectories(clone.resolve(file).getParent());
             Files.copy(PROJECT.resolve(file), clone.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
@@ -232,7 +232,6 @@ final class LaunchersIT {
             Files.createDirectories(clone.resolve(other));
         }
         Files.copy(PROJECT.resolve("runner/pom.xml"), clone.resolve("runner/pom.xml"));
-        Files.createSymbolicLink(clone.resolve("glomers"), Path.of("node/bin/launch"));
         Path maven = Files.writeString(tools.resolve("mvn"), """
                 #!/bin/sh
                 [ "$1" != --version ] || { echo Apache Maven 3.9.9; exit; }
@@ -250,10 +249,25 @@ final class LaunchersIT {
     }
 
     @Test
+    void aWrapperThatCannotDownloadMavenSaysHowToGetIt() throws IOException, InterruptedException {
+        cloneWithMaven("");
+        Files.delete(tools.resolve("mvn"));
+        Map<String, String> variables = Map.of("HOME", folder.toString(), "MVNW_REPOURL", "file:///nowhere");
+
+        for (String command : List.of("./mvnw verify", "./glomers list")) {
+            String said = said(variables, "sh", "-c", "cd clone && ! " + command);
+
+            assertTrue(said.contains("/nowhere/org/apache/maven/"), said);
+            assertTrue(said.contains("apt-get install maven") && said.contains("MVNW_REPOURL="), said);
+            assertFalse(said.contains("\tat "), said);
+        }
+    }
+
+    @Test
     void theTracerIsBuiltAgainOnceAfterItsSourcesHaveChanged() throws IOException, InterruptedException {
-        Optional<Path> make = SearchPath.ours().find("make");
-        assumeTrue(make.isPresent(), "make is not in the PATH");
-        Files.createSymbolicLink(tools.resolve("make"), make.get());
+        needs(Need.program("make"));
+        Files.createSymbolicLink(
+                tools.resolve("make"), SearchPath.ours().find("make").orElseThrow());
         Path clone = cloneWithMaven("");
         Files.writeString(clone.resolve("tracer/Makefile"), "build/virtual-time: src/main.c\n\tcp src/main.c $@\n");
         said("sh", "-c", """

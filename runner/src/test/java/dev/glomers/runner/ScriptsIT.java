@@ -1,9 +1,10 @@
 package dev.glomers.runner;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.needs.Need;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -23,16 +24,11 @@ final class ScriptsIT {
     private static final Pattern SHELL = Pattern.compile("#!.*\\b(?:ba)?sh\\s");
 
     private static String output(String... command) throws Exception {
-        Process process;
-        try {
-            process = new ProcessBuilder(command)
-                    .directory(ROOT.toFile())
-                    .redirectErrorStream(true)
-                    .start();
-        } catch (IOException e) {
-            assumeTrue(false, command[0] + " is not installed");
-            throw e;
-        }
+        needs(Need.program(command[0]));
+        Process process = new ProcessBuilder(command)
+                .directory(ROOT.toFile())
+                .redirectErrorStream(true)
+                .start();
         process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         return process.waitFor() == 0 ? "" : output + command[0] + " ended with " + process.exitValue();
@@ -45,13 +41,24 @@ final class ScriptsIT {
     private static List<String> trackedFiles(String... pathspecs) throws Exception {
         List<String> command = new ArrayList<>(List.of("git", "ls-files", "-z", "--"));
         command.addAll(List.of(pathspecs));
+        needs(Need.CLONE);
         Process git = new ProcessBuilder(command)
                 .directory(ROOT.toFile())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         String files = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assumeTrue(git.waitFor() == 0, "this is no checkout");
+        assertEquals(0, git.waitFor());
         return Stream.of(files.split("\0")).toList();
+    }
+
+    @Test
+    void aCloneByGitForWindowsHasTheSameFiles() throws Exception {
+        List<String> links = trackedFiles().stream()
+                .filter(file -> Files.isSymbolicLink(ROOT.resolve(file)))
+                .toList();
+
+        assertEquals(List.of(), links, "Git for Windows turns links into text files");
+        assertEquals(trackedFiles(), trackedFiles(":(attr:eol=lf)"), "it changes all other line ends");
     }
 
     private static boolean isShellScript(String file) {

@@ -1,9 +1,11 @@
 package dev.glomers.runner;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.runner.manual.Tutorial;
 import java.io.IOException;
@@ -39,8 +41,7 @@ final class SpringShopIT {
     @Test
     @Tag("long")
     void theTestsOfTheGuideAndTheExampleFindTheirBugs() throws IOException, InterruptedException {
-        assumeTrue(Files.exists(Path.of("/usr/share/doc/postgresql")), "the Debian package postgresql is missing");
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
+        needs(Need.NAMESPACES, Need.POSTGRESQL);
         PrivateMaven maven = new PrivateMaven(folder);
         installLibrary(maven.repository());
         installTracer(maven.bin());

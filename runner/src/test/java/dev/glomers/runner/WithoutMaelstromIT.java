@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.PackedCells;
 import dev.glomers.runner.engine.FakeDaemon;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -32,21 +33,14 @@ final class WithoutMaelstromIT {
         return folder.resolve("results");
     }
 
-    private Path reason() {
-        return results().resolve("without-maelstrom.txt");
-    }
-
     private Path socket() {
         return folder.resolve("docker.sock");
     }
 
     /** Runs the script behind a proxy that refuses connections, and returns its output. */
-    private String run(int exitCode, boolean mayFallBack, String... options) throws IOException, InterruptedException {
-        List<String> line = new ArrayList<>(List.of("bin/compare-engines"));
-        if (mayFallBack) {
-            line.add("--if-possible");
-        }
-        line.addAll(List.of(results().toString(), ONE_CELL));
+    private String run(int exitCode, String... options) throws IOException, InterruptedException {
+        List<String> line =
+                new ArrayList<>(List.of("bin/verify-matrix", "--results=" + results(), "--only=" + ONE_CELL));
         line.addAll(List.of(options));
         try (Socket proxy = new Socket()) {
             proxy.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
@@ -62,46 +56,58 @@ final class WithoutMaelstromIT {
     }
 
     @Test
-    void withoutDockerTheSimulatorRunsAllRepeatsAndTheReasonIsKept() throws Exception {
-        run(0, true);
+    void eachBuildAddsAPackedRunWhichTheIndexShowsWithItsComparison() throws Exception {
+        String first = run(0);
+        String second = run(0, "--maelstrom=skip");
 
-        assertTrue(Files.readString(reason()).contains("no Docker daemon answers"));
-        assertEquals(
-                3, Archive.read(Archive.open(results()).runs().get(0)).cells().size());
+        assertTrue(first.contains("Skipped Maelstrom, because no Docker daemon answers"), first);
+        List<Path> runs = Archive.open(results()).runs();
+        assertEquals(2, runs.size());
+        for (Path run : runs) {
+            assertTrue(PackedCells.areIn(run));
+            assertEquals(3, Archive.read(run).cells().size());
+        }
+        Path newest = runs.get(0);
+        for (String name : List.of("report.html", "cells.csv", "comparison.html")) {
+            assertTrue(Files.isRegularFile(newest.resolve(name)), name);
+            assertTrue(second.contains(newest.resolve(name).toString()), second);
+        }
+        assertTrue(second.contains("The matrix on the simulator: 3 of 3 cells"), second);
+        assertTrue(Files.readString(newest.resolve("comparison.html"))
+                .contains(runs.get(1).getFileName().toString()));
+        assertTrue(
+                Files.readString(results().resolve("index.html")).contains(newest.getFileName() + "/comparison.html"));
     }
 
     @Test
     void withoutDockerTheProfileFailsBeforeAnyCellRuns() throws Exception {
-        String output = run(3, false);
+        String output = run(3, "--maelstrom=required");
 
         assertTrue(output.contains("no Docker daemon answers"), output);
         assertFalse(Files.exists(results().resolve("matrix")));
     }
 
     @Test
-    void withoutANetworkItPassesAndDoesNotRunTheMatrixAgain() throws Exception {
-        Files.createDirectories(results().resolve("matrix"));
+    void afterAFailedDownloadItPassesOnTheSimulator() throws Exception {
         try (FakeDaemon daemon = FakeDaemon.on(socket())) {
             daemon.start();
             // The checkout may have the usual release already.
-            run(0, true, "--maelstrom-version=0.0.0", "--sha256=" + "0".repeat(64));
-        }
+            String output = run(0, "--maelstrom-version=0.0.0", "--sha256=" + "0".repeat(64));
 
-        assertTrue(Files.readString(reason()).contains("can't be downloaded"));
-        assertEquals(List.of(), Archive.open(results()).runs());
+            assertTrue(output.contains("Skipped Maelstrom, because Maelstrom's release can't be downloaded"), output);
+        }
+        assertEquals(1, Archive.open(results()).runs().size());
     }
 
     @Test
-    void aBuildThatTheDaemonRefusesFailsEvenAfterAnEarlierFallback() throws Exception {
-        Files.createDirectories(results());
-        Files.writeString(reason(), "no Docker daemon answers");
-        Path tarball = Files.writeString(folder.resolve("maelstrom.tar.bz2"), "a release");
+    void aWrongChecksumAndABuildThatTheDaemonRefusesFail() throws Exception {
+        String tarball = "--maelstrom-tarball=" + Files.writeString(folder.resolve("maelstrom.tar.bz2"), "a release");
         try (FakeDaemon daemon = FakeDaemon.on(socket())) {
             daemon.start();
-            run(3, true, "--maelstrom-tarball=" + tarball, "--sha256=" + DigestUtils.sha256Hex("a release"));
+            run(2, tarball);
+            run(3, tarball, "--sha256=" + DigestUtils.sha256Hex("a release"));
         }
 
-        assertFalse(Files.exists(reason()));
         assertFalse(Files.exists(results().resolve("matrix")));
     }
 }

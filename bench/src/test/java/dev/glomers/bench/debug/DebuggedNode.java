@@ -1,13 +1,12 @@
 package dev.glomers.bench.debug;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.SavedTests;
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +17,7 @@ final class DebuggedNode {
     private DebuggedNode() {}
 
     static PreparedTest test(Path directory, String flags) throws IOException, InterruptedException {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
+        needs(Need.VIRTUAL_TIME);
         assumeInstalled("cc");
         Path program = directory.resolve("debugged");
         if (!Files.exists(program)) {
@@ -29,7 +28,7 @@ final class DebuggedNode {
     }
 
     static void assumeInstalled(String program) {
-        assumeTrue(SearchPath.ours().find(program).isPresent(), program + " is not in the PATH");
+        needs(Need.program(program));
     }
 
     /** Returns the output of a command that must succeed. */

@@ -1,19 +1,18 @@
 package dev.glomers.bench.input;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.BenchRun;
 import dev.glomers.bench.cli.Bench;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,8 +26,7 @@ final class MovedProjectIT {
 
     @BeforeEach
     void createProject(@TempDir Path temporary) throws IOException {
-        Optional<String> problem = TracerProgram.ourProblem();
-        assumeTrue(problem.isEmpty() && Files.isExecutable(PYTHON), () -> problem.orElse("needs " + PYTHON));
+        needs(Need.VIRTUAL_TIME, Need.PYTHON);
         root = temporary.toRealPath();
         project = Files.createDirectories(root.resolve("home/my project"));
         for (String node : List.of("lost-updates.py", "orders.py")) {

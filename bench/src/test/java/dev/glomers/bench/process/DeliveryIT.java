@@ -1,9 +1,10 @@
 package dev.glomers.bench.process;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.plan.StartDate;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.process.program.NodeCommand;
@@ -14,7 +15,6 @@ import dev.glomers.bench.process.tracer.NetworkAccess;
 import dev.glomers.bench.process.tracer.NodeCpu;
 import dev.glomers.bench.process.tracer.SocketUse;
 import dev.glomers.bench.process.tracer.TracedProgram;
-import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.sim.Addresses;
 import dev.glomers.bench.sim.EmbeddedProgram;
 import dev.glomers.bench.sim.EventLoop;
@@ -81,8 +81,7 @@ class DeliveryIT {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void aProcessInVirtualTimeGetsEachMessageOnceAndAtTheSameTimeIfItWorksAhead(long seed) throws Exception {
-        String problem = TracerProgram.ourProblem().orElse("");
-        assumeTrue(problem.isEmpty(), problem);
+        needs(Need.VIRTUAL_TIME);
         assertEquals(new Run(Kind.TRACED, seed).play(), new Run(Kind.TRACED_EARLY, seed).play());
     }
 

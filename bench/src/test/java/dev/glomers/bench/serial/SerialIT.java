@@ -1,13 +1,13 @@
 package dev.glomers.bench.serial;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.BenchRun;
 import dev.glomers.bench.cli.Bench;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.edn.Edn;
 import java.io.IOException;
@@ -47,7 +47,7 @@ class SerialIT {
     Path directory;
 
     private void install(String mode, String bug, String workload) throws IOException {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
+        needs(Need.NAMESPACES, Need.PYTHON);
         String db = "  db: {command: [/usr/bin/python3, '%s', db], ready: {port: 5432}}\n".formatted(SHOP);
         String app = "  app: {command: [/usr/bin/python3, '%s', %s, %s], serves-clients: true%s}\n"
                 .formatted(SHOP, mode, bug, mode.equals("remote") ? ", after: [db]" : "");

@@ -1,12 +1,13 @@
 package dev.glomers.bench.session;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.FaultPlan;
 import dev.glomers.bench.plan.Launch;
@@ -16,7 +17,6 @@ import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestSettings;
 import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.sim.Latency;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
@@ -29,7 +29,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,9 +45,7 @@ final class RolesIT {
 
     @BeforeAll
     static void needsTheTracerAndPython() {
-        Optional<String> problem = TracerProgram.ourProblem();
-        assumeTrue(problem.isEmpty(), () -> problem.orElse(""));
-        assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not installed");
+        needs(Need.VIRTUAL_TIME, Need.PYTHON);
     }
 
     private static Launch.AsProcess python(String... arguments) {

@@ -1,14 +1,13 @@
 package dev.glomers.bench.simulation;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static dev.glomers.bench.simulation.RunningSimulationIT.assertReplays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.checkers.history.OpType;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,8 +25,7 @@ class DrivenProcessesIT {
 
     @BeforeAll
     static void needsVirtualTimeAndPython() {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
-        assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not in the PATH");
+        needs(Need.VIRTUAL_TIME, Need.PYTHON);
     }
 
     @Test

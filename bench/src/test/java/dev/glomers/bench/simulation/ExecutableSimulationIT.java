@@ -1,11 +1,11 @@
 package dev.glomers.bench.simulation;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ class ExecutableSimulationIT {
 
     @BeforeAll
     static void needsVirtualTime() {
-        assumeTrue(TracerProgram.ourProblem().isEmpty());
+        needs(Need.VIRTUAL_TIME);
     }
 
     @Test

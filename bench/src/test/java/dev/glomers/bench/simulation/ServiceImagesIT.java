@@ -1,12 +1,11 @@
 package dev.glomers.bench.simulation;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.process.image.ArchiveBuilder;
-import dev.glomers.bench.process.tracer.NamespaceSupport;
-import dev.glomers.bench.process.tracer.TracerProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,11 +30,7 @@ class ServiceImagesIT {
 
     @BeforeEach
     void writeImage() throws IOException {
-        assumeTrue(
-                TracerProgram.ourProblem().isEmpty()
-                        && NamespaceSupport.ofThisMachine().hasMounts(),
-                "no namespaces");
-        assumeTrue(!Files.getFileStore(directory).type().equals("overlay"), "an overlay cannot hold another one");
+        needs(Need.IMAGES);
         image = new ArchiveBuilder()
                 .programs("/bin/sh")
                 .writeImage(

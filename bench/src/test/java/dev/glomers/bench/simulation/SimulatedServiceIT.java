@@ -1,12 +1,11 @@
 package dev.glomers.bench.simulation;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.nemesis.Fault;
-import dev.glomers.bench.process.tracer.NamespaceSupport;
-import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.Op;
 import java.io.IOException;
@@ -28,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SimulatedServiceIT {
     @Test
     void servicesBecomeReadyAndFaultsStrikeOnlyWhereTheyAreAimed() {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
+        needs(Need.NAMESPACES);
         // Each service becomes ready only if its file, its init script or its restart has worked.
         SimulatedService db = SimulatedService.named("db")
                 .file("name.txt", "I am $NODE")
@@ -97,10 +96,7 @@ class SimulatedServiceIT {
 
     @Test
     void aJarAndAMainClassRunAsServices(@TempDir Path directory) throws IOException {
-        assumeTrue(
-                TracerProgram.ourProblem().isEmpty()
-                        && NamespaceSupport.ofThisMachine().hasMounts(),
-                "no namespaces");
+        needs(Need.NAMESPACES);
         SimulatedService packed = SimulatedService.named("packed")
                 .jar(jarOfListener(directory), "7000", "localhost")
                 .user("nobody")

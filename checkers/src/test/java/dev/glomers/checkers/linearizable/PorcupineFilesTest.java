@@ -21,7 +21,10 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * Compares results for the histories of Porcupine's tests. They are not part of this project: {@code
  * -Dglomers.porcupine=DIR} names the folder {@code test_data} of a checkout.
  */
-@EnabledIfSystemProperty(named = "glomers.porcupine", matches = ".+")
+@EnabledIfSystemProperty(
+        named = "glomers.porcupine",
+        matches = ".+",
+        disabledReason = "Porcupine's histories are not part of this project. Name them with -Dglomers.porcupine=DIR.")
 class PorcupineFilesTest {
     private static final List<Integer> VALID =
             List.of(2, 5, 7, 18, 25, 31, 38, 45, 48, 49, 51, 53, 56, 67, 75, 76, 80, 87, 92, 95, 98, 100, 101, 102);

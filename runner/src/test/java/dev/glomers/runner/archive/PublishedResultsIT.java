@@ -1,12 +1,13 @@
 package dev.glomers.runner.archive;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.Bench;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.cli.Printed;
@@ -189,11 +190,12 @@ final class PublishedResultsIT {
     }
 
     private static Set<String> committedFiles() throws IOException, InterruptedException {
+        needs(Need.CLONE);
         Process git = new ProcessBuilder("git", "-C", RESULTS.toString(), "ls-files", "-z")
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assumeTrue(git.waitFor() == 0, "this is no checkout");
+        assertEquals(0, git.waitFor());
         return new TreeSet<>(List.of(output.split("\0")));
     }
 

@@ -1,10 +1,9 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.archive.Golden;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,9 +49,9 @@ class BeginnersScreenIT {
     @Test
     void theFirstLineNamesTheCauseAndTheSecondTheFix() throws IOException {
         for (String interpreter : List.of("python3", "node", "ruby")) {
-            assumeTrue(SearchPath.ours().find(interpreter).isPresent(), interpreter + " is not installed");
+            needs(Need.program(interpreter));
         }
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "no virtual time");
+        needs(Need.VIRTUAL_TIME);
         List<String> names = new ArrayList<>();
         Path file = Files.writeString(folder.resolve("beginners.yaml"), experiment(names));
         Path results = folder.resolve("results");

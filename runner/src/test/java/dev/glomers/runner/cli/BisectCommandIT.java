@@ -1,10 +1,11 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.experiment.Git;
 import java.io.IOException;
@@ -53,7 +54,7 @@ final class BisectCommandIT {
 
     @BeforeEach
     void needGit() throws IOException {
-        assumeTrue(Git.ask(folder, "--version").isPresent(), "there is no git here");
+        needs(Need.GIT);
         git("init", "-q");
         Files.writeString(folder.resolve("mine.yaml"), """
             question: Does it echo?

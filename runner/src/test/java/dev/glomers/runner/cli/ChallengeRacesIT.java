@@ -1,11 +1,10 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -35,8 +34,7 @@ class ChallengeRacesIT {
 
     @BeforeEach
     void requireGoAndVirtualTime() {
-        assumeTrue(SearchPath.ours().find("go").isPresent(), "go is not installed");
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "no virtual time");
+        needs(Need.GO, Need.VIRTUAL_TIME);
     }
 
     private String build(String source) throws IOException, InterruptedException {

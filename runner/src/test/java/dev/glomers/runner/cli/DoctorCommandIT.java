@@ -1,26 +1,31 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.archive.EngineNames;
+import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.machine.DoctorCommand.MachineReport;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -72,7 +77,7 @@ final class DoctorCommandIT {
     @Test
     @Tag("long")
     void itSaysWhenNamespacesAreForbidden() throws IOException, InterruptedException {
-        assumeTrue(TracerProgram.ourProblem().isEmpty());
+        needs(Need.VIRTUAL_TIME);
         // A user without an id in its namespace may not create another one.
         Process doctor = new ProcessBuilder("unshare", "--user", "../glomers", "doctor")
                 .redirectErrorStream(true)
@@ -81,6 +86,28 @@ final class DoctorCommandIT {
         assumeFalse(doctor.waitFor() != 0 && text.startsWith("unshare:"), text);
 
         assertTrue(text.contains("✓ tracer") && text.contains("✗ namespaces"), text);
+    }
+
+    @Test
+    void initNamesForbiddenNamespacesWithoutAStackTrace(@TempDir Path directory) throws Exception {
+        needs(Need.NAMESPACES, Need.PYTHON, Need.program("unshare"));
+        Path experiment = Files.writeString(directory.resolve("experiment.yaml"), """
+                question: Does it start?
+                services:
+                  app: {command: [/usr/bin/python3, -m, http.server, "8080"]}
+                workload:
+                  requests:
+                    placeholder: {read-only: true, http: GET /, ok: 404, result: $status}
+                  check: serial
+                """);
+        Process init = new ProcessBuilder("unshare", "--user", "../glomers", "init", experiment.toString())
+                .redirectErrorStream(true)
+                .start();
+        String text = new String(init.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertEquals(ExitCode.ENGINE_FAILED.code(), init.waitFor(), text);
+        assertTrue(text.contains("needs a network of its own") && text.contains("glomers doctor"), text);
+        assertFalse(text.contains("dev.glomers."), text);
     }
 
     private static List<String> complaints(String json) throws IOException {

@@ -1,13 +1,12 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.process.program.Launchers;
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -48,8 +47,7 @@ final class ExperimentOfPlanIT {
 
     @BeforeEach
     void writeNodes() throws IOException {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
-        assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not in the PATH");
+        needs(Need.VIRTUAL_TIME, Need.PYTHON);
         Files.createDirectory(directory.resolve(".git"));
         Files.createDirectory(directory.resolve("my nodes"));
         for (String name : List.of("correct.py", "lossy.py", "my nodes/store.py")) {

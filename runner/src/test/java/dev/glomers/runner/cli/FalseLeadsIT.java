@@ -1,12 +1,11 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,8 +28,7 @@ class FalseLeadsIT {
     }
 
     private Printed simulate(String... arguments) {
-        assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not installed");
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "no virtual time");
+        needs(Need.PYTHON, Need.VIRTUAL_TIME);
         List<String> line = new ArrayList<>(List.of(arguments));
         line.addAll(List.of("--results", folder.resolve("results").toString()));
         return Printed.by(line);
@@ -102,7 +100,7 @@ class FalseLeadsIT {
     @Test
     @Tag("long")
     void aBugThatNeedsNoPreemptionIsNotCalledARace() throws Exception {
-        assumeTrue(SearchPath.ours().find("go").isPresent(), "go is not installed");
+        needs(Need.GO);
         String node = folder.resolve("node").toString();
         Process build = new ProcessBuilder("go", "build", "-o", node, file("counts-under-a-mutex.go"))
                 .inheritIO()

@@ -1,13 +1,11 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.NamespaceSupport;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.HistoryFile;
@@ -53,8 +51,7 @@ class FunctionsIT {
 
     @BeforeEach
     void needsVirtualTime() {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "no virtual time");
-        assumeTrue(NamespaceSupport.ofThisMachine().problem().isEmpty(), "no namespaces");
+        needs(Need.NAMESPACES);
     }
 
     @Test
@@ -65,7 +62,7 @@ class FunctionsIT {
 
     @Test
     void functionsInJavaScriptAreOperations() throws IOException {
-        assumeTrue(SearchPath.ours().find("node").isPresent(), "node is not installed");
+        needs(Need.NODE_JS);
         write("javascript", "glomers.cjs", "operations.mjs", "node, operations.mjs");
         assertOutcomes("operations.mjs");
     }
@@ -181,7 +178,7 @@ class FunctionsIT {
     }
 
     private void writePython() throws IOException {
-        assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not installed");
+        needs(Need.PYTHON);
         write("python", "glomers.py", "operations.py", "python3, -B, operations.py");
     }
 

@@ -1,17 +1,15 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.cli.common.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,12 +25,9 @@ final class GoNodeIT {
 
     @Test
     void meetsAllLimitsInVirtualTime(@TempDir Path folder) throws IOException, InterruptedException {
-        Optional<String> problem = TracerProgram.ourProblem();
-        assumeTrue(problem.isEmpty(), () -> problem.orElse(""));
-        Optional<Path> go = SearchPath.ours().find("go");
-        assumeTrue(go.isPresent(), "go is not installed");
+        needs(Need.VIRTUAL_TIME, Need.GO);
         String node = folder.resolve("node").toString();
-        Process build = new ProcessBuilder(go.orElseThrow().toString(), "build", "-o", node, SOURCE.toString())
+        Process build = new ProcessBuilder("go", "build", "-o", node, SOURCE.toString())
                 .inheritIO()
                 .start();
         assertEquals(0, build.waitFor());

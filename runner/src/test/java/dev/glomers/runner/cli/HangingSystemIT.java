@@ -1,11 +1,9 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.NamespaceSupport;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,9 +23,7 @@ class HangingSystemIT {
     @ValueSource(strings = {"run", "test"})
     void theOutputNamesTheLineInTheOtherServiceAndTheStoreHasItsStacks(String command, @TempDir Path folder)
             throws IOException {
-        assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not installed");
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "no virtual time");
-        assumeTrue(NamespaceSupport.ofThisMachine().problem().isEmpty(), "no namespaces");
+        needs(Need.PYTHON, Need.NAMESPACES);
         Path file = Files.writeString(folder.resolve("hang.yaml"), """
             question: Does the system answer?
             workload: unique-ids

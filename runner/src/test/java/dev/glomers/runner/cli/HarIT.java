@@ -1,13 +1,12 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.checkers.text.WordTable;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -43,8 +42,7 @@ final class HarIT {
 
     @Test
     void aRecordingFindsALostVoteWithoutItsHostAndCredentials() throws IOException {
-        assumeTrue(SearchPath.ours().find("python3").isPresent()
-                && TracerProgram.ourProblem().isEmpty());
+        needs(Need.PYTHON, Need.NAMESPACES);
         try (ServerSocketChannel recordedHost = ServerSocketChannel.open()) {
             recordedHost.bind(new InetSocketAddress("127.0.0.1", 0)).configureBlocking(false);
             String host = "127.0.0.1:" + recordedHost.socket().getLocalPort();

@@ -1,11 +1,11 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.HuntFailure;
@@ -50,7 +50,7 @@ final class HuntVerdictsIT {
 
     @BeforeEach
     void needsVirtualTime() {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
+        needs(Need.NAMESPACES, Need.PYTHON);
     }
 
     private String glomers(int exitCode, String command, String experiment, String traits) throws IOException {

@@ -1,11 +1,12 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -494,13 +495,10 @@ final class ImportCommandIT {
         store(project, FIRST, "a", "true");
         Path tar = packed("old.tar", contents(project));
         Path compressed = folder.resolve("packed");
+        needs(Need.program(program));
         ProcessBuilder compress =
                 new ProcessBuilder(program, "-c").redirectInput(tar.toFile()).redirectOutput(compressed.toFile());
-        try {
-            assertEquals(0, compress.start().waitFor());
-        } catch (IOException e) {
-            assumeTrue(false, program + " is not installed");
-        }
+        assertEquals(0, compress.start().waitFor());
 
         assertEquals(ExitCode.MET.code(), take(compressed).exitCode());
 

@@ -1,12 +1,11 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.support.ShellWords;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -31,8 +30,7 @@ final class InitWorkloadIT {
 
     @BeforeEach
     void chooseTheFile(@TempDir Path directory) {
-        assumeTrue(SearchPath.ours().find("python3").isPresent()
-                && TracerProgram.ourProblem().isEmpty());
+        needs(Need.PYTHON, Need.NAMESPACES);
         file = directory.resolve("experiment.yaml");
     }
 

@@ -1,11 +1,10 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,8 +25,7 @@ class LivenessIT {
 
     @BeforeAll
     static void needsPython() {
-        assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not installed");
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "no virtual time");
+        needs(Need.PYTHON, Need.VIRTUAL_TIME);
     }
 
     private Printed glomers(String command, String arguments, String... flags) throws IOException {

@@ -1,12 +1,11 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,8 +20,7 @@ class NeverReachedIT {
 
     @Test
     void whatNeverHappensInAHuntIsListed(@TempDir Path folder) throws IOException {
-        assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not installed");
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "no virtual time");
+        needs(Need.PYTHON, Need.VIRTUAL_TIME);
         Path file = Files.writeString(folder.resolve("hunt.yaml"), """
                 question: Does everything happen?
                 workload: echo

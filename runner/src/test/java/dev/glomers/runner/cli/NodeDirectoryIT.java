@@ -1,11 +1,11 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.program.SearchPath;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.experiment.discovery.NodeFiles;
 import java.io.IOException;
@@ -34,7 +34,7 @@ final class NodeDirectoryIT {
 
     @BeforeEach
     void needsPython() {
-        assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not in the PATH");
+        needs(Need.PYTHON);
     }
 
     private Path executable(String name, String text) throws IOException {

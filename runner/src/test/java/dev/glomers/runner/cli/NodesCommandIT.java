@@ -1,9 +1,10 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Run;
@@ -135,7 +136,7 @@ final class NodesCommandIT {
 
     @Test
     void aRevisionIsBuiltAndRunThoughItsFilesAreGone() throws IOException {
-        assumeTrue(Git.ask(folder, "--version").isPresent(), "there is no git here");
+        needs(Need.GIT);
         git("init", "-q");
         git("add", ".");
         git("commit", "-qm", "one");

@@ -1,19 +1,18 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.glomers.bench.input.SavedTests;
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.bench.support.ShellWords;
@@ -139,8 +138,7 @@ final class OneVerdictIT {
     @CsvSource({"PROTOCOL,VALID", "PROTOCOL,INVALID", "PROTOCOL,MISSED_FAULT", "PROTOCOL,MISSED_LIMIT", "PROCESS,HUNG"})
     void aPlanHasOneStatus(Subject subject, Ending expected) throws Exception {
         if (subject != Subject.PROTOCOL) {
-            assumeTrue(TracerProgram.ourProblem().isEmpty(), "no virtual time");
-            assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not installed");
+            needs(Need.VIRTUAL_TIME, Need.PYTHON);
         }
         prepare(subject, expected);
 

@@ -1,12 +1,11 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -40,8 +39,7 @@ final class OpenApiIT {
 
     @BeforeAll
     static void addTheLoginThatInitAsksFor(@TempDir Path temporary) throws IOException {
-        assumeTrue(SearchPath.ours().find("python3").isPresent()
-                && TracerProgram.ourProblem().isEmpty());
+        needs(Need.PYTHON, Need.NAMESPACES);
         directory = temporary;
         for (String name : List.of("notes.py", "description.json")) {
             try (InputStream file = Objects.requireNonNull(OpenApiIT.class.getResourceAsStream("notes/" + name))) {

@@ -1,10 +1,10 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ final class RareMergeIT {
 
     @Test
     void theDefaultHuntLetsTheStoreReachItsMergeAndKillsItThere(@TempDir Path directory) throws IOException {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
+        needs(Need.VIRTUAL_TIME);
         Path experiment = Files.copy(STORE.resolve("experiment.yaml"), directory.resolve("experiment.yaml"));
         Files.copy(STORE.resolve("store.py"), directory.resolve("store.py"));
         Files.writeString(

@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,8 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.input.ScenarioFile;
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
 import java.io.IOException;
@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
@@ -86,8 +85,7 @@ final class SabotageIT {
     /** The table would prove nothing if a command failed or warned without sabotage. */
     @BeforeAll
     void everythingPassesAtFirst(@TempDir Path temporary) throws Exception {
-        Assumptions.assumeTrue(TracerProgram.ourProblem().isEmpty(), "no virtual time");
-        Assumptions.assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not installed");
+        needs(Need.NAMESPACES, Need.PYTHON);
         directory = temporary.toRealPath();
         glomers = new GlomersInDirectory(directory);
         for (Subject subject : Subject.values()) {

@@ -1,13 +1,12 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.process.os.ProcessOwner;
-import dev.glomers.bench.process.tracer.NamespaceSupport;
-import dev.glomers.bench.process.tracer.TracerProgram;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -148,10 +147,7 @@ final class SideEffectsIT {
 
     @Test
     void cleanRemovesTheFilesOfAKilledRunFromTmpdirAndSparesThemWhileItLives() throws Exception {
-        assumeTrue(
-                TracerProgram.ourProblem().isEmpty()
-                        && NamespaceSupport.ofThisMachine().hasMounts(),
-                "no tracer");
+        needs(Need.NAMESPACES);
         write("project/test.yaml", """
                 question: What does a killed run leave behind?
                 services:

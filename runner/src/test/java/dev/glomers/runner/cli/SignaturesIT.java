@@ -1,12 +1,12 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.process.os.ProcessCpu;
-import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.HuntManifest.HuntStop;
@@ -49,7 +49,7 @@ final class SignaturesIT {
 
     @BeforeEach
     void needsVirtualTime() {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
+        needs(Need.NAMESPACES, Need.PYTHON);
     }
 
     private void node(String onRequest) throws IOException {

@@ -1,9 +1,10 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.needs.Need;
 import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
@@ -84,7 +85,7 @@ final class StoredFailuresIT {
     @Test
     @Tag("long")
     void theLostUpdateThatAnEarlierReleaseHasShrunkStillFails() throws IOException {
-        assumeTrue(Files.isExecutable(Path.of("/usr/bin/redis-server")), "Redis is not installed");
+        needs(Need.REDIS);
         TestProject project = TestProject.in(directory);
         for (String name : List.of("counter.py", "system.yaml", "shrunk.txt")) {
             project.write(name, Files.readString(Path.of("src/test/resources/failure-of-1.2.0", name)));

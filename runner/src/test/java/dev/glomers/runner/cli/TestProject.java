@@ -1,11 +1,10 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.checkers.text.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,8 +17,7 @@ import java.util.stream.Stream;
 /** A user's repository, in which a test writes files and types commands. */
 record TestProject(Path directory) {
     static TestProject in(Path directory) throws IOException {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
-        assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not in the PATH");
+        needs(Need.NAMESPACES, Need.PYTHON);
         Files.createDirectories(directory.resolve(".git"));
         return new TestProject(directory);
     }

@@ -1,17 +1,15 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -74,9 +72,7 @@ final class TuneCommandIT {
     @Test
     @Tag("long")
     void aNodeInPythonGetsArgumentsAndVariables() throws IOException {
-        Optional<String> problem = TracerProgram.ourProblem();
-        assumeTrue(problem.isEmpty(), () -> problem.orElse(""));
-        assumeTrue(SearchPath.ours().find("python3").isPresent(), "no python3");
+        needs(Need.VIRTUAL_TIME, Need.PYTHON);
         // Its argument and its variable say how many messages it sends.
         Path node = Files.writeString(folder.resolve("node.py"), """
             #!/usr/bin/env python3

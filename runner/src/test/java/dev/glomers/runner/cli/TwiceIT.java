@@ -1,13 +1,13 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -41,8 +41,7 @@ final class TwiceIT {
 
     @BeforeEach
     void createTheCounter() throws IOException {
-        String problem = TracerProgram.ourProblem().orElse("");
-        assumeTrue(problem.isEmpty(), problem);
+        needs(Need.VIRTUAL_TIME);
         counter = Files.writeString(directory.resolve("runs"), "0\n");
     }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 @NeedsDocker
 final class CompareEnginesIT {
     private static final String SCRIPT =
-            Command.project().resolve("runner/bin/compare-engines").toString();
+            Command.project().resolve("runner/bin/verify-matrix").toString();
     private static final String ONE_CELL = "g-counter,latency=10,nemesis=none,node-count=3,repeat=1";
 
     @TempDir
@@ -27,9 +27,8 @@ final class CompareEnginesIT {
         try {
             Command.of(
                             SCRIPT,
-                            "--if-possible",
-                            results.toString(),
-                            ONE_CELL,
+                            "--results=" + results,
+                            "--only=" + ONE_CELL,
                             release,
                             "--sha256=" + MaelstromImage.sha256())
                     .run()
@@ -42,6 +41,6 @@ final class CompareEnginesIT {
                 .map(run -> Archive.manifest(run).engine())
                 .toList();
         assertEquals(List.of("embedded", "docker"), engines, "the newest run comes first");
-        assertTrue(Files.isRegularFile(results.resolve("comparison.html")));
+        assertTrue(Files.isRegularFile(Archive.open(results).runs().get(0).resolve("comparison-engines.html")));
     }
 }

@@ -1,11 +1,12 @@
 package dev.glomers.runner.engine;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.run.Cells;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,7 +53,7 @@ final class HeapIndependenceIT {
 
     @Test
     void aSeedGivesTheSameClockAndRandomNumbersWithEveryHeap() throws Exception {
-        assumeTrue(Files.isExecutable(TRACER), "make -C tracer builds it, on Linux");
+        needs(Need.VIRTUAL_TIME);
 
         String small = console(768, 7);
 

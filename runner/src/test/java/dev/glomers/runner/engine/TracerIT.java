@@ -1,12 +1,13 @@
 package dev.glomers.runner.engine;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.runner.run.Cells;
 import java.io.IOException;
@@ -38,7 +39,7 @@ final class TracerIT {
 
     @BeforeAll
     static void needsTheTracer() {
-        assumeTrue(Files.isExecutable(PROGRAM), "make -C tracer builds it, on Linux");
+        needs(Need.VIRTUAL_TIME);
     }
 
     private Engine engine(String script) throws IOException {

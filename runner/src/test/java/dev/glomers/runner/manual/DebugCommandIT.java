@@ -1,15 +1,14 @@
 package dev.glomers.runner.manual;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,9 +25,9 @@ final class DebugCommandIT {
 
     /** Stores a test in which two nodes give out the same ids. */
     private Shell withFailure(String... programs) throws Exception {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
+        needs(Need.VIRTUAL_TIME);
         for (String program : programs) {
-            assumeTrue(SearchPath.ours().find(program).isPresent(), program + " is not in the PATH");
+            needs(Need.program(program));
         }
         Shell shell = new Shell(directory);
         Files.copy(
@@ -93,14 +92,8 @@ final class DebugCommandIT {
 
     @Test
     void delveStopsAGoNodeAtAConditionWithoutChangingItsHistory() throws Exception {
-        assumeTrue(
-                TracerProgram.ourProblem().isEmpty()
-                        && System.getProperty("os.arch").equals("amd64"),
-                "needs x86-64");
-        assumeTrue(
-                Stream.of("go", "dlv")
-                        .allMatch(name -> SearchPath.ours().find(name).isPresent()),
-                "needs Go and Delve");
+        needs(Need.VIRTUAL_TIME, Need.GO, Need.program("dlv"));
+        assumeTrue(System.getProperty("os.arch").equals("amd64"), "needs x86-64");
         Shell shell = new Shell(directory);
         Files.copy(DebugGuideIT.EXAMPLE.resolve("ids.go"), shell.directory().resolve("ids.go"));
 

@@ -1,11 +1,11 @@
 package dev.glomers.runner.manual;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -32,9 +32,9 @@ final class DebugGuideIT {
 
     @Test
     void aFailureOfAGoNodeIsShrunkDebuggedKeptAndFixed() throws Exception {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
+        needs(Need.VIRTUAL_TIME);
         for (String program : List.of("go", "gdb")) {
-            assumeTrue(SearchPath.ours().find(program).isPresent(), program + " is not in the PATH");
+            needs(Need.program(program));
         }
         Shell shell = new Shell(directory);
         for (String file : List.of("ids.go", "ids.yaml")) {

@@ -1,11 +1,10 @@
 package dev.glomers.runner.manual;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.manual.Walkthrough.Mode;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +21,8 @@ final class SystemGuidesIT {
 
     @Test
     void anHttpServiceLosesAWriteUntilItWaitsForAMajority() throws Exception {
-        Shell shell = shellWith("python3 -V");
+        needs(Need.NAMESPACES, Need.PYTHON);
+        Shell shell = new Shell(directory);
 
         Walkthrough.follow(
                 Tutorial.read("tutorials/http-service.md", "python"), shell.directory(), shell, Mode.requested());
@@ -30,7 +30,8 @@ final class SystemGuidesIT {
 
     @Test
     void redisLosesWritesUnlessItAlwaysSyncs() throws Exception {
-        Shell shell = shellWith("redis-server -v && /usr/bin/python3 -c 'import redis'");
+        needs(Need.NAMESPACES, Need.REDIS, Need.pythonModule("redis"));
+        Shell shell = new Shell(directory);
         StringBuilder output = new StringBuilder();
         Walkthrough.Terminal recording = script -> {
             Walkthrough.Result result = shell.run(script);
@@ -42,13 +43,5 @@ final class SystemGuidesIT {
 
         assertTrue(Pattern.compile("✗ invalid +everysec ").matcher(output).find(), output::toString);
         assertTrue(Pattern.compile("✓ valid +always ").matcher(output).find(), output::toString);
-    }
-
-    /** @param probe a command that succeeds if the programs of the page are installed */
-    private Shell shellWith(String probe) throws IOException, InterruptedException {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
-        Shell shell = new Shell(directory);
-        assumeTrue(shell.run(probe).exitCode() == 0, "a program is not installed: " + probe);
-        return shell;
     }
 }

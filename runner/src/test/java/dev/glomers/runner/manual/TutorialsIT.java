@@ -1,10 +1,10 @@
 package dev.glomers.runner.manual;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.manual.Walkthrough.Mode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ final class TutorialsIT {
     private Path directory = Path.of("");
 
     private Shell shell() throws IOException {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
+        needs(Need.VIRTUAL_TIME);
         return new Shell(directory);
     }
 
@@ -34,7 +34,7 @@ final class TutorialsIT {
     }
 
     private static void assumeInstalled(String program) {
-        assumeTrue(SearchPath.ours().find(program).isPresent(), program + " is not in the PATH");
+        needs(Need.program(program));
     }
 
     @Test

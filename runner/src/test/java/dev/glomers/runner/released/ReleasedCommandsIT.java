@@ -1,13 +1,12 @@
 package dev.glomers.runner.released;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.cli.GlomersInDirectory;
 import dev.glomers.runner.cli.Printed;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,10 +25,7 @@ class ReleasedCommandsIT {
     @ParameterizedTest
     @MethodSource(Release.ALL)
     void everyCommandLineEndsAsItDid(Release release, @TempDir Path scratch) throws Exception {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
-        for (String program : List.of("python3", "redis-server")) {
-            assumeTrue(Files.isExecutable(Path.of("/usr/bin", program)), program + " is not installed");
-        }
+        needs(Need.NAMESPACES, Need.PYTHON, Need.REDIS);
         release.unpackProject(project);
         List<String> breaks = new ArrayList<>();
         try (GlomersInDirectory glomers = new GlomersInDirectory(project, scratch, JVM_OPTIONS)) {

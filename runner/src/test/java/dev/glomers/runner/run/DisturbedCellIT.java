@@ -1,10 +1,11 @@
 package dev.glomers.runner.run;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.explain.Explanation;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.runner.archive.Archive;
@@ -83,7 +84,7 @@ final class DisturbedCellIT {
     }
 
     private CellRecord run(Engine engine, RunOptions options) throws IOException {
-        assumeTrue(Files.exists(Path.of("/proc/stat")), "only Linux tells");
+        needs(Need.LINUX);
         RunWriter writer = Archive.open(results).startRun(SampleRuns.manifest("x", "q", List.of(CELL.planned())));
         run = writer.directory();
         new ExperimentRun(engine, writer, 0, options, new RunLog(writer, Clock.systemUTC()), Clock.systemUTC())

@@ -1,14 +1,15 @@
 package dev.glomers.bench.client.database;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.client.JsonEdn;
 import dev.glomers.bench.client.Reply;
 import dev.glomers.bench.client.database.Requests.Request;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.support.EdnJson;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.wire.Json;
@@ -40,14 +41,7 @@ final class RealDatabase {
 
     /** Skips the test if the server or the driver is not installed. */
     RealDatabase(String protocol, String program, String driver, Path directory) throws Exception {
-        assumeTrue(Files.exists(Path.of(program)), program + " is not installed");
-        assumeTrue(
-                Files.exists(Path.of(PYTHON))
-                        && new ProcessBuilder(PYTHON, "-c", "import " + driver)
-                                        .start()
-                                        .waitFor()
-                                == 0,
-                "python3-" + driver + " is not installed");
+        needs(Need.program(program), Need.pythonModule(driver));
         Path script = Path.of(Objects.requireNonNull(RealDatabase.class.getResource("/databases/drivers.py"))
                 .toURI());
         log = directory.resolve("server.log");

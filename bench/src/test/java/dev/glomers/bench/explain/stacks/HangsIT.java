@@ -1,12 +1,12 @@
 package dev.glomers.bench.explain.stacks;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.screen.TestScreen;
 import dev.glomers.bench.debug.Investigation;
@@ -20,10 +20,9 @@ import dev.glomers.bench.hunt.shrink.ShrinkResult;
 import dev.glomers.bench.hunt.shrink.Shrinker;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.SavedTests;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.SearchBudget;
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.regression.RegressionDraft;
 import dev.glomers.bench.result.FailureKind;
 import dev.glomers.bench.result.TestResult;
@@ -148,7 +147,7 @@ class HangsIT {
     @Tag("long")
     @Test
     void theUserOfAnInterpreterIsNotToldToRebuildIt() throws Exception {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
+        needs(Need.VIRTUAL_TIME);
         Path script = Files.writeString(directory.resolve("loop.sh"), "#!/bin/bash\nwhile :; do :; done\n");
         assertTrue(script.toFile().setExecutable(true));
         String line = "test -w echo --node-count 1 --seed 1 --clock virtual --compute-limit 1 --bin " + script;
@@ -215,8 +214,7 @@ class HangsIT {
     }
 
     private static PreparedTest lockedBroadcast(String bug) throws IOException {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
-        assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not in the PATH");
+        needs(Need.VIRTUAL_TIME, Need.PYTHON);
         Path node = Path.of("src/test/resources/nodes/hanging/broadcast.py").toAbsolutePath();
         String line = "test -w broadcast --node-count 2 --concurrency 8 --rate 10 --time-limit 1 --seed 1 --bin " + node
                 + " -- " + bug;

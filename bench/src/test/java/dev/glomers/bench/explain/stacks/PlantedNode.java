@@ -1,13 +1,12 @@
 package dev.glomers.bench.explain.stacks;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.SavedTests;
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +38,7 @@ enum PlantedNode {
 
     /** Builds the node unless the directory has it, and returns a script that starts it with this bug. */
     Path script(Path directory, String bug) throws IOException, InterruptedException {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
+        needs(Need.VIRTUAL_TIME);
         Path built = directory.resolve(name());
         if (!build.isEmpty() && !Files.exists(built)) {
             Process compiler = new ProcessBuilder(words(build, built))
@@ -65,7 +64,9 @@ enum PlantedNode {
     private List<String> words(String command, Path built) {
         List<String> words = List.of(command.split(" ", -1));
         String tool = words.get(0);
-        assumeTrue(tool.equals("BUILT") || SearchPath.ours().find(tool).isPresent(), tool + " is not in the PATH");
+        if (!tool.equals("BUILT")) {
+            needs(Need.program(tool));
+        }
         return words.stream()
                 .map(word -> word.replace("BUILT", built.toString()).replace("SOURCE", file().toString()))
                 .toList();

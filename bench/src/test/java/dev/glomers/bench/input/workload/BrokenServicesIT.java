@@ -1,18 +1,17 @@
 package dev.glomers.bench.input.workload;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.BenchRun;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.result.FailureKind;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.stored.StoredResults;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,8 +25,7 @@ final class BrokenServicesIT {
 
     @BeforeAll
     static void needsTheTracer() {
-        Optional<String> problem = TracerProgram.ourProblem();
-        assumeTrue(problem.isEmpty(), () -> problem.orElse(""));
+        needs(Need.NAMESPACES, Need.PYTHON);
     }
 
     @ParameterizedTest(name = "{0}/{1}")

@@ -1,8 +1,9 @@
 package dev.glomers.bench.process.image;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.needs.Need;
 import io.airlift.compress.zstd.ZstdOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -36,7 +37,7 @@ public final class ArchiveBuilder {
     public ArchiveBuilder programs(String... programs) throws IOException {
         Set<String> files = new TreeSet<>(List.of(programs));
         for (String program : programs) {
-            assumeTrue(Files.exists(Path.of(program)), program + " is missing");
+            needs(Need.program(program));
             String libraries = new String(
                     new ProcessBuilder("ldd", program).start().getInputStream().readAllBytes(), UTF_8);
             Pattern.compile("/\\S+").matcher(libraries).results().forEach(library -> files.add(library.group()));

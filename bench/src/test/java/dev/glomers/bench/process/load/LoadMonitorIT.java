@@ -1,14 +1,13 @@
 package dev.glomers.bench.process.load;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.process.os.ProcessEntry;
 import dev.glomers.bench.process.os.Processors;
 import java.io.BufferedReader;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +21,7 @@ final class LoadMonitorIT {
 
     @Test
     void theCpuTimeOfAnEndedChildCounts() throws Exception {
-        assumeTrue(Files.exists(Path.of("/proc/stat")), "only Linux tells");
+        needs(Need.LINUX);
         // The limit ends the loop after a second of CPU.
         Process shell = new ProcessBuilder("sh", "-c", "(ulimit -t 1; while :; do :; done); echo ended; read line")
                 .redirectErrorStream(true)
@@ -41,7 +40,7 @@ final class LoadMonitorIT {
 
     @Test
     void theCpuTimeOfOtherProgramsDisturbs() throws Exception {
-        assumeTrue(Files.exists(Path.of("/proc/stat")), "only Linux tells");
+        needs(Need.LINUX);
         int cores = Runtime.getRuntime().availableProcessors();
         Process[] loops = new Process[cores];
         for (int i = 0; i < cores; i++) {
@@ -68,7 +67,7 @@ final class LoadMonitorIT {
 
     @Test
     void aSecondWithUncountedHelpersIsSkipped() throws Exception {
-        assumeTrue(Files.exists(Path.of("/proc/stat")), "only Linux tells");
+        needs(Need.LINUX);
         AtomicBoolean areBusy = new AtomicBoolean(true);
         LoadMonitor.Helpers helpers = new LoadMonitor.Helpers() {
             @Override

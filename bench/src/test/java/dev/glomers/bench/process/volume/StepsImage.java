@@ -1,11 +1,10 @@
 package dev.glomers.bench.process.volume;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.process.image.ArchiveBuilder;
-import dev.glomers.bench.process.tracer.NamespaceSupport;
-import dev.glomers.bench.process.tracer.TracerProgram;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -17,11 +16,7 @@ public final class StepsImage {
 
     /** Returns the archive. The image also has the files {@code /seed/file}, {@code /bin/a} and {@code /bin/b}. */
     public static Path write(Path directory) throws IOException, InterruptedException {
-        assumeTrue(
-                TracerProgram.ourProblem().isEmpty()
-                        && NamespaceSupport.ofThisMachine().hasMounts(),
-                "no namespaces");
-        assumeTrue(!Files.getFileStore(directory).type().equals("overlay"), "an overlay cannot hold another one");
+        needs(Need.IMAGES);
         try (InputStream source = StepsImage.class.getResourceAsStream("steps.c")) {
             Files.copy(source, directory.resolve("steps.c"));
         }

@@ -1,18 +1,17 @@
 package dev.glomers.bench.session.output;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.SavedTests;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.result.ObservedKinds;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.Status;
@@ -45,7 +44,7 @@ final class TestRunnerIT {
     }
 
     private static String script(String name) {
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "no virtual time");
+        needs(Need.VIRTUAL_TIME);
         return NODES.resolve(name).toString();
     }
 
@@ -126,7 +125,7 @@ final class TestRunnerIT {
 
     @Test
     void aFailedAssertionIsAnAnomaly() throws Exception {
-        assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not installed");
+        needs(Need.PYTHON);
         TestResult result = run("-w", "echo", "--bin", script("asserting.py"), "--", "breaks");
 
         assertEquals(Status.INVALID, result.status());

@@ -1,15 +1,14 @@
 package dev.glomers.runner.engine.store;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.cli.screen.Abort;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.jepsen.NodeLogs;
-import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.result.FailureKind;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.output.StoreDetail;
@@ -140,8 +139,7 @@ final class ResultAgreementIT {
             return Cells.of("a", workload, new NodeSpec.Program(node, List.of()), all)
                     .test(1);
         }
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "no virtual time");
-        assumeTrue(SearchPath.ours().find("python3").isPresent(), "python3 is not installed");
+        needs(Need.VIRTUAL_TIME, Need.PYTHON);
         return Cells.of("a", workload, new NodeSpec.Command(NODES.resolve(node), List.of()), all)
                 .test(1);
     }

@@ -209,17 +209,17 @@ final class RerunCommandsTest {
                 "3d=my node",
                 "--fail-disturbed",
                 "--quick");
-        String checkout = Path.of("").toAbsolutePath().toString();
+        String glomers = ShellWords.quoted(Path.of("glomers").toAbsolutePath());
         RerunCommands way = RerunCommands.of(
                         cell(1L, "test", "-w", "echo", "--bin", "/x y"), known, start.resolve("out/broadcast/1"))
                 .get(0);
 
-        String enter = "cd '" + start.toString().replace("'", "'\\''") + "' && " + checkout;
+        String enter = "cd '" + start.toString().replace("'", "'\\''") + "' && " + glomers;
         assertEquals(
-                enter + "/glomers run sub/broadcast.yaml --engine simulator --cell strategy=star --seed 4711 --unpaired"
+                enter + " run sub/broadcast.yaml --engine simulator --cell strategy=star --seed 4711 --unpaired"
                         + " --node '3d=my node' --fail-disturbed --quick --results out",
                 way.glomers());
-        assertEquals(enter + "/glomers test echo --node '/x y' --seed 1", way.harness());
+        assertEquals(enter + " test echo --node '/x y' --seed 1", way.harness());
     }
 
     @Test

@@ -1,9 +1,10 @@
 package dev.glomers.runner.search.bisect;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.experiment.Git;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ final class SuspectsIT {
 
     @BeforeEach
     void makeRepository() {
-        assumeTrue(Git.ask(folder, "--version").isPresent(), "there is no git here");
+        needs(Need.GIT);
         git("init", "-q", "-b", "main");
         commits("a");
         git("checkout", "-q", "-b", "side");

@@ -1,9 +1,9 @@
 package dev.glomers.runner;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.cli.GlomersInDirectory;
 import dev.glomers.runner.cli.Printed;
 import java.io.IOException;
@@ -15,19 +15,23 @@ import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs every experiment of this repository. The reports are in {@code runner/target/full-matrix}. */
-class FullMatrixIT {
+/**
+ * Runs the experiments of this repository, except for the matrix, which {@code runner/bin/verify-matrix} runs after the
+ * tests. The reports are in {@code runner/target/experiments}.
+ */
+class ExperimentsIT {
     private static final Path EXPERIMENTS = Path.of("..", "experiments");
-    private static final Path RESULTS = Path.of("target", "full-matrix");
+    private static final Path RESULTS = Path.of("target", "experiments");
 
     /**
-     * Unlike the other tests, the matrix runs the same code for minutes, so it gets a JVM with the optimizing compiler.
+     * Unlike the other tests, these run the same code for minutes, so they get a JVM with the optimizing compiler.
      * That compiles only hot code, with little inlining, as in node/bin/launch.
      */
     private static final List<String> OPTIMIZING = List.of(
@@ -72,10 +76,9 @@ class FullMatrixIT {
         }
     }
 
-    @ParameterizedTest
-    @FieldSource("CHALLENGES_AND_MATRIX")
-    void theChallengesAndTheMatrixMeetTheirExpectations(String experiment) throws Exception {
-        assertPasses(experiment);
+    @Test
+    void theChallengesMeetTheirExpectations() throws Exception {
+        assertPasses("gossip-glomers.yaml");
     }
 
     @ParameterizedTest
@@ -101,14 +104,11 @@ class FullMatrixIT {
 
     /** With three seeds each. */
     @ParameterizedTest
-    @CsvSource({"redis*, redis-server", "postgresql*, postgresql", "etcd*, etcd-server"})
+    @ValueSource(strings = {"redis*", "postgresql*", "etcd*"})
     @Tag("long")
     @Tag("release")
-    void serversLoseOnlyWhatTheirDocumentationSays(String cases, String debianPackage) {
-        assumeTrue(
-                Files.exists(Path.of("/usr/share/doc", debianPackage)),
-                "the Debian package " + debianPackage + " is not installed");
-        assumeTrue(TracerProgram.ourProblem().isEmpty(), "nodes can't run in virtual time");
+    void serversLoseOnlyWhatTheirDocumentationSays(String cases) {
+        needs(Need.NAMESPACES, Need.REDIS, Need.POSTGRESQL, Need.program("etcd"));
         Printed run = Printed.by(
                 "run",
                 "../experiments/servers/lost-writes/lost-writes.yaml",
