@@ -128,7 +128,7 @@
     <!-- Whether the build fails without a Docker daemon, or if something for the image cannot be downloaded. -->
     <maelstrom.required>false</maelstrom.required>
     <!-- The cells to run on Maelstrom, as for glomers run, and options for glomers image build. -->
-    <maelstrom.only>*,repeat=1</maelstrom.only>
+    <maelstrom.only>*,repeat=1*</maelstrom.only>
     <maelstrom.image-options/>
     <!-- Allows -am with -Dtest: the other modules have no test of that name. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>

@@ -23,7 +23,6 @@ final class DiskRuns {
     }
 
     static String fixture(String name) {
-        needs(Need.NAMESPACES, Need.PYTHON);
         return absolute("src/test/resources/disk/" + name);
     }
 
@@ -33,6 +32,7 @@ final class DiskRuns {
     }
 
     static BenchRun test(Path directory, String flags, String... scriptAndArguments) {
+        needs(Need.NAMESPACES, Need.PYTHON);
         List<String> words = new ArrayList<>(List.of("test", "-w", WORKLOAD, "--bin", PYTHON.toString()));
         words.addAll(List.of(flags.split(" ", -1)));
         words.add("--");

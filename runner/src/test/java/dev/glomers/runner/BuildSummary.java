@@ -131,7 +131,7 @@ public record BuildSummary(Path project, Instant start, boolean wereLintersSkipp
     /** A disabled test has a message, and an aborted one has a stack trace that begins with its exception's class. */
     private static Stream<String> reasons(Element skipped) {
         String trace = skipped.getTextContent().strip();
-        String text = trace.isEmpty() ? skipped.getAttribute("message") : trace.replaceFirst("^\\S+: ", "");
+        String text = trace.isEmpty() ? skipped.getAttribute("message") : trace.replaceFirst("^\\S+:\\s+", "");
         return text.lines().takeWhile(line -> !line.startsWith("\tat "));
     }
 }

@@ -20,7 +20,8 @@ final class BuildSummaryTest {
               <testcase name="passes"/>
               <testcase name="fails"><failure/></testcase>
               <testcase name="disabled"><skipped message="Python is missing."/></testcase>
-              <testcase name="aborted"><skipped><![CDATA[org.opentest4j.TestAbortedException: Go is missing. Run: this
+              <testcase name="aborted"><skipped><![CDATA[org.opentest4j.TestAbortedException:\s
+            Go is missing. Run: this
             Python is missing.
             \tat a.ServersIT.aborted(ServersIT.java:1)
             ]]></skipped></testcase>

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,16 @@ final class LaunchersIT {
         // For the scripts that measure.
         Files.createSymbolicLink(
                 tools.resolve("bash"), SearchPath.ours().find("bash").orElseThrow());
+    }
+
+    /** JUnit would print a warning for each of the links. */
+    @AfterEach
+    void removeTheTools() throws IOException {
+        try (Stream<Path> files = Files.list(tools)) {
+            for (Path tool : files.toList()) {
+                Files.delete(tool);
+            }
+        }
     }
 
     /** What a command prints that ends well. */

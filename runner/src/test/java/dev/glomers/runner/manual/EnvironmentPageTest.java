@@ -25,7 +25,8 @@ final class EnvironmentPageTest {
     private static final Path PROJECT = Path.of("..");
     private static final Path PAGE = PROJECT.resolve("docs/reference/machine.md");
     private static final List<String> MODULES = List.of("node", "checkers", "bench", "runner");
-    private static final List<String> SCRIPT_DIRECTORIES = List.of("node/bin", "bench/bin", "runner/bin", "docker");
+    private static final List<String> SCRIPT_DIRECTORIES =
+            List.of("node/bin", "bench/bin", "runner/bin", "docker", ".mvn/wrapper");
 
     private static final Pattern CALL =
             Pattern.compile("(?:getenv|setenv|[eE]nvironment(?:\\(\\))?\\.(?:put|get|getOrDefault))\\(\"(\\w+)\"");
