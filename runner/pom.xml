@@ -371,7 +371,7 @@
                     <argument>-cp</argument>
                     <argument>${project.build.testOutputDirectory}</argument>
                     <argument>dev.glomers.runner.BuildSummary</argument>
-                    <argument>${project.parent.basedir}</argument>
+                    <argument>${maven.multiModuleProjectDirectory}</argument>
                     <argument>${maven.build.timestamp}</argument>
                     <argument>${linters.skipped}</argument>
                   </arguments>
