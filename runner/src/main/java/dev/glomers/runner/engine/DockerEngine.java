@@ -208,6 +208,11 @@ public final class DockerEngine implements Engine {
 
     @Override
     public HarnessOutcome run(PreparedTest test, Attempt attempt) throws InterruptedException {
+        Optional<String> tooNew =
+                MaelstromCommand.javaRelease(test.plan()).flatMap(release -> contents.refusal(release, imageName));
+        if (tooNew.isPresent()) {
+            return new HarnessOutcome.Failed(tooNew.get());
+        }
         return maelstrom.run(test.plan().seed(), tracer -> {
             String script = "mkdir -p \"$0\" && cd \"$0\" && exec \"$@\" >" + CONSOLE + " 2>&1";
             // shell: runs a fixed script; the command stays a list of arguments
@@ -256,7 +261,7 @@ public final class DockerEngine implements Engine {
 
     private CommandContainer container(PreparedTest test, Attempt attempt, List<String> harness) {
         HostConfig host = host();
-        mountedDirectory(test.plan()).ifPresent(directory -> mount(directory, host));
+        MaelstromCommand.mounts(test.plan()).ifPresent(mounts -> mount(mounts, host));
         CommandContainer container = new CommandContainer(imageOfTests(), harness, host)
                 .withCommand(argv(test).toArray(String[]::new))
                 .withLabel(RUN_LABEL, attempt.runId())
@@ -303,13 +308,15 @@ public final class DockerEngine implements Engine {
         return host;
     }
 
-    private static void mount(Path directory, HostConfig host) {
+    private static void mount(NodeMounts mounts, HostConfig host) {
         // The older kind of bind would create an empty directory if the daemon doesn't have this one.
-        host.withMounts(List.of(new Mount()
-                .withType(MountType.BIND)
-                .withSource(directory.toString())
-                .withTarget(ImagePaths.USER_NODE.toString())
-                .withReadOnly(true)));
+        host.withMounts(mounts.sources().stream()
+                .map(source -> new Mount()
+                        .withType(MountType.BIND)
+                        .withSource(source.toString())
+                        .withTarget(mounts.inContainer(source).toString())
+                        .withReadOnly(true))
+                .toList());
         if (Docker.daemon().hasSelinux()) {
             // Otherwise, SELinux denies access to these files. The mount options z and Z would change their labels
             // permanently, and other services might lose access.

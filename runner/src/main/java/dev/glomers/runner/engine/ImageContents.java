@@ -47,6 +47,17 @@ record ImageContents(
                 vm.isPresent() && version.isPresent() ? Optional.of(vm.get() + " " + version.get()) : Optional.empty());
     }
 
+    /** Why the image can't run a class that was compiled for this version of Java; empty if it can. */
+    Optional<String> refusal(int release, String imageName) {
+        return jdk.flatMap(text -> find(" ([0-9]{2,3})\\S*$", text))
+                .map(Integer::parseInt)
+                .filter(own -> own < release)
+                .map(own -> "the node was compiled for Java " + release + ", but the image " + imageName + " has Java "
+                        + own
+                        + "; compile it with --release " + own + " (maven.compiler.release in Maven, options.release in"
+                        + " Gradle), or run it on this machine with --engine simulator");
+    }
+
     private static Optional<String> hash(String file, String output) {
         return find("^([0-9a-f]{64})  " + Pattern.quote(file) + "$", output);
     }

@@ -6,30 +6,66 @@ import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Origin;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.program.DirectoryShell;
+import dev.glomers.runner.support.jvm.JavaCommand;
+import dev.glomers.runner.support.jvm.MainClass;
+import dev.glomers.runner.support.jvm.StartScript;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Turns a plan into the arguments of {@code maelstrom test}, which knows a node only as one executable. */
 final class MaelstromCommand {
+    /** Finds a program in the PATH, which Maelstrom does not. */
+    private static final Path ENV = Path.of("/usr/bin/env");
+
     private MaelstromCommand() {}
 
-    /** The directory with the user's node, which a container needs. Empty for our own programs. */
-    static Optional<Path> nodeDirectory(TestPlan plan) {
-        Optional<Path> file = nodeFile(plan);
-        return file.isPresent()
-                ? file.map(path -> path.resolveSibling(""))
-                : process(plan).flatMap(Launch.AsProcess::directory);
+    /** The files of the user's node, which a container needs. Empty for our own programs. */
+    static Optional<NodeMounts> mounts(TestPlan plan) {
+        List<Path> paths = new ArrayList<>();
+        nodeFile(plan)
+                .map(path -> path.resolveSibling(""))
+                .or(() -> process(plan).flatMap(Launch.AsProcess::directory))
+                .ifPresent(paths::add);
+        java(plan).ifPresent(java -> paths.addAll(java.files(base(plan))));
+        return NodeMounts.of(paths);
     }
 
-    /** The executable of a node without a directory of its own, or the file of a system. */
+    /** The directory that has all these files, unless that is the whole machine. */
+    static Optional<Path> nodeDirectory(TestPlan plan) {
+        return mounts(plan).map(NodeMounts::root).filter(root -> root.getParent() != null);
+    }
+
+    /** The executable of a node without a directory of its own, or the file of a system. An image has its own java. */
     static Optional<Path> nodeFile(TestPlan plan) {
         return system(plan)
                 .map(Origin::experiment)
+                .or(() -> process(plan)
+                        .filter(node -> node.directory().isEmpty() && java(plan).isEmpty())
+                        .map(Launch.AsProcess::program));
+    }
+
+    /** The version of Java for which the node's main class was compiled, if that is known. */
+    static Optional<Integer> javaRelease(TestPlan plan) {
+        return java(plan)
+                .flatMap(java -> java.mainClass(base(plan)))
+                .map(MainClass::release)
                 .or(() ->
-                        process(plan).filter(node -> node.directory().isEmpty()).map(Launch.AsProcess::program));
+                        process(plan).flatMap(node -> new StartScript(base(plan).resolve(node.program())).release()));
+    }
+
+    private static Optional<JavaCommand> java(TestPlan plan) {
+        return process(plan)
+                .filter(node -> system(plan).isEmpty())
+                .flatMap(node -> JavaCommand.of(node.program(), node.arguments()));
+    }
+
+    /** Where the relative paths of the node begin. One without a directory of its own has only absolute paths. */
+    private static Path base(TestPlan plan) {
+        return process(plan).flatMap(Launch.AsProcess::directory).orElse(Path.of("/"));
     }
 
     private static Optional<Origin> system(TestPlan plan) {
@@ -44,7 +80,7 @@ final class MaelstromCommand {
 
     /**
      * @param launcher starts our own programs
-     * @param isMounted whether the harness finds the {@link #nodeDirectory} at {@link ImagePaths#USER_NODE}
+     * @param isMounted whether the harness finds the {@link #mounts} at {@link ImagePaths#USER_NODE}
      * @param isSeeded whether the harness is the bench, which takes a seed
      */
     static List<String> argv(PreparedTest test, Path launcher, boolean isMounted, boolean isSeeded) {
@@ -69,14 +105,22 @@ final class MaelstromCommand {
         if (file.isPresent()) {
             return executable(file.get(), process.arguments());
         }
-        // Maelstrom starts all nodes in one directory and with its own environment, so a shell has to change both.
-        List<String> command = new ArrayList<>(List.of(process.program().toString()));
-        command.addAll(process.arguments());
-        Path directory = process.directory().orElseThrow();
-        List<String> shell = new ArrayList<>(DirectoryShell.arguments(directory, process.environment(), command));
-        if (isMounted) {
-            Collections.replaceAll(shell, directory.toString(), ImagePaths.USER_NODE.toString());
+        Optional<NodeMounts> mounts = isMounted ? mounts(plan) : Optional.empty();
+        UnaryOperator<Path> seen =
+                path -> mounts.map(all -> all.inContainer(path)).orElse(path);
+        Optional<JavaCommand> ofImage =
+                java(plan).filter(java -> isMounted).map(java -> java.withPaths(base(plan), seen));
+        List<String> command = new ArrayList<>(List.of(
+                ofImage.isPresent() ? JavaCommand.JAVA : process.program().toString()));
+        command.addAll(ofImage.map(JavaCommand::arguments).orElse(process.arguments()));
+        if (process.directory().isEmpty()) {
+            return isMounted ? executable(ENV, command) : executable(process.program(), process.arguments());
         }
+        // Maelstrom starts all nodes in one directory and with its own environment, so a shell has to change both.
+        Path directory = process.directory().get();
+        List<String> shell = new ArrayList<>(DirectoryShell.arguments(directory, process.environment(), command));
+        Collections.replaceAll(
+                shell, directory.toString(), seen.apply(directory).toString());
         return executable(DirectoryShell.PROGRAM, shell);
     }
 

@@ -1,9 +1,9 @@
 package dev.glomers.runner.experiment;
 
 import dev.glomers.runner.experiment.NodeSetup.NodeBuild;
+import dev.glomers.runner.support.jvm.JavaCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,8 +13,6 @@ import java.util.stream.Stream;
  * its directory.
  */
 public record NodeInGit(Cell cell, NodeSpec.Command command, NodeSetup setup, String prefix) {
-    private static final NodeBuild NO_BUILD = new NodeBuild(Optional.empty(), "", Duration.ofMinutes(10));
-
     /**
      * Empty if the node is in no repository, is one of our programs, or has a fixed revision. The build may be empty,
      * as for a script.
@@ -24,9 +22,18 @@ public record NodeInGit(Cell cell, NodeSpec.Command command, NodeSetup setup, St
             return Optional.empty();
         }
         if (command.workplace().isPresent()) {
-            return of(cell, command, command.workplace().get(), build);
+            NodeSetup setup = command.workplace().get();
+            return of(cell, withPathsFrom(setup.folder(), command), setup, build);
         }
         Path here = Path.of("").toAbsolutePath();
+        Optional<JavaCommand> java = JavaCommand.of(command.executable(), command.arguments());
+        // Its jars and classes need not have been built in the working tree.
+        if (java.isPresent()
+                && java.get().paths(here).stream().anyMatch(path -> path.startsWith(here))
+                && root(here).isPresent()) {
+            NodeSetup setup = new NodeSetup(command.label(), here, Collections.emptySortedMap(), Optional.empty());
+            return of(cell, withPathsFrom(here, command), setup, build);
+        }
         return Stream.concat(
                         Stream.of(command.executable()),
                         command.arguments().stream()
@@ -40,23 +47,35 @@ public record NodeInGit(Cell cell, NodeSpec.Command command, NodeSetup setup, St
                     Path root = root(directory).orElse(directory);
                     NodeSpec.Command there = new NodeSpec.Command(
                             Path.of(from(directory, root, command.executable().toString())),
-                            command.arguments().stream()
-                                    .map(word -> from(directory, root, word))
-                                    .toList());
+                            java.isPresent()
+                                    ? command.arguments()
+                                    : command.arguments().stream()
+                                            .map(word -> from(directory, root, word))
+                                            .toList());
                     NodeSetup setup =
                             new NodeSetup(command.label(), directory, Collections.emptySortedMap(), Optional.empty());
-                    return of(cell, there, setup, build);
+                    return of(cell, withPathsFrom(directory, there), setup, build);
                 });
     }
 
     private static Optional<NodeInGit> of(Cell cell, NodeSpec.Command command, NodeSetup setup, String script) {
-        NodeBuild before = setup.build().orElse(NO_BUILD);
+        NodeBuild before = setup.build().orElse(NodeBuild.of(""));
         if (before.revision().isPresent()) {
             return Optional.empty();
         }
         NodeBuild build = new NodeBuild(Optional.empty(), script.isEmpty() ? before.script() : script, before.limit());
         return Git.ask(setup.folder(), "rev-parse", "--show-prefix")
                 .map(prefix -> new NodeInGit(cell, command, setup.with(setup.folder(), Optional.of(build)), prefix));
+    }
+
+    /** With absolute paths, a command of {@code java} would run the classes of the working tree in every revision. */
+    private static NodeSpec.Command withPathsFrom(Path directory, NodeSpec.Command command) {
+        return JavaCommand.of(command.executable(), command.arguments())
+                .flatMap(java -> root(directory)
+                        .map(root ->
+                                java.withPaths(directory, path -> Path.of(from(directory, root, path.toString())))))
+                .map(java -> command.withArguments(java.arguments()))
+                .orElse(command);
     }
 
     private static Optional<Path> root(Path directory) {

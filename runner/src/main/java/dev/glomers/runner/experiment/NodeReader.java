@@ -75,7 +75,7 @@ record NodeReader(Path folder) {
     static List<Yaml.Scalar> commandLine(Yaml value) {
         String expected = "a path, or a list of a path and arguments";
         if (value instanceof Yaml.Scalar scalar) {
-            return value.asText(expected).isPresent() ? List.of(scalar) : List.of();
+            return value.asText(expected).isPresent() ? NodeShorthand.words(scalar) : List.of();
         }
         return CommandReader.words(value, expected);
     }

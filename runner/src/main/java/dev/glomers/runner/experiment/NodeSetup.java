@@ -23,7 +23,7 @@ public record NodeSetup(
         Optional<String> user,
         String builtBy) {
     /** The name of a node that an experiment writes as {@code node}, and so does not name. */
-    static final String UNNAMED = "node";
+    public static final String UNNAMED = "node";
 
     public NodeSetup {
         environment = Collections.unmodifiableSortedMap(new TreeMap<>(environment));
@@ -69,6 +69,22 @@ public record NodeSetup(
      * directory.
      */
     public record NodeBuild(Optional<Revision> revision, String script, Duration limit) {
+        /** In place of a script: the tool of the node's project builds it. */
+        public static final String AUTO = "auto";
+
+        /** The limit of a build that no experiment describes. */
+        private static final Duration DEFAULT_LIMIT = Duration.ofMinutes(10);
+
+        /** A build of the current files. */
+        public static NodeBuild of(String script) {
+            return new NodeBuild(Optional.empty(), script, DEFAULT_LIMIT);
+        }
+
+        /** Whether the user has written a command for it. */
+        public boolean hasOwnScript() {
+            return !script.isEmpty() && !script.equals(AUTO);
+        }
+
         /**
          * A revision such as {@code HEAD~1} of the experiment's repository. The prefix is the directory's path from the
          * root, or empty.
@@ -83,8 +99,8 @@ public record NodeSetup(
         /** In words: {@code make, at HEAD~1}. */
         public String describe() {
             String at = revision.map(Revision::name).orElse("");
-            if (script.isEmpty()) {
-                return "check out " + at;
+            if (!hasOwnScript()) {
+                return at.isEmpty() ? "with the tool of its project, if its sources have changed" : "check out " + at;
             }
             return at.isEmpty() ? script : script + ", at " + at;
         }

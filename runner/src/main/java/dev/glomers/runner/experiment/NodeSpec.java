@@ -5,6 +5,9 @@ import dev.glomers.bench.input.SystemFile;
 import dev.glomers.bench.input.system.CommandReader;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.support.UnusableNodeException;
+import dev.glomers.runner.support.jvm.Jar;
+import dev.glomers.runner.support.jvm.JavaCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -82,7 +85,7 @@ public sealed interface NodeSpec {
 
     /**
      * Any executable: absolute, from its workplace ({@code ./run}), or in the PATH ({@code python3}). By default, it
-     * runs in a scratch directory.
+     * runs in a scratch directory. Until its build has run, a jar or a project's directory can stand for the executable.
      */
     record Command(Path executable, List<String> arguments, Optional<NodeSetup> workplace) implements NodeSpec {
         public Command {
@@ -95,7 +98,7 @@ public sealed interface NodeSpec {
 
         @Override
         public String label() {
-            return String.valueOf(executable.getFileName());
+            return String.valueOf(program().getFileName());
         }
 
         @Override
@@ -111,8 +114,34 @@ public sealed interface NodeSpec {
                     workplace.map(NodeSetup::environment).orElseGet(TreeMap::new));
         }
 
+        /** The same node with the command that runs a jar, followed by its own arguments. */
+        public Command running(Jar jar) throws UnusableNodeException {
+            Path java = JavaCommand.executable();
+            return new Command(
+                    java,
+                    Stream.concat(jar.command().arguments().stream(), arguments.stream())
+                            .toList(),
+                    workplace);
+        }
+
+        /** The same node with this absolute path, which it names from its workplace if it has one. */
+        public Command running(Path program) {
+            Path named = workplace
+                    .map(place -> Path.of("./" + place.folder().relativize(program)))
+                    .orElse(program);
+            return new Command(named, arguments, workplace);
+        }
+
+        /** The jars, classes and other files that the node reads, if its executable is {@code java}. */
+        public List<Path> javaFiles() {
+            Path directory = workplace.map(NodeSetup::folder).orElse(Path.of("/"));
+            return JavaCommand.of(executable, arguments)
+                    .map(java -> java.files(directory))
+                    .orElse(List.of());
+        }
+
         private boolean isName() {
-            return workplace.isPresent() && !executable.toString().contains("/");
+            return workplace.isPresent() && !executable.toString().matches("\\.\\.?|.*/.*");
         }
 
         /** The name of the executable if it is looked for in a PATH, else its file. */
@@ -136,6 +165,7 @@ public sealed interface NodeSpec {
                             CommandReader.path(workplace.orElseThrow().folder(), argument).stream())
                     .filter(Files::isRegularFile)
                     .findFirst()
+                    .or(() -> javaFiles().stream().filter(Files::isRegularFile).findFirst())
                     .or(this::file);
         }
     }

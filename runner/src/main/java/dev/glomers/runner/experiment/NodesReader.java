@@ -62,7 +62,7 @@ record NodesReader(SubmissionReader submissionReader) {
 
     private void directories(Yaml.Mapping map, Map<String, Submission> nodes) {
         Yaml from = map.get(FROM).orElseThrow();
-        Yaml.Mapping each = map.without(FROM);
+        Yaml.Mapping each = NodeShorthand.asMap(map.without(FROM));
         if (!each.has(COMMAND) && !each.has("challenges")) {
             Yaml run = new Yaml.Scalar(from.place(), RUN, Yaml.Kind.TEXT);
             each = new Yaml.Mapping(from.place(), Map.of(COMMAND, new Yaml.Entry(from.place(), run))).over(each);

@@ -18,10 +18,10 @@ import java.util.stream.Collectors;
  * become one.
  */
 public record OwnNodes(Experiment experiment, List<LeftOut> leftOut) {
-    /** A node for the cells of a challenge, as in {@link Cell#isOf}, or for all other cells. The path is absolute. */
-    public record Replacement(String challenge, Path executable, List<String> arguments) {
+    /** A node for the cells of a challenge, as in {@link Cell#isOf}, or for all other cells. */
+    public record Replacement(String challenge, NodeSpec.Command node) {
         public Replacement(String challenge, Path executable) {
-            this(challenge, executable, List.of());
+            this(challenge, new NodeSpec.Command(executable, List.of()));
         }
     }
 
@@ -107,7 +107,7 @@ public record OwnNodes(Experiment experiment, List<LeftOut> leftOut) {
                 id.remove(name + "=" + value);
             }
         });
-        NodeSpec.Command node = new NodeSpec.Command(replacement.executable(), replacement.arguments());
+        NodeSpec.Command node = replacement.node();
         List<String> words = new ArrayList<>(List.of(node.label()));
         words.addAll(node.arguments());
         parameters.put("command", String.join(" ", words));

@@ -1,6 +1,7 @@
 package dev.glomers.runner.experiment;
 
 import dev.glomers.bench.input.system.CommandReader;
+import dev.glomers.runner.support.jvm.JavaCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +28,6 @@ final class ScriptArgument {
             Pattern.compile("-[A-Za-z]?[cmepr]|eval|--(eval|print|require|import|module)");
 
     private static final Pattern SHELL_CODE = Pattern.compile("-[a-z]*c[a-z]*");
-    private static final List<String> CLASS_PATH = List.of("-cp", "-classpath", "--class-path");
 
     private ScriptArgument() {}
 
@@ -39,7 +39,7 @@ final class ScriptArgument {
             if (interpreter.isEmpty()) {
                 // A program such as env or nice may come first.
                 interpreter = INTERPRETER.matcher(word).matches() ? word : "";
-            } else if (CLASS_PATH.contains(words.get(i - 1))) {
+            } else if (JavaCommand.CLASS_PATH.contains(words.get(i - 1))) {
                 boolean isMissing = Stream.of(word.split(":", -1)).allMatch(part -> isMissing(part, directory));
                 return isMissing ? OptionalInt.of(i) : OptionalInt.empty();
             } else if (isMissing(word, directory)) {
@@ -55,7 +55,7 @@ final class ScriptArgument {
         boolean isShell = SHELL.matcher(interpreter).matches();
         boolean isOfJava = interpreter.equals("java") && !word.equals("-m");
         return !isOfJava
-                && !CLASS_PATH.contains(word)
+                && !JavaCommand.CLASS_PATH.contains(word)
                 && (isShell ? SHELL_CODE : WITHOUT_SCRIPT).matcher(word).matches();
     }
 

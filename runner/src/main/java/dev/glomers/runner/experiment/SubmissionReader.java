@@ -7,6 +7,10 @@ import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.protocol.Programs;
 import dev.glomers.runner.experiment.NodeSetup.NodeBuild;
 import dev.glomers.runner.experiment.NodesReader.Submission;
+import dev.glomers.runner.experiment.project.Projects;
+import dev.glomers.runner.support.UnusableNodeException;
+import dev.glomers.runner.support.jvm.Jar;
+import dev.glomers.runner.support.jvm.JavaCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,6 +37,9 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
     private static final String COMMAND = "command";
     private static final String CHALLENGES = "challenges";
 
+    private static final String ASK_FOR_BUILD =
+            "add build: " + NodeBuild.AUTO + ", which runs the project's code on this machine";
+
     /** For Maelstrom, a shell has to set the variables. */
     private static final String VARIABLE = "[A-Za-z_][A-Za-z0-9_]*";
 
@@ -51,12 +58,13 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
      * Reads {@code node}. An executable with nothing but arguments runs in a scratch directory. Any other node runs
      * like an entry of {@code nodes}.
      */
-    Optional<Case.Node> readSingle(String name, Yaml value, String caseName) {
+    Optional<Case.Node> readSingle(String name, Yaml given, String caseName) {
+        Yaml value = NodeShorthand.expanded(given, folder());
         if (!(value instanceof Yaml.Mapping node)) {
             return nodeReader.read(value);
         }
         boolean hasSetup = KEYS.stream().anyMatch(key -> node.has(key) && !KEYS_WITHOUT_SETUP.contains(key));
-        if (hasSetup || runsProgramOfSearchPath(node)) {
+        if (hasSetup || runsProgramOfSearchPath(node) || NodeShorthand.runsOnJvm(node)) {
             Yaml.Scalar written = new Yaml.Scalar(value.place(), name, Yaml.Kind.TEXT);
             Optional<Submission> submission = read(written, node, Optional.empty());
             return submission.map(each -> each.of(caseName));
@@ -86,9 +94,7 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
 
     /** @param handedIn the directory that a pattern found; empty if the experiment names the node */
     Optional<Submission> read(Yaml.Scalar name, Yaml value, Optional<Path> handedIn) {
-        Yaml.Mapping node = value instanceof Yaml.Mapping mapping
-                ? mapping
-                : new Yaml.Mapping(value.place(), Map.of(COMMAND, new Yaml.Entry(value.place(), value)));
+        Yaml.Mapping node = NodeShorthand.asMap(value);
         boolean isProgram = node.has("program");
         checkKeys(node, isProgram ? KEYS_OF_PROGRAM : KEYS);
         if (!isProgram && !node.has(COMMAND) && !node.has(CHALLENGES)) {
@@ -158,7 +164,14 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
         if (first.text().isBlank() || path.isEmpty()) {
             return first.refuse("a path, or a name that is in the PATH", "");
         }
-        boolean runsInItsDirectory = !place.isFixed() && first.text().contains("/") && Files.isRegularFile(path.get());
+        Path named = CommandReader.path(place.setup().folder(), first.text()).orElseThrow();
+        if (NodeShorthand.isPath(first.text()) && (Jar.isAt(named) || Files.isDirectory(named))) {
+            return jarOrDirectory(line, named, arguments, place);
+        }
+        boolean runsInItsDirectory = !path.get().endsWith(JavaCommand.JAVA)
+                && !place.isFixed()
+                && first.text().contains("/")
+                && Files.isRegularFile(path.get());
         NodeSetup home = runsInItsDirectory
                 ? place.setup()
                         .with(path.get().resolveSibling(""), place.setup().build())
@@ -174,8 +187,12 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
             if (place.isHandedIn()) {
                 Optional<String> missing = missing(words, home.folder());
                 if (missing.isPresent()) {
-                    return Optional.of(
-                            Case.Node.missing(first.place(), home.node() + " has no " + missing.get() + "."));
+                    return Optional.of(Case.Node.missing(
+                            first.place(),
+                            home.node() + " has no " + missing.get() + "."
+                                    + (Projects.at(home.folder()).isEmpty()
+                                            ? ""
+                                            : " To build its project, " + ASK_FOR_BUILD + ".")));
                 }
             } else {
                 check(line, words, home.folder());
@@ -183,6 +200,31 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
         }
         NodeSpec spec = new NodeSpec.Command(Path.of(words.get(0)), words.subList(1, words.size()), Optional.of(home));
         return Optional.of(new Case.Node(first, spec, arguments));
+    }
+
+    /** With a build, the program is chosen after that. Without one, only a jar can run. */
+    private static Optional<Case.Node> jarOrDirectory(
+            List<Yaml.Scalar> line, Path named, SortedMap<String, Yaml.Scalar> arguments, Place place) {
+        Yaml.Scalar first = line.get(0);
+        List<String> fixed = NodeReader.words(line.subList(1, line.size()));
+        NodeSetup setup =
+                place.isFixed() ? place.setup() : place.setup().with(named.resolveSibling(""), Optional.empty());
+        NodeSpec.Command command = new NodeSpec.Command(named, fixed, Optional.of(setup)).running(named);
+        if (setup.build().isPresent()) {
+            return Optional.of(new Case.Node(first, command, arguments));
+        }
+        try {
+            if (Files.isDirectory(named)) {
+                throw new UnusableNodeException(
+                        "a directory at " + named,
+                        Projects.at(named).isEmpty() ? "name the executable in it" : "to build it, " + ASK_FOR_BUILD);
+            }
+            return Optional.of(new Case.Node(first, command.running(new Jar(named)), arguments));
+        } catch (UnusableNodeException e) {
+            return place.isHandedIn()
+                    ? Optional.of(Case.Node.missing(first.place(), setup.node() + ": " + e.getMessage() + "."))
+                    : first.refuse(e.found(), "an executable or a jar", e.fix());
+        }
     }
 
     private static boolean isFile(Path directory, String word) {

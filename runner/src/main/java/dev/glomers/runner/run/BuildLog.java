@@ -2,11 +2,13 @@ package dev.glomers.runner.run;
 
 import dev.glomers.bench.process.os.HostCommands;
 import dev.glomers.bench.process.os.ProcessFamily;
+import dev.glomers.checkers.text.Cut;
+import dev.glomers.checkers.text.Secrets;
+import dev.glomers.runner.archive.IfReadable;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,6 +18,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.commons.io.IOUtils;
 
 /**
@@ -27,16 +31,29 @@ final class BuildLog {
 
     private static final File NOTHING = new File("/dev/null");
     private static final Duration GRACE = Duration.ofSeconds(5);
-    private static final int LAST_BYTES = 4096;
-    private static final int LAST_LINES = 3;
+    private static final int SAID_LINES = 3;
+    private static final int EXCERPT_LINES = 20;
+    private static final int MAX_LINE = 1000;
+    /** A compiler's error with its place, as in {@code Echo.java:3: error} or {@code [ERROR] Echo.java:[3,5]}. */
+    private static final Pattern DIAGNOSTIC =
+            Pattern.compile("^(\\[ERROR]|e:) .*\\.\\w+:\\[?\\d|:\\d+: error|^error\\[");
+    /** Maven prints these in batch mode too. */
+    private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
+
     private static final int MAX_SAID = 400;
 
     private final Path file;
+    private boolean isCreated;
+    /** Where the output of the last process begins. */
+    private long start;
 
-    BuildLog(Path file) throws IOException {
+    /** The first process creates the file. */
+    BuildLog(Path file) {
         this.file = file;
-        Files.createDirectories(file.getParent());
-        Files.write(file, new byte[0]);
+    }
+
+    Path file() {
+        return file;
     }
 
     /**
@@ -45,6 +62,12 @@ final class BuildLog {
      */
     Optional<String> run(ProcessBuilder process, String name, Duration limit, StopSwitch stopSwitch)
             throws InterruptedException, IOException {
+        if (!isCreated) {
+            Files.createDirectories(file.getParent());
+            Files.write(file, new byte[0]);
+            isCreated = true;
+        }
+        start = Files.size(file);
         process.redirectErrorStream(true).redirectInput(NOTHING);
         ProcessFamily family = ProcessFamily.start(HostCommands.onHost(process));
         Thread reader = new Thread(() -> read(family.root()), "build");
@@ -65,7 +88,10 @@ final class BuildLog {
                 ? " ended with exit code " + family.root().exitValue()
                 : " was killed after " + Timing.show(limit) + " (build-timeout: sets the limit)";
         // The caller adds a full stop.
-        String last = String.join(" / ", lastLines(LAST_LINES)).replaceFirst("[.\\s]+$", "");
+        String last = excerpt(SAID_LINES).stream()
+                .map(String::strip)
+                .collect(Collectors.joining(" / "))
+                .replaceFirst("[.\\s]+$", "");
         String said = last.length() <= MAX_SAID ? last : "..." + last.substring(last.length() - MAX_SAID);
         return Optional.of(
                 "\"" + name + "\"" + how + (last.isEmpty() ? ", without output" : ", with the output: " + said));
@@ -98,19 +124,31 @@ final class BuildLog {
         }
     }
 
-    List<String> lastLines(int max) {
-        try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
-            in.seek(Math.max(0, in.length() - LAST_BYTES));
-            byte[] last = new byte[(int) Math.min(in.length(), LAST_BYTES)];
-            in.readFully(last);
-            List<String> lines = new String(last, StandardCharsets.UTF_8)
+    /** The output of the last process as it is, or as much of it as fits on a screen. */
+    List<String> excerpt() {
+        return excerpt(EXCERPT_LINES);
+    }
+
+    /** The last lines, unless a compiler's first error comes before them: build tools end with general advice. */
+    private List<String> excerpt(int max) {
+        List<String> lines = isCreated ? IfReadable.get(this::lastOutput).orElse(List.of()) : List.of();
+        int first = 0;
+        while (first < lines.size() - max
+                && !DIAGNOSTIC.matcher(lines.get(first)).find()) {
+            first++;
+        }
+        return lines.subList(first, Math.min(lines.size(), first + max));
+    }
+
+    private List<String> lastOutput() throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            in.skipNBytes(start);
+            return COLOUR.matcher(Secrets.mask(new String(in.readAllBytes(), StandardCharsets.UTF_8)))
+                    .replaceAll("")
                     .lines()
-                    .map(String::strip)
-                    .filter(line -> !line.isEmpty())
+                    .filter(line -> !line.isBlank())
+                    .map(line -> Cut.at(line.replace("\t", " "), MAX_LINE))
                     .toList();
-            return lines.subList(Math.max(0, lines.size() - max), lines.size());
-        } catch (IOException e) {
-            return List.of();
         }
     }
 }

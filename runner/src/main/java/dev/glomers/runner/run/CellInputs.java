@@ -3,6 +3,10 @@ package dev.glomers.runner.run;
 import dev.glomers.bench.process.tracer.NodeInputs;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.experiment.project.Projects;
+import dev.glomers.runner.support.jvm.Jar;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Finds the programs, files and images that the nodes of cells need. */
@@ -17,6 +21,13 @@ public final class CellInputs {
         if (node instanceof NodeSpec.Services services) {
             return services.file().inputs(services.arguments());
         }
-        return node instanceof NodeSpec.Command command ? NodeInputs.ofProgram(command.program()) : NodeInputs.NONE;
+        if (!(node instanceof NodeSpec.Command command)) {
+            return NodeInputs.NONE;
+        }
+        Path program = command.program();
+        List<Path> files = new ArrayList<>(command.javaFiles());
+        Projects.rootOf(program).ifPresent(files::add);
+        NodeInputs own = Jar.isAt(program) ? NodeInputs.ofFiles(List.of(program)) : NodeInputs.ofProgram(program);
+        return own.and(NodeInputs.ofFiles(files));
     }
 }

@@ -6,6 +6,7 @@ import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.experiment.project.Projects;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -85,6 +86,9 @@ public record InputFiles(Path bundled, Optional<Path> checkoutJar, boolean isInC
             words.add(services.file().path().toString());
         } else if (cell.node() instanceof NodeSpec.Command command) {
             words.add(command.executable().toString());
+            Stream.concat(command.javaFiles().stream(), Projects.rootOf(command.program()).stream())
+                    .filter(path -> !SHARED_DIRECTORIES.contains(path))
+                    .forEach(paths::add);
             command.workplace()
                     .filter(place -> !SHARED_DIRECTORIES.contains(place.folder()))
                     .ifPresent(place -> paths.add(place.folder()));

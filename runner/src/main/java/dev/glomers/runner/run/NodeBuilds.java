@@ -4,26 +4,30 @@ import dev.glomers.bench.process.os.HostCommands;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.process.program.ProgramFile;
 import dev.glomers.runner.archive.ArchiveException;
+import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.NodeSetup;
 import dev.glomers.runner.experiment.NodeSetup.NodeBuild;
 import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.experiment.discovery.NodeFiles;
+import dev.glomers.runner.experiment.project.Projects;
+import dev.glomers.runner.support.UnusableNodeException;
+import dev.glomers.runner.support.jvm.Jar;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -32,19 +36,17 @@ import org.jspecify.annotations.Nullable;
  * processes behind.
  */
 public final class NodeBuilds implements AutoCloseable {
-    /**
-     * With {@code skip}, nodes count as built. A container that reproduces a cell has no compiler, and can't write to
-     * the node.
-     */
-    private static final String BUILDS_VARIABLE = "GLOMERS_BUILDS";
-
     private final Path directory;
     private final Consumer<SortedMap<String, String>> provenance;
     private final StopSwitch stopSwitch;
     private final Consumer<RunEvent> events;
+    private final Map<Path, BuildLog> logs = new LinkedHashMap<>();
+    /** The programs that are known to be up to date. */
+    private final Set<Path> current = new TreeSet<>();
+
     private @Nullable Path scratch;
 
-    /** For builds that belong to no run. The directory gets their logs. */
+    /** For builds that belong to no run. The directory gets their logs, and the listener throws if one fails. */
     public NodeBuilds(Path directory, Consumer<RunEvent> events) {
         this(directory, facts -> {}, new StopSwitch(), events);
     }
@@ -61,22 +63,59 @@ public final class NodeBuilds implements AutoCloseable {
         this.events = events;
     }
 
-    /** @param why why the build failed, with its last output; empty if it didn't fail */
-    private record Built(Path folder, Optional<String> why) {}
+    /** Runs the script of {@code --build} in the current directory. */
+    public void runHere(String script) throws InterruptedException {
+        steps(here(script)).runScript();
+    }
+
+    /**
+     * Builds the projects at a path of the command line, and returns the programs that the path stands for. Empty for a
+     * file that runs as it is.
+     *
+     * @param script what has {@linkplain #runHere already run}, or {@link NodeBuild#AUTO}
+     */
+    public Optional<NodeFiles> programsAt(Path named, String script)
+            throws InterruptedException, UnusableNodeException {
+        Optional<NodeFiles> files = steps(here(script)).programsAt(named);
+        files.ifPresent(found -> current.addAll(found.nodes()));
+        return files;
+    }
+
+    /** Builds the program of a stored test again if a project has made it, so that a replay tests the current sources. */
+    public void renew(Path program) throws InterruptedException, UnusableNodeException {
+        if (Projects.rootOf(program).isPresent() && !current.contains(program)) {
+            Optional<NodeFiles> unused = programsAt(program, NodeBuild.AUTO);
+        }
+    }
+
+    private static NodeSetup here(String script) {
+        return new NodeSetup(
+                NodeSetup.UNNAMED,
+                Path.of("").toAbsolutePath(),
+                Collections.emptySortedMap(),
+                Optional.of(NodeBuild.of(script)));
+    }
 
     /** Returns the cells with the built nodes. If a build fails, the node is {@link NodeSpec.Missing}. */
     public List<Cell> ready(List<Cell> cells) throws InterruptedException {
-        Map<NodeSetup, Built> built = new LinkedHashMap<>();
+        Map<Cell, NodeSpec> built = new LinkedHashMap<>();
         SortedMap<String, String> facts = new TreeMap<>();
         for (NodeSetup place : NodeSetup.toBuild(cells)) {
             NodeBuild build = place.build().orElseThrow();
-            built.put(place, build(place, build));
+            built.putAll(build(
+                    place,
+                    cells.stream()
+                            .filter(cell -> cell.node() instanceof NodeSpec.Command command
+                                    && command.workplace().equals(Optional.of(place)))
+                            .toList()));
             build.revision().ifPresent(revision -> facts.put("node " + place.node() + "-commit", revision.commit()));
         }
         if (built.isEmpty()) {
             return cells;
         }
-        List<Cell> ready = cells.stream().map(cell -> ready(cell, built)).toList();
+        List<Cell> ready = cells.stream()
+                .map(cell -> cell.with(built.getOrDefault(cell, cell.node())))
+                .toList();
         List<Cell> changed = new ArrayList<>(ready);
         changed.removeAll(cells);
         Provenance.ofNodes(changed, true).forEach(facts::putIfAbsent);
@@ -84,30 +123,90 @@ public final class NodeBuilds implements AutoCloseable {
         return ready;
     }
 
-    private static Cell ready(Cell cell, Map<NodeSetup, Built> built) {
-        if (!(cell.node() instanceof NodeSpec.Command command)) {
-            return cell;
+    /** Builds one node, and returns what each of its cells runs. */
+    private Map<Cell, NodeSpec> build(NodeSetup place, List<Cell> cells) throws InterruptedException {
+        BuildSteps steps = steps(place);
+        Map<Cell, NodeSpec> nodes = new LinkedHashMap<>();
+        try {
+            NodeSetup built = place.builtIn(runScript(place, steps));
+            for (List<Cell> same : CellGroup.by(
+                            cells, cell -> commandIn(built, cell).program())
+                    .values()) {
+                nodes.putAll(nodesOf(same, built, steps));
+            }
+        } catch (BuildSteps.FailedException e) {
+            NodeSpec missing = notBuilt(place.node() + " was not built: " + e.getMessage() + ". " + logHint(place));
+            cells.forEach(cell -> nodes.putIfAbsent(cell, missing));
         }
-        NodeSetup place = command.workplace().orElse(null);
-        Built end = place == null ? null : built.get(place);
-        if (place == null || end == null) {
-            return cell;
+        return nodes;
+    }
+
+    /** Returns the directory in which the node now is. */
+    private Path runScript(NodeSetup place, BuildSteps steps) throws InterruptedException {
+        Optional<NodeBuild.Revision> revision = place.build().orElseThrow().revision();
+        if (revision.isEmpty()) {
+            steps.runScript();
+            return place.folder();
         }
-        if (end.why().isPresent()) {
-            return cell.with(
-                    new NodeSpec.Missing(CellStatus.NOT_BUILT, end.why().get()));
+        try {
+            Path tree = scratch().resolve(fileName(place));
+            // Two nodes of the command line can have the same name.
+            for (int number = 2; Files.exists(tree); number++) {
+                tree = tree.resolveSibling(fileName(place) + "-" + number);
+            }
+            return steps.runScriptAt(revision.get(), Files.createDirectory(tree));
+        } catch (IOException e) {
+            throw ArchiveException.notWritten(directory.resolve(log(place)), e);
         }
-        NodeSpec.Command there = new NodeSpec.Command(
-                command.executable(), command.arguments(), Optional.of(place.builtIn(end.folder())));
-        Optional<String> problem = there.file()
+    }
+
+    /** @param cells those whose command begins with the same word */
+    private Map<Cell, NodeSpec> nodesOf(List<Cell> cells, NodeSetup built, BuildSteps steps)
+            throws InterruptedException {
+        Map<Cell, NodeSpec> nodes = new LinkedHashMap<>();
+        Path named = commandIn(built, cells.get(0)).program();
+        try {
+            Optional<NodeFiles> files = named.isAbsolute() ? steps.programsAt(named) : Optional.empty();
+            if (files.isPresent()) {
+                if (files.get().nodes().isEmpty()) {
+                    throw new UnusableNodeException("no Maelstrom node in " + named, "name the node's executable");
+                }
+                current.addAll(files.get().nodes());
+                BuiltPrograms programs = stopSwitch.get(() -> new BuiltPrograms(named, files.get(), cells));
+                cells.forEach(cell -> nodes.put(cell, programs.nodeOf(cell, commandIn(built, cell))));
+            } else {
+                for (Cell cell : cells) {
+                    NodeSpec.Command command = commandIn(built, cell);
+                    nodes.put(cell, Jar.isAt(named) ? command.running(new Jar(named)) : checked(command, built));
+                }
+            }
+        } catch (UnusableNodeException e) {
+            cells.forEach(cell -> nodes.put(cell, notBuilt(built.node() + " was not built: " + e.getMessage() + ".")));
+        }
+        return nodes;
+    }
+
+    private static NodeSpec.Command commandIn(NodeSetup built, Cell cell) {
+        NodeSpec.Command planned = (NodeSpec.Command) cell.node();
+        return new NodeSpec.Command(planned.executable(), planned.arguments(), Optional.of(built));
+    }
+
+    private static NodeSpec checked(NodeSpec.Command command, NodeSetup place) {
+        return command.file()
                 .filter(file -> !Files.isRegularFile(file) || !Files.isExecutable(file))
-                .flatMap(file -> new ProgramFile(file).problem());
-        if (problem.isEmpty()) {
-            return cell.with(there);
-        }
-        String why = "%s was built, but not %s: %s. %s"
-                .formatted(place.node(), command.executable(), problem.get(), logHint(place));
-        return cell.with(new NodeSpec.Missing(CellStatus.NOT_BUILT, why));
+                .flatMap(file -> new ProgramFile(file).problem())
+                .map(problem -> notBuilt("%s was built, but not %s: %s. %s"
+                        .formatted(place.node(), command.executable(), problem, logHint(place))))
+                .orElse(command);
+    }
+
+    private static NodeSpec notBuilt(String why) {
+        return new NodeSpec.Missing(CellStatus.NOT_BUILT, why);
+    }
+
+    private BuildSteps steps(NodeSetup place) {
+        return new BuildSteps(
+                place, logs.computeIfAbsent(directory.resolve(log(place)), BuildLog::new), stopSwitch, events);
     }
 
     private static String fileName(NodeSetup place) {
@@ -122,47 +221,6 @@ public final class NodeBuilds implements AutoCloseable {
         return "The output of its build is in " + log(place) + " in the run's directory.";
     }
 
-    private Built build(NodeSetup place, NodeBuild build) throws InterruptedException {
-        Path file = directory.resolve(log(place));
-        events.accept(new RunEvent.BuildBegan(place.node(), build.describe()));
-        long startNanos = System.nanoTime();
-        try {
-            BuildLog log = new BuildLog(file);
-            Path folder = place.folder();
-            Optional<String> why = Optional.empty();
-            if (build.revision().isPresent()) {
-                NodeBuild.Revision revision = build.revision().get();
-                Path tree = Files.createDirectory(scratch().resolve(fileName(place)));
-                why = log.run(checkOut(revision, tree), "git read-tree " + revision.name(), build.limit(), stopSwitch);
-                folder = revision.placeIn(tree, folder);
-            }
-            if (why.isEmpty() && !Files.isDirectory(folder)) {
-                why = Optional.of("there is no directory " + folder);
-            }
-            if (why.isEmpty() && !build.script().isEmpty() && !"skip".equals(System.getenv(BUILDS_VARIABLE))) {
-                // shell: a build is a shell command from the user's own experiment
-                var shell = new ProcessBuilder("/bin/sh", "-c", build.script()).directory(folder.toFile());
-                shell.environment().putAll(place.environment());
-                why = log.run(shell, build.script(), build.limit(), stopSwitch);
-            }
-            double tookSeconds = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos) / 1000.0;
-            events.accept(
-                    new RunEvent.BuildEnded(place.node(), why.isEmpty(), tookSeconds, why.orElse(""), file.toString()));
-            return new Built(folder, why.map(what -> place.node() + " was not built: " + what + ". " + logHint(place)));
-        } catch (IOException e) {
-            throw ArchiveException.notWritten(file, e);
-        }
-    }
-
-    /** Does not change the repository or its index. */
-    private static ProcessBuilder checkOut(NodeBuild.Revision revision, Path tree) {
-        String directory = revision.folder().toString();
-        ProcessBuilder git = new ProcessBuilder(
-                "git", "-C", directory, "--work-tree=" + tree, "read-tree", "--reset", "-u", revision.commit());
-        git.environment().put("GIT_INDEX_FILE", tree + ".index");
-        return git;
-    }
-
     private Path scratch() throws IOException {
         if (scratch == null) {
             Optional<Path> shared = HostCommands.sharedDirectory();
@@ -174,46 +232,14 @@ public final class NodeBuilds implements AutoCloseable {
         return scratch;
     }
 
+    /** Ends the running build from another thread, and starts no other. */
+    public void stop() {
+        stopSwitch.stop();
+    }
+
     @Override
     public void close() {
         if (scratch != null) {
-            TemporaryDirectory.delete(scratch);
-        }
-    }
-
-    /** The user's command that builds a node again and again while somebody works on it. */
-    public static final class WatchedBuild implements AutoCloseable {
-        private static final Duration LIMIT = Duration.ofMinutes(10);
-        private static final int LAST_LINES = 12;
-
-        private final String script;
-        private final Path scratch = ScratchDirectory.create();
-        private final StopSwitch stopSwitch = new StopSwitch();
-
-        /** @param script for a shell in the current directory */
-        public WatchedBuild(String script) {
-            this.script = script;
-        }
-
-        public record Failure(String why, List<String> output) {}
-
-        public Optional<Failure> run() throws InterruptedException {
-            try {
-                BuildLog log = new BuildLog(scratch.resolve("build.log"));
-                // shell: a build is a shell command that the user typed
-                return log.run(new ProcessBuilder("/bin/sh", "-c", script), script, LIMIT, stopSwitch)
-                        .map(why -> new Failure(why, log.lastLines(LAST_LINES)));
-            } catch (IOException e) {
-                throw new UncheckedIOException("the build can't be started: " + e.getMessage(), e);
-            }
-        }
-
-        public void stop() {
-            stopSwitch.stop();
-        }
-
-        @Override
-        public void close() {
             TemporaryDirectory.delete(scratch);
         }
     }

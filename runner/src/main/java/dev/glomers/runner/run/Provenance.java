@@ -10,6 +10,7 @@ import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Git;
 import dev.glomers.runner.experiment.NodeSetup;
 import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.experiment.project.Projects;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -44,8 +45,10 @@ public final class Provenance {
         });
         files.forEach((name, file) -> {
             boolean isNode = name.startsWith(NODE);
-            (isNode ? sha256(file) : IfReadable.get(() -> JarHash.of(file)))
-                    .ifPresent(hash -> facts.put(name + "-sha256", hash));
+            (isNode ? sha256(file) : IfReadable.get(() -> JarHash.of(file))).ifPresent(hash -> {
+                facts.put(name + "-sha256", hash);
+                Projects.rootOf(file).ifPresent(project -> facts.put(name + "-sha256-as-built", hash));
+            });
             Path its = file.toAbsolutePath().resolveSibling("");
             Optional<String> top = isNode ? Git.ask(its, "rev-parse", "--show-toplevel") : Optional.empty();
             top.filter(path -> !Path.of(path).equals(ours))

@@ -41,8 +41,17 @@ public sealed interface RunEvent {
     /** Nodes are built before the first cell begins. */
     record BuildBegan(String node, String build) implements RunEvent {}
 
-    /** The explanation says why the build failed, and {@code read} is the file with its output. */
-    record BuildEnded(String node, boolean built, double durationS, String explanation, String read)
+    /**
+     * The explanation says why the build failed, and {@code read} is the file with its output. After a failure,
+     * {@code output} has the lines to show.
+     */
+    record BuildEnded(
+            String node,
+            boolean built,
+            double durationS,
+            String explanation,
+            String read,
+            @JsonIgnore List<String> output)
             implements RunEvent {}
 
     record CellBegan(@JsonIgnore String shown, String cell, String folder, List<String> argv) implements RunEvent {}

@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32;
-import org.jspecify.annotations.Nullable;
 
 /**
  * All text files in a node's directory, or only its executable, to notice when somebody saves one. Those of tools don't
@@ -28,15 +29,16 @@ public final class SourceFiles {
     private static final int BEGINNING = 8_000;
     private static final long LARGEST = 4L << 20;
 
-    private final @Nullable Path directory;
+    private final Set<Path> directories;
     private final Set<Path> skipped;
     private final Set<Path> executables;
     private Map<Path, Content> known = Map.of();
 
     private record Content(long modified, long size, boolean counts, long checksum) {}
 
-    private SourceFiles(@Nullable Path directory, Set<Path> skipped, Set<Path> executables) {
-        this.directory = directory;
+    /** The text files in some directories, and some other files of any kind. All paths are absolute. */
+    public SourceFiles(Set<Path> directories, Set<Path> skipped, Set<Path> executables) {
+        this.directories = new TreeSet<>(directories);
         this.skipped = Set.copyOf(skipped);
         this.executables = Set.copyOf(executables);
         this.known = read();
@@ -46,11 +48,11 @@ public final class SourceFiles {
      * All text files in a directory, except for files and directories that others write to, by their absolute paths.
      */
     public static SourceFiles in(Path directory, Set<Path> skipped) {
-        return new SourceFiles(directory.toAbsolutePath().normalize(), skipped, Set.of());
+        return new SourceFiles(Set.of(directory.toAbsolutePath().normalize()), skipped, Set.of());
     }
 
     public static SourceFiles only(Set<Path> executables) {
-        return new SourceFiles(null, Set.of(), executables);
+        return new SourceFiles(Set.of(), Set.of(), executables);
     }
 
     public static boolean isBinary(Path file) {
@@ -63,14 +65,15 @@ public final class SourceFiles {
 
     /** {@code Watching 3 files in /home/me/node.} */
     public String describe() {
-        if (directory == null) {
+        if (directories.isEmpty()) {
             return executables.size() == 1
                     ? "Watching " + executables.iterator().next() + "."
                     : "Watching " + Plural.of(executables.size(), "program") + ".";
         }
         long count = known.values().stream().filter(Content::counts).count();
         String others = known.size() < MAX_FILES ? "" : ", and no others there, because there are too many";
-        return "Watching " + Plural.of(count, "file") + " in " + directory + others + ".";
+        return "Watching " + Plural.of(count, "file") + " in "
+                + directories.stream().map(Path::toString).collect(Collectors.joining(", ")) + others + ".";
     }
 
     /** The files that were saved with another content since the last call, or deleted. */
@@ -101,8 +104,8 @@ public final class SourceFiles {
                     found.put(file, new Content(modified, Files.size(file), true, modified));
                 }
             }
-            if (directory != null) {
-                Files.walkFileTree(directory, new Visitor(found));
+            for (Path directory : directories) {
+                Files.walkFileTree(directory, new Visitor(directory, found));
             }
         } catch (IOException e) {
             // Somebody is replacing the files. The next call sees the new ones.
@@ -112,8 +115,10 @@ public final class SourceFiles {
 
     private final class Visitor extends SimpleFileVisitor<Path> {
         private final Map<Path, Content> found;
+        private final Path directory;
 
-        Visitor(Map<Path, Content> found) {
+        Visitor(Path directory, Map<Path, Content> found) {
+            this.directory = directory;
             this.found = found;
         }
 
@@ -121,9 +126,17 @@ public final class SourceFiles {
             return String.valueOf(path.getFileName()).startsWith(".") || skipped.contains(path);
         }
 
+        /** Sources can be in a directory with the name of an output, such as Cargo's src/bin or a package store. */
+        private boolean isPackage(Path path) {
+            String[] goFiles = path.toFile().list((parent, name) -> name.endsWith(".go"));
+            return directory.relativize(path).toString().matches("(.*/)?src/(bin|(.*/)?store|main/.*)")
+                    || (goFiles != null && goFiles.length > 0);
+        }
+
         @Override
         public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes attributes) {
-            boolean isOutput = isOutput(path) || OUTPUTS.contains(String.valueOf(path.getFileName()));
+            boolean isOutput =
+                    isOutput(path) || (OUTPUTS.contains(String.valueOf(path.getFileName())) && !isPackage(path));
             return isOutput && !path.equals(directory) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
         }
 

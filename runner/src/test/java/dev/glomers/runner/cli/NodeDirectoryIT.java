@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.experiment.discovery.NodeFiles;
+import dev.glomers.runner.support.UnusableNodeException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -180,7 +181,7 @@ final class NodeDirectoryIT {
     }
 
     @Test
-    void onlyFilesThatAreEvidentlyNodesMayBeStarted() throws IOException, NodeFiles.TooManyFilesException {
+    void onlyFilesThatAreEvidentlyNodesMayBeStarted() throws IOException, UnusableNodeException {
         Path plain = node("solutions/echo.py", ECHO);
         Files.writeString(folder.resolve("solutions/wire.py"), "FIELDS = 'in_reply_to', 'msg_id', 'node_id'\n");
         Path withLibrary =

@@ -98,6 +98,7 @@ public record Home(Path folder) {
                 .filter(word -> isInterpreter && word.startsWith("/") && new File(word).isFile())
                 .findFirst()
                 .map(Path::of)
+                .or(command::ownFile)
                 .orElse(command.executable());
     }
 }

@@ -55,8 +55,10 @@ final class BarProgress implements Progress {
     @Override
     public synchronized void accept(RunEvent event) {
         if (event instanceof RunEvent.BuildBegan build) {
+            print("Building " + build.node() + ": " + build.build());
             begin(BUILD, "building " + build.node(), Double.POSITIVE_INFINITY);
-        } else if (event instanceof RunEvent.BuildEnded) {
+        } else if (event instanceof RunEvent.BuildEnded build) {
+            build.output().forEach(BarProgress::print);
             running.remove(BUILD);
         } else if (event instanceof RunEvent.CellBegan cell) {
             begin(cell.cell(), cell.shown(), Math.max(1, left.estimateMillis(cell.cell())));
@@ -69,10 +71,14 @@ final class BarProgress implements Progress {
             left.ended(cell.cell());
             done++;
         } else if (event instanceof CellEnded cell) {
-            // The library draws the bar again below this line.
-            System.err.println(BarLine.CLEAR_LINE + Terminal.printable(ProgressOption.retry(cell)));
+            print(ProgressOption.retry(cell));
         }
         show();
+    }
+
+    /** The library draws the bar again below this line. */
+    private static void print(String line) {
+        System.err.println(BarLine.CLEAR_LINE + Terminal.printable(line));
     }
 
     private void begin(String id, String name, double estimateMillis) {

@@ -65,13 +65,6 @@ public final class BisectCommand extends SearchCommand {
     private String bad = "HEAD";
 
     @Option(
-            names = "--build",
-            paramLabel = "COMMAND",
-            description = "Build your node with this shell command. It runs in each revision's copy of the"
-                    + " current directory.")
-    private String build = "";
-
-    @Option(
             names = "--limit",
             paramLabel = "LIMIT",
             description = "Also count a revision as bad if it misses this limit, such as `'msgs-per-op < 26'`.")
@@ -96,7 +89,7 @@ public final class BisectCommand extends SearchCommand {
         rerun.addAll(options(OWN));
         List<NodeInGit> nodes = picked.stream()
                 .map(cell -> more.map(cell::expecting).orElse(cell))
-                .flatMap(cell -> NodeInGit.of(cell, build).stream())
+                .flatMap(cell -> NodeInGit.of(cell, node.build()).stream())
                 .toList();
         if (nodes.isEmpty()) {
             throw new UserError(read.file()

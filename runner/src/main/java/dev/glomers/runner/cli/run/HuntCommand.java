@@ -112,6 +112,7 @@ public final class HuntCommand extends SearchCommand {
         boolean isMethod = method == null || byName().containsKey(method);
         UserError.require(isMethod, "--hunt", "\"" + method + "\"", "swarm or seeds");
         Optional<SearchBudget> unused = toShrink();
+        node.buildWith(newBuilds());
         Experiment read = experimentArgument.read(this, node);
         KnownFailuresReader.Result known = KnownFailuresReader.of(read, knownFailures(read));
         ExperimentArgument.refuse(known.problems());

@@ -89,6 +89,7 @@ final class ProgressOption {
             if (event instanceof RunEvent.BuildBegan build) {
                 print("Building " + build.node() + ": " + build.build());
             } else if (event instanceof RunEvent.BuildEnded build) {
+                build.output().forEach(this::print);
                 print(build.node()
                         + (build.built()
                                 ? ": built in " + Timing.show(build.durationS())

@@ -98,13 +98,6 @@ public final class RunCommand extends ArchiveCommand {
                     + " does not change.")
     private @Nullable String revision;
 
-    @Option(
-            names = "--build",
-            paramLabel = "COMMAND",
-            description = "With --revision, build your node with this shell command. It runs in that revision's"
-                    + " copy of the current directory.")
-    private String build = "";
-
     @Mixin
     private CellSelection selection = new CellSelection();
 
@@ -180,6 +173,9 @@ public final class RunCommand extends ArchiveCommand {
         RunOptions options = flags.options();
         UserError.require(!isFresh || !resume.isGiven(), "--fresh", "--resume beside it", "one of them, or none");
         ci.check();
+        if (revision == null && !isDryRun) {
+            node.buildWith(newBuilds());
+        }
 
         Experiment read =
                 extension.isGiven() ? extension.experiment(node.isGiven()) : experimentArgument.read(this, node);
@@ -251,7 +247,6 @@ public final class RunCommand extends ArchiveCommand {
 
     private Experiment picked(Experiment all) {
         List<Cell> cells = extension.isGiven() ? extension.cells(all) : selected(all);
-        UserError.require(revision != null || build.isEmpty(), "--build", "no --revision beside it", "both, or none");
         return all.only(cells.stream()
                 .map(cell -> isQuick ? cell.quick() : cell)
                 .map(cell -> isUnpaired ? cell.unpaired() : cell)
@@ -281,7 +276,7 @@ public final class RunCommand extends ArchiveCommand {
     }
 
     private Cell at(String name, Cell cell) {
-        NodeInGit its = NodeInGit.of(cell, build)
+        NodeInGit its = NodeInGit.of(cell, node.build())
                 .orElseThrow(() -> new UserError("--revision: found no node of yours in a git repository for the cell "
                         + cell.id() + "\n    name one with --node ./my-node, or pick other cells with --only"));
         return its.at(

@@ -90,6 +90,7 @@ public final class TuneCommand extends SearchCommand {
         UserError.require(check > 0 && check <= 100, "--check", check, "1 to 100");
         UserError.require(seed >= 0 && seed <= Integer.MAX_VALUE, "--seed", seed, "0 to " + Integer.MAX_VALUE);
         OptionalInt jobs = jobs();
+        node.buildWith(newBuilds());
         Experiment own = node.in(experimentArgument.read(this, node), selection, NodeDirectory.printer(terminal()))
                 .experiment();
         List<Cell> cells = tunable(own);

@@ -14,11 +14,15 @@ import dev.glomers.runner.cli.selection.NodeOption;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.experiment.project.Project;
+import dev.glomers.runner.experiment.project.Projects;
+import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.run.SourceFiles;
+import dev.glomers.runner.support.jvm.Jar;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -35,17 +39,19 @@ import picocli.CommandLine.Parameters;
                 until you press Ctrl-C.
                 """, footer = """
                 glomers watch ./my-node.py --only 3
-                glomers watch ./my-node --build 'go build -o my-node .'
+                glomers watch ./my-project
+                glomers watch ./my-node --build make
                 """)
 public final class WatchCommand extends ArchiveCommand {
-    /** {@code run} has no such options. */
-    private static final Set<String> OWN = Set.of("--build", "--experiment");
+    /** {@code run} has no such option. */
+    private static final Set<String> OWN = Set.of("--experiment");
 
     @Parameters(
             arity = "1..*",
             paramLabel = "NODE",
-            description = "NODE is your executable, or a directory of nodes, as in `glomers run --node`. You can"
-                    + " name a node for each challenge, as in `3=./broadcast 5=./kafka`.")
+            description =
+                    "NODE is your executable, jar, project or directory of nodes, as in `glomers run --node`. You can"
+                            + " name a node for each challenge, as in `3=./broadcast 5=./kafka`.")
     private List<String> nodes = new ArrayList<>();
 
     @Option(
@@ -53,7 +59,7 @@ public final class WatchCommand extends ArchiveCommand {
             paramLabel = "COMMAND",
             description =
                     "Build your node before each round with this shell command. It runs in the current" + " directory.")
-    private @Nullable String build;
+    private String build = "";
 
     @Option(
             names = "--experiment",
@@ -86,13 +92,12 @@ public final class WatchCommand extends ArchiveCommand {
     protected ExitCode run() throws InterruptedException {
         Experiment read = ExperimentArgument.read(experiment);
         ExperimentArgument.warn(read, this);
-        NodeOption node = new NodeOption(nodes);
-        SourceFiles files = build == null
-                ? files(cells(read, node, NodeDirectory.printer(terminal())).cells(), node.directory(read))
+        NodeOption node = new NodeOption(nodes, build);
+        SourceFiles files = build.isEmpty()
+                ? files(cells(read, node, NodeDirectory.printer(terminal())).cells(), node.named(read))
                 : SourceFiles.in(Path.of(""), skipped());
         WatchScreen screen = new WatchScreen(terminal(), String.join(" ", nodes));
-        WatchLoop loop = new WatchLoop(
-                () -> plan(read, node, screen), Optional.ofNullable(build), files, archive.open(), screen);
+        WatchLoop loop = new WatchLoop(builds -> plan(read, node, builds, screen), files, archive.open(), screen);
         return ShutdownGuard.during(loop::stop, () -> {
             try {
                 loop.run();
@@ -106,10 +111,13 @@ public final class WatchCommand extends ArchiveCommand {
     }
 
     /** Reads the nodes anew for each round, since a build may have made them. */
-    private NewRun plan(Experiment read, NodeOption node, WatchScreen screen) {
+    private NewRun plan(Experiment read, NodeOption node, NodeBuilds builds, WatchScreen screen) {
+        node.buildWith(builds);
         Images.forget();
         Experiment own = cells(read, node, line -> {});
-        node.directory(read).ifPresent(directory -> screen.programs(own.cells(), selection.beforeReplacement(read)));
+        if (node.named(read).stream().anyMatch(named -> Files.isDirectory(named.executable()))) {
+            screen.programs(own.cells(), selection.beforeReplacement(read));
+        }
         EngineChoice.Chosen same =
                 chosen == null ? engineChoice.choose(own, archive.folder(), StoreDetail.FEW_IF_VALID) : chosen;
         chosen = same;
@@ -127,18 +135,35 @@ public final class WatchCommand extends ArchiveCommand {
                 .toList());
     }
 
-    private SourceFiles files(List<Cell> cells, Optional<Path> directory) {
-        Set<Path> executables = new TreeSet<>();
-        for (Cell cell : cells) {
-            if (cell.node() instanceof NodeSpec.Command command) {
-                command.file().ifPresent(executables::add);
-            } else if (cell.node() instanceof NodeSpec.Services services) {
-                executables.add(services.file().path());
+    /** The sources of projects and scripts, and the binaries, jars and classes that the user builds. */
+    private SourceFiles files(List<Cell> cells, List<NodeSpec.Command> named) {
+        Set<Path> directories = new TreeSet<>();
+        Set<Path> binaries = new TreeSet<>();
+        for (NodeSpec node : cells.stream().map(Cell::node).distinct().toList()) {
+            NodeSpec.Command command = (NodeSpec.Command) node;
+            Path program = command.program();
+            List<Project> projects = Projects.at(program);
+            if (!projects.isEmpty()) {
+                projects.forEach(
+                        project -> directories.add(project.root().startsWith(program) ? program : project.root()));
+            } else if (!command.javaFiles().isEmpty()) {
+                command.javaFiles()
+                        .forEach(entry -> IfReadable.get(() -> Jar.filesBelow(entry)).stream()
+                                .flatMap(List::stream)
+                                .filter(file ->
+                                        file.equals(entry) || file.toString().matches(".*\\.(class|jar)"))
+                                .forEach(binaries::add));
+            } else if (SourceFiles.isBinary(program)) {
+                binaries.add(program);
+            } else {
+                directories.add(named.stream()
+                        .map(NodeSpec.Command::executable)
+                        .filter(path -> Files.isDirectory(path) && program.startsWith(path))
+                        .findFirst()
+                        .orElse(program.resolveSibling("")));
             }
         }
-        return executables.stream().allMatch(SourceFiles::isBinary)
-                ? SourceFiles.only(executables)
-                : SourceFiles.in(directory.orElse(executables.iterator().next().resolveSibling("")), skipped());
+        return new SourceFiles(directories, skipped(), binaries);
     }
 
     /** The archive, and the files that stdout and stderr lead to. */

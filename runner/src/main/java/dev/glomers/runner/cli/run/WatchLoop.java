@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.run;
 
+import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.process.tracer.Handover;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.Grade;
@@ -11,20 +12,21 @@ import dev.glomers.runner.report.ArchiveReport;
 import dev.glomers.runner.report.Reports;
 import dev.glomers.runner.run.ExperimentRun;
 import dev.glomers.runner.run.LastResults;
-import dev.glomers.runner.run.NodeBuilds.WatchedBuild;
+import dev.glomers.runner.run.NodeBuilds;
+import dev.glomers.runner.run.RunEvent;
 import dev.glomers.runner.run.RunEvent.CellEnded;
 import dev.glomers.runner.run.RunOptions;
+import dev.glomers.runner.run.ScratchDirectory;
 import dev.glomers.runner.run.SourceFiles;
 import dev.glomers.runner.support.UserError;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Tests the node each time a file changes, even during a round. Each round is a run that replaces the one before. */
@@ -33,8 +35,7 @@ final class WatchLoop {
     /** Looking at the files takes at most this part of a core. */
     private static final int REST = 10;
 
-    private final Supplier<NewRun> plan;
-    private final Optional<String> build;
+    private final Function<NodeBuilds, NewRun> plan;
     private final SourceFiles files;
     private final Archive archive;
     private final WatchScreen screen;
@@ -52,10 +53,9 @@ final class WatchLoop {
     private boolean isRoundOver;
     private Runnable stopRound = () -> {};
 
-    /** @param plan reads the nodes, and may throw a {@link UserError} */
-    WatchLoop(Supplier<NewRun> plan, Optional<String> build, SourceFiles files, Archive archive, WatchScreen screen) {
+    /** @param plan builds and reads the nodes, and may throw a {@link UserError} */
+    WatchLoop(Function<NodeBuilds, NewRun> plan, SourceFiles files, Archive archive, WatchScreen screen) {
         this.plan = plan;
-        this.build = build;
         this.files = files;
         this.archive = archive;
         this.screen = screen;
@@ -117,33 +117,36 @@ final class WatchLoop {
         return !isRoundOver;
     }
 
+    private synchronized boolean isRoundOver() {
+        return isRoundOver;
+    }
+
     private void round() {
-        try {
-            if (isBuilt()) {
-                test(plan.get());
+        Path logs = ScratchDirectory.create();
+        try (NodeBuilds builds = new NodeBuilds(logs, this::showBuild)) {
+            if (stopWith(builds::stop)) {
+                test(plan.apply(builds));
             }
-        } catch (InterruptedException e) {
-            // The next round begins.
         } catch (Handover.Finished e) {
             handedOver = e;
             isStopped = true;
         } catch (RuntimeException e) {
-            screen.problem(String.valueOf(e.getMessage()));
+            // A build that failed or was stopped has already ended the round.
+            if (!isRoundOver()) {
+                screen.problem(String.valueOf(e.getMessage()));
+            }
+        } finally {
+            TemporaryDirectory.delete(logs);
         }
     }
 
-    private boolean isBuilt() throws InterruptedException {
-        if (build.isEmpty()) {
-            return true;
-        }
-        screen.building(build.get());
-        try (WatchedBuild building = new WatchedBuild(build.get())) {
-            if (!stopWith(building::stop)) {
-                return false;
-            }
-            Optional<WatchedBuild.Failure> failure = building.run();
-            failure.ifPresent(screen::notBuilt);
-            return failure.isEmpty();
+    private void showBuild(RunEvent event) {
+        if (event instanceof RunEvent.BuildBegan began) {
+            screen.building(began.build());
+        } else if (event instanceof RunEvent.BuildEnded ended && !ended.built()) {
+            screen.notBuilt(ended);
+            stopRound();
+            throw new UserError(ended.explanation());
         }
     }
 

@@ -9,7 +9,6 @@ import dev.glomers.runner.cli.common.Terminal.Style;
 import dev.glomers.runner.cli.summary.Summary;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.discovery.Challenge;
-import dev.glomers.runner.run.NodeBuilds.WatchedBuild;
 import dev.glomers.runner.run.RunEvent;
 import dev.glomers.runner.run.RunEvent.CellEnded;
 import dev.glomers.runner.run.SourceFiles;
@@ -97,8 +96,8 @@ final class WatchScreen {
         show("building: " + command);
     }
 
-    synchronized void notBuilt(WatchedBuild.Failure failure) {
-        problem = failure.output().isEmpty() ? List.of(failure.why()) : failure.output();
+    synchronized void notBuilt(RunEvent.BuildEnded failure) {
+        problem = failure.output().isEmpty() ? List.of(failure.explanation()) : failure.output();
         showEnd("The build failed");
     }
 
@@ -181,7 +180,13 @@ final class WatchScreen {
         lines.add(count());
         lines.add("");
         if (!problem.isEmpty()) {
-            problem.forEach(line -> lines.addAll(terminal.folded(Terminal.printable(line), "  ")));
+            // A compiler aligns its marks with the line above, so only long lines are folded.
+            problem.stream()
+                    .map(Terminal::printable)
+                    .forEach(line -> lines.addAll(
+                            DisplayWidth.width(line) + 2 <= terminal.width().orElse(WIDTH)
+                                    ? List.of("  " + line)
+                                    : terminal.folded(line, "  ")));
         } else {
             lines.addAll(signs());
             firstFailure().ifPresent(failure -> addFailure(failure, lines));

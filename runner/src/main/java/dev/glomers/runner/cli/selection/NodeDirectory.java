@@ -11,11 +11,13 @@ import dev.glomers.runner.experiment.discovery.NodeFiles;
 import dev.glomers.runner.experiment.discovery.Probes;
 import dev.glomers.runner.support.DisplayWidth;
 import dev.glomers.runner.support.UserError;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -23,9 +25,10 @@ import java.util.stream.Collectors;
  * {@code --node DIRECTORY}: finds the program for each challenge, and tells the user what it starts and what it chose.
  *
  * @param text the flag's value, as the user wrote it
+ * @param directory can also be a file that a project makes
  * @param out takes lines for the user
  */
-public record NodeDirectory(String text, Path directory, Probes probes, Consumer<String> out) {
+public record NodeDirectory(String text, Path directory, NodeFiles files, Probes probes, Consumer<String> out) {
     private static final int MAX_LISTED = 5;
 
     /** Prints lines so that they keep their indentation when they are folded. */
@@ -39,18 +42,46 @@ public record NodeDirectory(String text, Path directory, Probes probes, Consumer
         };
     }
 
+    /** Whether the user has named one program, which then takes all cells. */
+    boolean isOneFile() {
+        return !Files.isDirectory(directory) && files.nodes().size() == 1;
+    }
+
+    /** The only program, or the best one for a workload. */
+    Path only(Optional<String> workload) {
+        requireNodes();
+        List<Path> best = files.nodes();
+        if (best.size() > 1 && workload.isPresent()) {
+            List<Challenge> asked = List.of(new Challenge("", workload.get(), List.of()));
+            best = choose(new Assignment(directory, files, asked, probes), asked)
+                    .getOrDefault(asked.get(0), List.of());
+        }
+        if (best.size() == 1) {
+            return best.get(0);
+        }
+        String found = (best.isEmpty() ? "no program" : "several programs")
+                + workload.map(name -> " for " + name).orElse("");
+        throw error(
+                found + "; name the one to test:",
+                (best.isEmpty() ? files.nodes() : best)
+                        .stream().map(program -> flag("", shown(program))).toList());
+    }
+
+    private void requireNodes() {
+        if (files.nodes().isEmpty()) {
+            throw error("no Maelstrom node in this directory; build your nodes first, or name one", notStarted());
+        }
+    }
+
     /** Returns the programs by the ids of the cells. A cell without a program is missing. */
     Map<String, Path> assign(List<Cell> wanted, List<Cell> all) {
-        NodeFiles files = files();
-        if (files.nodes().isEmpty()) {
-            throw error("no Maelstrom node in this directory; build your nodes first, or name one", notStarted(files));
-        }
+        requireNodes();
         out.accept("Found " + Plural.of(files.nodes().size(), "node program") + " in " + shown(directory)
                 + (DryRun.isActive()
                         ? ". A dry run starts none of them and goes by their names, so a real run may choose differently:"
                         : ". To see which workloads they support, Glomers may start each briefly:"));
         out.accept("  " + files.nodes().stream().map(this::relative).collect(Collectors.joining(", ")));
-        notStarted(files).forEach(out);
+        notStarted().forEach(out);
         List<Challenge> challenges = Challenge.of(all);
         List<Challenge> asked = challenges.stream()
                 .filter(challenge -> challenge.cells().stream().anyMatch(wanted::contains))
@@ -86,15 +117,7 @@ public record NodeDirectory(String text, Path directory, Probes probes, Consumer
         }
     }
 
-    private NodeFiles files() {
-        try {
-            return NodeFiles.in(directory);
-        } catch (NodeFiles.TooManyFilesException e) {
-            throw error("a directory with " + e.getMessage() + "; name the one that has only your nodes", List.of());
-        }
-    }
-
-    private List<String> notStarted(NodeFiles files) {
+    private List<String> notStarted() {
         List<String> lines = new ArrayList<>();
         files.unusable().entrySet().stream()
                 .limit(MAX_LISTED)
@@ -167,7 +190,7 @@ public record NodeDirectory(String text, Path directory, Probes probes, Consumer
     }
 
     private String relative(Path file) {
-        return directory.relativize(file).toString();
+        return file.startsWith(directory) ? directory.relativize(file).toString() : shown(file);
     }
 
     /** A path as the user can type it. */

@@ -1,19 +1,28 @@
 package dev.glomers.runner.cli.selection;
 
+import static dev.glomers.runner.cli.selection.NodeText.error;
+
 import dev.glomers.bench.cli.common.HelpHeading;
-import dev.glomers.bench.process.program.ProgramFile;
-import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.support.ShellWords;
+import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
+import dev.glomers.runner.experiment.NodeSetup;
+import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.experiment.OwnNodes;
 import dev.glomers.runner.experiment.discovery.Challenge;
+import dev.glomers.runner.experiment.discovery.NodeFiles;
 import dev.glomers.runner.experiment.discovery.Probes;
+import dev.glomers.runner.experiment.project.Project;
+import dev.glomers.runner.experiment.project.Projects;
+import dev.glomers.runner.run.NodeBuilds;
+import dev.glomers.runner.support.UnusableNodeException;
 import dev.glomers.runner.support.UserError;
+import dev.glomers.runner.support.jvm.Jar;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,12 +30,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** {@code --node}: the user's own programs in place of an experiment's nodes. */
+/** {@code --node} and {@code --build}: the user's own programs in place of an experiment's nodes. */
 @HelpHeading("Nodes and cells")
 public final class NodeOption {
     private static final Pattern FOR_A_CHALLENGE =
@@ -35,45 +44,79 @@ public final class NodeOption {
     @Option(
             names = "--node",
             paramLabel = "[CHALLENGES=]PATH",
-            description = "Test your own node, which is an executable or a command line in quotes. In an"
+            description = "Test your own node, which is an executable, a jar, a command line in quotes, or the"
+                    + " directory of a Maven, Gradle, Go or Cargo project, which Glomers builds. In an"
                     + " experiment, it replaces the nodes of all cells, or only those of the challenges that"
                     + " you name, as in `--node 3d,3e=bc.py --node \"5=./all kafka\"`. If PATH is a directory,"
                     + " Glomers starts each program in it briefly to find the node for each challenge, whereas a"
                     + " dry run goes by their names. Challenges without a node are skipped.")
     private List<String> nodes = new ArrayList<>();
 
+    @Option(
+            names = "--build",
+            paramLabel = "COMMAND",
+            description = "First build your node with this shell command. It runs in the current directory, or in its"
+                    + " copy if the node comes from a revision. Default: a project is built with its own tool.")
+    private String build = "";
+
     private final Probes probes = new Probes();
+
+    /** Absent if the working tree must stay as it is. The cells then describe their builds. */
+    private @Nullable NodeBuilds builds;
 
     public NodeOption() {}
 
-    /** @param nodes as the user would write them behind {@code --node} */
-    public NodeOption(List<String> nodes) {
+    /** The values are as the user would write them behind {@code --node} and {@code --build}. */
+    public NodeOption(List<String> nodes, String build) {
         this.nodes = List.copyOf(nodes);
+        this.build = build;
+    }
+
+    /** The command of {@code --build}; empty if there is none. */
+    public String build() {
+        return build;
+    }
+
+    /**
+     * Runs {@code --build}, and lets later calls build projects in the working tree. This comes before an experiment is
+     * read, which may name the files that the build makes.
+     */
+    public void buildWith(NodeBuilds workingTree) {
+        builds = workingTree;
+        try {
+            workingTree.runHere(build);
+        } catch (InterruptedException e) {
+            throw interrupted();
+        }
+    }
+
+    private static UserError interrupted() {
+        Thread.currentThread().interrupt();
+        return new UserError("The build was interrupted.");
     }
 
     public boolean isGiven() {
         return !nodes.isEmpty();
     }
 
-    /** The one node of a test that has no experiment, and so no challenges. */
-    public OwnNodes.Replacement single() {
+    /**
+     * The one node of a test that has no experiment, and so no challenges.
+     *
+     * @param workload chooses among the programs of a directory
+     */
+    public NodeSpec.Command single(Optional<String> workload) {
         String text = nodes.get(0);
         if (nodes.size() > 1) {
             throw error(nodes.get(1), "a second node, after --node " + text, "one node", "");
         }
-        OwnNodes.Replacement node = replacement("", text, text);
-        if (Files.isDirectory(node.executable())) {
-            throw error(text, "a directory", "an executable, since only an experiment chooses among several", "");
-        }
-        return node;
+        NodeSpec.Command named = reader(text).read(text);
+        return programsOf(text, named, line -> {})
+                .map(directory -> named.running(directory.only(workload)))
+                .orElseGet(() -> runnable(text, named));
     }
 
     /** A node, or a directory of nodes, with the value of the flag that names it. */
-    private record Given(String text, OwnNodes.Replacement node) {
-        boolean isDirectory() {
-            return Files.isDirectory(node.executable());
-        }
-    }
+    private record Given(String text, OwnNodes.Replacement node) {}
 
     /**
      * The experiment with the user's nodes.
@@ -89,30 +132,20 @@ public final class NodeOption {
         List<OwnNodes.Replacement> all = given.stream().map(Given::node).toList();
         Function<Cell, Optional<OwnNodes.Replacement>> named = cell -> OwnNodes.forCell(cell, all);
         List<Cell> picked = selection.beforeReplacement(experiment);
-        Map<String, Path> found = new HashMap<>();
-        for (String text : given.stream()
-                .filter(Given::isDirectory)
-                .map(Given::text)
-                .distinct()
-                .toList()) {
-            List<OwnNodes.Replacement> ofFlag = given.stream()
-                    .filter(each -> each.text().equals(text))
-                    .map(Given::node)
+        Map<String, NodeSpec.Command> found = new HashMap<>();
+        for (List<Given> ofFlag : CellGroup.by(given, Given::text).values()) {
+            List<OwnNodes.Replacement> its = ofFlag.stream().map(Given::node).toList();
+            List<Cell> covered = experiment.cells().stream()
+                    .filter(cell -> named.apply(cell).filter(its::contains).isPresent())
                     .toList();
             List<Cell> wanted = picked.stream()
-                    .filter(cell -> named.apply(cell).filter(ofFlag::contains).isPresent())
+                    .filter(cell -> named.apply(cell).filter(its::contains).isPresent())
                     .toList();
-            if (!wanted.isEmpty()) {
-                NodeDirectory directory = new NodeDirectory(text, ofFlag.get(0).executable(), probes, out);
-                found.putAll(directory.assign(wanted, experiment.cells()));
-            }
+            found.putAll(nodesOf(ofFlag.get(0), covered, wanted, experiment, out));
         }
-        Predicate<Cell> isOfDirectory = cell -> named.apply(cell)
-                .filter(node -> Files.isDirectory(node.executable()))
-                .isPresent();
-        // The directory has already said which of its challenges have no program.
+        // A directory has already said which of its challenges have no program.
         List<Cell> cells = experiment.cells().stream()
-                .filter(cell -> !isOfDirectory.test(cell) || found.containsKey(cell.id()))
+                .filter(cell -> named.apply(cell).isEmpty() || found.containsKey(cell.id()))
                 .toList();
         // The question heads the report and the files for CI, whose readers do not see that.
         List<Cell> skipped =
@@ -122,18 +155,98 @@ public final class NodeOption {
         String question = experiment.question() + (skipped.isEmpty() ? "" : " (no program for " + challenges + ")");
         return OwnNodes.in(
                 experiment.with(experiment.name(), question, cells),
-                cell -> isOfDirectory.test(cell)
-                        ? Optional.ofNullable(found.get(cell.id()))
-                                .map(program -> new OwnNodes.Replacement("", program))
-                        : named.apply(cell));
+                cell -> Optional.ofNullable(found.get(cell.id())).map(node -> new OwnNodes.Replacement("", node)));
     }
 
-    /** The first directory among the nodes. */
-    public Optional<Path> directory(Experiment experiment) {
-        return given(experiment).stream()
-                .filter(Given::isDirectory)
-                .map(each -> each.node().executable())
-                .findFirst();
+    /**
+     * The nodes that one flag gives to the cells that it covers, by their ids.
+     *
+     * @param wanted the cells that will run; nothing is built or started for the others
+     */
+    private Map<String, NodeSpec.Command> nodesOf(
+            Given flag, List<Cell> covered, List<Cell> wanted, Experiment experiment, Consumer<String> out) {
+        NodeSpec.Command named = flag.node().node();
+        Map<String, NodeSpec.Command> found = new HashMap<>();
+        if (wanted.isEmpty() && Projects.isIndirect(named.executable())) {
+            return found;
+        }
+        Optional<NodeDirectory> directory = programsOf(flag.text(), named, out);
+        if (directory.isPresent()
+                && named.arguments().isEmpty()
+                && !directory.get().isOneFile()) {
+            directory
+                    .get()
+                    .assign(wanted, experiment.cells())
+                    .forEach((id, program) -> found.put(id, named.running(program)));
+        } else {
+            NodeSpec.Command node = directory.isPresent()
+                    ? named.running(directory.get().only(Optional.empty()))
+                    : runnable(flag.text(), named);
+            covered.forEach(cell -> found.put(cell.id(), node));
+        }
+        return found;
+    }
+
+    /** The programs of a directory, or of a project that is built now. Empty for any other node. */
+    private Optional<NodeDirectory> programsOf(String text, NodeSpec.Command named, Consumer<String> out) {
+        Path path = named.executable();
+        if (isBuiltLater(path)) {
+            return Optional.empty();
+        }
+        try {
+            Optional<NodeFiles> files;
+            if (builds == null) {
+                files = Files.isDirectory(path) ? Optional.of(NodeFiles.in(path)) : Optional.empty();
+            } else {
+                files = builds.programsAt(path, script());
+            }
+            return files.map(found -> new NodeDirectory(text, path, found, probes, out));
+        } catch (UnusableNodeException e) {
+            throw new UserError("--node " + text + ": " + e.getMessage());
+        } catch (InterruptedException e) {
+            throw interrupted();
+        }
+    }
+
+    private String script() {
+        return build.isEmpty() ? NodeSetup.NodeBuild.AUTO : build;
+    }
+
+    private boolean isBuiltLater(Path path) {
+        boolean needsScript = !build.isEmpty() && (Jar.isAt(path) || !Files.exists(path));
+        return builds == null && (needsScript || !Projects.at(path).isEmpty());
+    }
+
+    /** The command of an executable or a jar, or one that describes the build that it still needs. */
+    private NodeSpec.Command runnable(String text, NodeSpec.Command named) {
+        Path path = named.executable();
+        if (isBuiltLater(path)) {
+            Path here = Path.of("").toAbsolutePath();
+            Path own = Files.isDirectory(path)
+                    ? path
+                    : Projects.at(path).stream().map(Project::root).findFirst().orElse(path.resolveSibling(""));
+            Path directory = !build.isEmpty() && path.startsWith(here) ? here : own;
+            NodeSetup setup = new NodeSetup(
+                    named.label(),
+                    directory,
+                    Collections.emptySortedMap(),
+                    Optional.of(NodeSetup.NodeBuild.of(script())));
+            return new NodeSpec.Command(path, named.arguments(), Optional.of(setup)).running(path);
+        }
+        try {
+            return Jar.isAt(path) ? named.running(new Jar(path)) : named;
+        } catch (UnusableNodeException e) {
+            throw new UserError("--node " + text + ": " + e.getMessage());
+        }
+    }
+
+    /** The nodes as the user has named them, so a directory or a jar stands for its programs. */
+    public List<NodeSpec.Command> named(Experiment experiment) {
+        return given(experiment).stream().map(each -> each.node().node()).toList();
+    }
+
+    private NodeText reader(String text) {
+        return new NodeText(text, builds == null && !build.isEmpty());
     }
 
     private List<Given> given(Experiment experiment) {
@@ -192,10 +305,10 @@ public final class NodeOption {
     }
 
     /** One for each challenge before the equals sign. */
-    private static List<OwnNodes.Replacement> replacements(String text, Experiment experiment) {
+    private List<OwnNodes.Replacement> replacements(String text, Experiment experiment) {
         Matcher matcher = FOR_A_CHALLENGE.matcher(text);
-        if (!matcher.matches() || Files.exists(path(text, text))) {
-            return List.of(replacement("", text, text));
+        if (!matcher.matches() || Files.exists(reader(text).path(text))) {
+            return List.of(new OwnNodes.Replacement("", reader(text).read(text)));
         }
         List<OwnNodes.Replacement> all = new ArrayList<>();
         for (String challenge : matcher.group(1).split(", ?", -1)) {
@@ -204,79 +317,8 @@ public final class NodeOption {
                 String expected = known.isEmpty() ? "only a path, because its cells have no names" : "one of " + known;
                 throw error(text, "no challenge \"" + challenge + "\" in " + experiment.file(), expected, "");
             }
-            all.add(replacement(challenge, text, matcher.group(2)));
+            all.add(new OwnNodes.Replacement(challenge, reader(text).read(matcher.group(2))));
         }
         return all;
-    }
-
-    /** A file with this name, or a command line. */
-    private static OwnNodes.Replacement replacement(String challenge, String text, String command) {
-        List<String> words = Files.exists(path(text, command))
-                ? List.of(command)
-                : ShellWords.split(command).orElse(List.of(command));
-        String first = words.isEmpty() ? command : words.get(0);
-        boolean isFile = Files.exists(path(text, first));
-        if (words.size() <= 1) {
-            return new OwnNodes.Replacement(challenge, executable(text, isFile ? first : command));
-        }
-        List<String> arguments = words.subList(1, words.size());
-        Optional<Path> interpreter = first.contains("/") || isFile
-                ? Optional.empty()
-                : SearchPath.ours().find(first);
-        if (interpreter.isPresent()) {
-            List<String> located =
-                    arguments.stream().map(word -> located(text, word)).toList();
-            return new OwnNodes.Replacement(challenge, interpreter.get(), located);
-        }
-        boolean isCommand = Files.isRegularFile(path(text, first));
-        return new OwnNodes.Replacement(
-                challenge, executable(text, isCommand ? first : command), isCommand ? arguments : List.of());
-    }
-
-    /** The whole path of a script for an interpreter, since nodes run in another directory. */
-    private static String located(String text, String word) {
-        boolean isFile = !word.startsWith("-") && word.matches(".*[./].*") && Files.isRegularFile(path(text, word));
-        return isFile ? path(text, word).toString() : word;
-    }
-
-    private static Path path(String text, String path) {
-        try {
-            return Path.of(ShellWords.withHome(path)).toAbsolutePath().normalize();
-        } catch (InvalidPathException e) {
-            throw error(text, "no path", "the path of an executable", "");
-        }
-    }
-
-    private static Path executable(String text, String name) {
-        Path path = path(text, name);
-        if (name.isBlank()) {
-            // An unset shell variable must not start the programs of the current directory.
-            throw error(text, "an empty path", "an executable or a directory", "");
-        }
-        if (Files.isDirectory(path)) {
-            return path;
-        }
-        if (!Files.exists(path)) {
-            throw error(
-                    text,
-                    "no file at " + path,
-                    "an executable",
-                    ShellWords.fixForTilde(name).orElse("build it first if it is built"));
-        }
-        new ProgramFile(path).source().ifPresent(how -> {
-            throw error(text, "no program", "an executable", how);
-        });
-        if (!Files.isExecutable(path)) {
-            throw error(
-                    text, "a file that may not be executed", "an executable", "chmod +x " + ShellWords.quoted(path));
-        }
-        return path;
-    }
-
-    /** The first line has the fix. */
-    private static UserError error(String text, String found, String expected, String fix) {
-        return new UserError("--node " + (text.isEmpty() ? "\"\"" : text) + ": found " + found + "; "
-                + (fix.isEmpty() ? "" : fix + "\n    ")
-                + "expected " + expected);
     }
 }

@@ -19,6 +19,7 @@ import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.cli.common.ShutdownGuard;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.run.NodeBuilds;
+import dev.glomers.runner.support.UnusableNodeException;
 import dev.glomers.runner.support.UserError;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -94,8 +95,10 @@ abstract class SingleTestCommand extends ArchiveCommand {
 
     private ExitCode loadAndRun(Map<TestOption, String> values) {
         try (NodeBuilds builds = newBuilds()) {
+            arguments.node.buildWith(builds);
             ArchivedTests archived = new ArchivedTests(archive, arguments.selection);
             LoadedTest loaded = load(new TestLoader(arguments, values, archived, new CellLoader(this, builds)));
+            renewNodes(loaded.test().plan(), builds);
             requireNodes(loaded.test().plan());
             checkTest(loaded);
             handOver(this, loaded.test(), archive.folder());
@@ -153,6 +156,21 @@ abstract class SingleTestCommand extends ArchiveCommand {
     private ExitCode interrupted() {
         err().println("Interrupted.");
         return ExitCode.INTERRUPTED;
+    }
+
+    private static void renewNodes(TestPlan plan, NodeBuilds builds) throws InterruptedException {
+        for (Role role : plan.nodeRoles()) {
+            if (role.launch() instanceof Launch.AsProcess process) {
+                try {
+                    builds.renew(process.directory()
+                            .orElse(process.namedIn())
+                            .resolve(process.program())
+                            .normalize());
+                } catch (UnusableNodeException e) {
+                    throw new UserError(process.program() + ": " + e.getMessage());
+                }
+            }
+        }
     }
 
     /** A node that has been moved since its test was stored is a wrong input, not a failure of the test. */

@@ -10,12 +10,13 @@ import dev.glomers.protocol.Programs;
 import dev.glomers.runner.cli.machine.ClockOption;
 import dev.glomers.runner.cli.selection.CellSelection;
 import dev.glomers.runner.cli.selection.NodeOption;
-import dev.glomers.runner.experiment.OwnNodes;
+import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.support.UserError;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -140,7 +141,7 @@ public final class TestArguments {
     }
 
     /** The settings that these arguments choose for a test that is not a cell of an experiment. */
-    TestDraft settings(Map<TestOption, String> values) {
+    TestDraft settings(Map<TestOption, String> values, Optional<String> knownWorkload) {
         UserError.require(!isQuick, "--quick", "no experiment", "an experiment; write --time-limit 5s instead");
         TestDraft settings = new TestDraft()
                 .workload(workload)
@@ -150,10 +151,10 @@ public final class TestArguments {
                 .seed(seed)
                 .clock(clock == null ? null : clock.name());
         if (node.isGiven()) {
-            OwnNodes.Replacement own = node.single();
+            NodeSpec.Command own = node.single(knownWorkload);
             List<String> all = new ArrayList<>(own.arguments());
             all.addAll(arguments);
-            settings.node(new NodeChoice.Executable(own.executable())).arguments(all);
+            settings.node(own.choice()).arguments(all);
         }
         return settings;
     }

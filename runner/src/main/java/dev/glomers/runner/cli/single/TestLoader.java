@@ -166,7 +166,7 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
             throw new UserError(why.startsWith(workload) ? why : workload + ": " + why);
         }
         int nodes = Integer.parseInt(value(TestOption.NODE_COUNT));
-        TestDraft settings = arguments.settings(values).workload(workload);
+        TestDraft settings = arguments.settings(values, Optional.of(workload)).workload(workload);
         if (!values.containsKey(TestOption.CONCURRENCY)
                 && Workloads.problem(workload, nodes, nodes).isPresent()) {
             // Each key of such a workload has twice as many clients as there are nodes.
@@ -192,7 +192,9 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
             throw new UserError(path + ": found a program; if it is your node, name a workload for it:\n    "
                     + Terminal.command(List.of(Launchers.GLOMERS, "test", "echo", "--node", path.toString())));
         }
-        TestDraft overrides = arguments.settings(values).defaultSeed(0);
+        TestDraft overrides = arguments
+                .settings(values, Optional.ofNullable(arguments.workload))
+                .defaultSeed(0);
         Optional<HuntFailure> failure = ArchivedTests.failureFile(path).map(HuntRecord::readFind);
         if (failure.isPresent()) {
             return ofFailure(failure.get(), path, overrides);

@@ -1,6 +1,7 @@
 package dev.glomers.runner.experiment.discovery;
 
 import dev.glomers.bench.process.program.ProgramFile;
+import dev.glomers.runner.support.jvm.StartScript;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -66,6 +67,10 @@ record NodeEvidence(List<Path> files) {
         ProgramFile file = new ProgramFile(program);
         if (file.interpreter().isEmpty()) {
             return namesProtocol(program);
+        }
+        // Libraries for JSON derive the protocol's fields from other names, so a main class need not contain them.
+        if (new StartScript(program).release().isPresent()) {
+            return true;
         }
         // A shell script that has the protocol's words usually pipes messages into a node.
         if (file.language().filter(name -> !SHELL.matcher(name).matches()).isEmpty()) {

@@ -1,6 +1,9 @@
 package dev.glomers.runner.experiment.discovery;
 
 import dev.glomers.bench.process.program.ProgramFile;
+import dev.glomers.runner.experiment.project.Projects;
+import dev.glomers.runner.experiment.project.SourceTree;
+import dev.glomers.runner.support.UnusableNodeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;
@@ -16,6 +19,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The files in a directory that are safe to start as Maelstrom nodes. Finding them only reads files. Symbolic links are
@@ -31,37 +35,29 @@ public record NodeFiles(
     private static final int MAX_DEPTH = 7;
     private static final int MAX_FILES = 50_000;
 
-    /** Directories with other people's code, with tests, and with the intermediate files of builds. */
-    private static final Set<String> SKIPPED_NAMES = Set.of(
-            "node_modules",
-            "vendor",
-            "venv",
-            "site-packages",
-            "__pycache__",
-            "test",
-            "tests",
-            "testdata",
-            "deploy",
-            "deps",
-            "incremental",
-            "CMakeFiles",
-            "node-logs");
+    public static NodeFiles none() {
+        return new NodeFiles(new ArrayList<>(), new TreeMap<>(), new ArrayList<>(), new TreeSet<>());
+    }
 
-    /** Files that mark a directory as a virtual environment, or as a copy of Maelstrom with its demos. */
-    private static final List<String> SKIPPED_MARKS =
-            List.of("pyvenv.cfg", "conda-meta", "lib/maelstrom.jar", "src/maelstrom/core.clj");
-
-    /** Thrown for a directory that is too large to be one person's solutions. */
-    public static final class TooManyFilesException extends Exception {
-        TooManyFilesException() {
-            super("more than " + MAX_FILES + " files");
+    /** Adds the programs that a project's build has made. They replace its other binaries, which may be out of date. */
+    public void addBuilt(Path project, List<Path> programs) {
+        Predicate<Path> isReplaced = file -> !programs.isEmpty()
+                && Projects.rootOf(file).isEmpty()
+                && new ProgramFile(file).interpreter().isEmpty()
+                && (file.startsWith(project) || programs.stream().anyMatch(program -> program.endsWith(name(file))));
+        nodes.removeIf(isReplaced);
+        unusable.keySet().removeIf(isReplaced);
+        passedOver.removeIf(isReplaced);
+        NodeEvidence evidence = new NodeEvidence(List.of());
+        for (Path program : programs) {
+            (programs.size() == 1 || evidence.isNode(program) ? nodes : passedOver).add(program);
         }
     }
 
-    public static NodeFiles in(Path directory) throws TooManyFilesException {
+    public static NodeFiles in(Path directory) throws UnusableNodeException {
         List<Path> files = list(directory);
         NodeEvidence evidence = new NodeEvidence(files);
-        NodeFiles found = new NodeFiles(new ArrayList<>(), new TreeMap<>(), new ArrayList<>(), new TreeSet<>());
+        NodeFiles found = none();
         for (Path file : files) {
             ProgramFile program = new ProgramFile(file);
             boolean isExecutable = Files.isExecutable(file);
@@ -78,7 +74,7 @@ public record NodeFiles(
         return found;
     }
 
-    private static List<Path> list(Path directory) throws TooManyFilesException {
+    private static List<Path> list(Path directory) throws UnusableNodeException {
         List<Path> files = new ArrayList<>();
         try {
             // The trailing dot enters the directory if it is a link itself.
@@ -86,7 +82,7 @@ public record NodeFiles(
             Files.walkFileTree(start, Set.of(), MAX_DEPTH, new SimpleFileVisitor<>() {
                 @Override
                 public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes attributes) {
-                    return !path.equals(start) && isSkipped(path)
+                    return !path.equals(start) && SourceTree.isSkipped(path)
                             ? FileVisitResult.SKIP_SUBTREE
                             : FileVisitResult.CONTINUE;
                 }
@@ -108,19 +104,11 @@ public record NodeFiles(
             throw new UncheckedIOException(directory + " can't be read: " + e.getMessage(), e);
         }
         if (files.size() > MAX_FILES) {
-            throw new TooManyFilesException();
+            throw new UnusableNodeException(
+                    "a directory with more than " + MAX_FILES + " files", "name the one that has only your nodes");
         }
         Collections.sort(files);
         return files;
-    }
-
-    private static boolean isSkipped(Path directory) {
-        boolean hasBuildScriptsOfCargo =
-                directory.endsWith(Path.of("debug", "build")) || directory.endsWith(Path.of("release", "build"));
-        return name(directory).startsWith(".")
-                || SKIPPED_NAMES.contains(name(directory))
-                || hasBuildScriptsOfCargo
-                || SKIPPED_MARKS.stream().map(directory::resolve).anyMatch(Files::exists);
     }
 
     private static String name(Path path) {

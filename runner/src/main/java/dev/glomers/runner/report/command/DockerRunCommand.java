@@ -79,7 +79,8 @@ record DockerRunCommand(
     }
 
     private boolean hasBuiltNodes() {
-        return facts().keySet().stream().anyMatch(fact -> fact.endsWith("-sha256-as-built"));
+        return facts().keySet().stream().anyMatch(fact -> fact.endsWith("-sha256-as-built"))
+                || manifest.argv().stream().anyMatch(word -> word.equals("--build") || word.startsWith("--build="));
     }
 
     private String experiment() {

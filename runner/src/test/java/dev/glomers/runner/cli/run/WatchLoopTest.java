@@ -20,7 +20,6 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -103,10 +102,6 @@ final class WatchLoopTest {
         NewRun planned = new NewRun(experiment, null, chosen, 0, "", List.of());
         Terminal terminal = new Terminal(new PrintWriter(text, true), true, false, OptionalInt.empty());
         return new WatchLoop(
-                () -> planned,
-                Optional.empty(),
-                SourceFiles.only(Set.of(file)),
-                archive,
-                new WatchScreen(terminal, "my-node"));
+                builds -> planned, SourceFiles.only(Set.of(file)), archive, new WatchScreen(terminal, "my-node"));
     }
 }

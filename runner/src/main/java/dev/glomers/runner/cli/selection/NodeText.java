@@ -1,0 +1,97 @@
+package dev.glomers.runner.cli.selection;
+
+import dev.glomers.bench.process.program.ProgramFile;
+import dev.glomers.bench.process.program.SearchPath;
+import dev.glomers.bench.support.ShellWords;
+import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.experiment.project.Projects;
+import dev.glomers.runner.support.UserError;
+import dev.glomers.runner.support.jvm.Jar;
+import dev.glomers.runner.support.jvm.JavaCommand;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads a value of {@code --node} into a command with absolute paths, since nodes run in another directory.
+ *
+ * @param text the whole value, for errors
+ * @param isBuiltLater whether a command of the user will make the node's file, which then need not exist
+ */
+record NodeText(String text, boolean isBuiltLater) {
+    /** @param command the name of a file or a directory, or a command line */
+    NodeSpec.Command read(String command) {
+        List<String> words = Files.exists(path(command))
+                ? List.of(command)
+                : ShellWords.split(command).orElse(List.of(command));
+        String first = words.isEmpty() ? command : words.get(0);
+        boolean isThere = Files.exists(path(first)) || !Projects.at(path(first)).isEmpty();
+        if (words.size() <= 1) {
+            return new NodeSpec.Command(program(isThere ? first : command), List.of());
+        }
+        List<String> arguments = words.subList(1, words.size());
+        Optional<Path> interpreter = first.contains("/") || Files.isRegularFile(path(first))
+                ? Optional.empty()
+                : SearchPath.ours().find(first);
+        if (interpreter.isEmpty() && !isThere && (!isBuiltLater || Jar.isAt(path(command)))) {
+            return new NodeSpec.Command(program(command), List.of());
+        }
+        Path program = interpreter.orElseGet(() -> program(first));
+        Optional<JavaCommand> java = JavaCommand.of(program, arguments).filter(any -> !Files.isDirectory(program));
+        if (java.isPresent()) {
+            return new NodeSpec.Command(program, java.get().absolute(path("")).arguments());
+        }
+        return new NodeSpec.Command(
+                program,
+                interpreter.isPresent() ? arguments.stream().map(this::located).toList() : arguments);
+    }
+
+    /** The whole path of a script for an interpreter. */
+    private String located(String word) {
+        boolean isFile = !word.startsWith("-") && word.matches(".*[./].*") && Files.isRegularFile(path(word));
+        return isFile ? path(word).toString() : word;
+    }
+
+    Path path(String path) {
+        try {
+            return Path.of(ShellWords.withHome(path)).toAbsolutePath().normalize();
+        } catch (InvalidPathException e) {
+            throw error(text, "no path", "the path of an executable", "");
+        }
+    }
+
+    private Path program(String name) {
+        Path path = path(name);
+        if (name.isBlank()) {
+            // An unset shell variable must not start the programs of the current directory.
+            throw error(text, "an empty path", "an executable or a directory", "");
+        }
+        if (Projects.isIndirect(path) || (isBuiltLater && !Files.exists(path))) {
+            return path;
+        }
+        if (!Files.exists(path)) {
+            throw error(
+                    text,
+                    "no file at " + path,
+                    "an executable",
+                    ShellWords.fixForTilde(name).orElse("build it first if it is built"));
+        }
+        new ProgramFile(path).source().ifPresent(how -> {
+            throw error(text, "no program", "an executable", how);
+        });
+        if (!Files.isExecutable(path)) {
+            throw error(
+                    text, "a file that may not be executed", "an executable", "chmod +x " + ShellWords.quoted(path));
+        }
+        return path;
+    }
+
+    /** The first line has the fix. */
+    static UserError error(String text, String found, String expected, String fix) {
+        return new UserError("--node " + (text.isEmpty() ? "\"\"" : text) + ": found " + found + "; "
+                + (fix.isEmpty() ? "" : fix + "\n    ")
+                + "expected " + expected);
+    }
+}

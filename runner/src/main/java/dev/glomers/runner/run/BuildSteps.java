@@ -1,0 +1,186 @@
+package dev.glomers.runner.run;
+
+import dev.glomers.bench.support.ShellWords;
+import dev.glomers.runner.archive.ArchiveException;
+import dev.glomers.runner.experiment.NodeSetup;
+import dev.glomers.runner.experiment.discovery.NodeFiles;
+import dev.glomers.runner.experiment.project.Project;
+import dev.glomers.runner.experiment.project.Projects;
+import dev.glomers.runner.support.UnusableNodeException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The steps that build one node. They share a log, and each is announced by events. */
+final class BuildSteps {
+    /**
+     * With {@code skip}, nodes count as built. A container that reproduces a cell has no compiler, and can't write to
+     * the node.
+     */
+    private static final String BUILDS_VARIABLE = "GLOMERS_BUILDS";
+
+    private final boolean isSkipped = "skip".equals(System.getenv(BUILDS_VARIABLE));
+    private final NodeSetup setup;
+    private final NodeSetup.NodeBuild build;
+    private final BuildLog log;
+    private final StopSwitch stopSwitch;
+    private final Consumer<RunEvent> events;
+
+    /** A step has failed, and its event has been sent. */
+    static final class FailedException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        FailedException(String why) {
+            super(why);
+        }
+    }
+
+    /** Returns why it failed; empty if it didn't. */
+    private interface Step {
+        Optional<String> run() throws IOException, InterruptedException;
+    }
+
+    BuildSteps(NodeSetup setup, BuildLog log, StopSwitch stopSwitch, Consumer<RunEvent> events) {
+        this.setup = setup;
+        this.build = setup.build().orElseThrow();
+        this.log = log;
+        this.stopSwitch = stopSwitch;
+        this.events = events;
+    }
+
+    /** Runs the user's own script, if there is one, in the node's directory. */
+    void runScript() throws InterruptedException {
+        if (build.hasOwnScript()) {
+            announce(build.describe(), () -> script(setup.folder()));
+        }
+    }
+
+    /** Checks the revision out into an empty directory, and runs the script there. Returns the node's directory in it. */
+    Path runScriptAt(NodeSetup.NodeBuild.Revision revision, Path tree) throws InterruptedException {
+        Path folder = revision.placeIn(tree, setup.folder());
+        announce(build.describe(), () -> {
+            Optional<String> why =
+                    log.run(checkOut(revision, tree), "git read-tree " + revision.name(), build.limit(), stopSwitch);
+            return why.isPresent() ? why : script(folder);
+        });
+        return folder;
+    }
+
+    /** Does not change the repository or its index. */
+    private static ProcessBuilder checkOut(NodeSetup.NodeBuild.Revision revision, Path tree) {
+        String directory = revision.folder().toString();
+        ProcessBuilder git = new ProcessBuilder(
+                "git", "-C", directory, "--work-tree=" + tree, "read-tree", "--reset", "-u", revision.commit());
+        git.environment().put("GIT_INDEX_FILE", tree + ".index");
+        return git;
+    }
+
+    private Optional<String> script(Path folder) throws IOException, InterruptedException {
+        if (!Files.isDirectory(folder)) {
+            return Optional.of("there is no directory " + folder);
+        }
+        return build.hasOwnScript() && !isSkipped ? shell(build.script(), folder) : Optional.empty();
+    }
+
+    /**
+     * The programs that a path stands for, after its projects are built. Empty for a file that belongs to no project, and
+     * so runs as it is.
+     */
+    Optional<NodeFiles> programsAt(Path named) throws InterruptedException, UnusableNodeException {
+        NodeFiles files = Files.isDirectory(named) ? NodeFiles.in(named) : NodeFiles.none();
+        List<Project> projects = projectsAt(named);
+        if (!Files.isDirectory(named) && projects.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean hasBuiltFiles = Files.isRegularFile(named) || !files.nodes().isEmpty();
+        for (Project project : projects) {
+            Optional<String> missing = isSkipped ? Optional.empty() : project.missingTool();
+            if (missing.isEmpty()) {
+                files.addBuilt(project.root(), built(project));
+            } else if (!hasBuiltFiles) {
+                throw new UnusableNodeException(
+                        "a project in " + project.root() + ", but no " + missing.get() + " in the PATH",
+                        "install it, or name a node that is already built");
+            } else if (Files.isRegularFile(named)) {
+                return Optional.empty();
+            }
+        }
+        if (!projects.isEmpty() && files.nodes().isEmpty()) {
+            throw noProgram(named);
+        }
+        return Optional.of(files);
+    }
+
+    private static UnusableNodeException noProgram(Path named) {
+        return Files.exists(named)
+                ? new UnusableNodeException(
+                        "no node among the programs that the build makes of " + named,
+                        "give it a main method or function, or name the node's command")
+                : new UnusableNodeException(
+                        "no file at " + named + " after the build", "name the directory of the project");
+    }
+
+    /** A node that is only checked out has not asked for a build. */
+    private List<Project> projectsAt(Path named) {
+        return Projects.at(named).stream()
+                .filter(project -> !build.script().isEmpty())
+                .flatMap(project -> build.hasOwnScript() ? project.compiled().stream() : Stream.of(project))
+                .map(project -> project.with(setup.environment()))
+                .toList();
+    }
+
+    private List<Path> built(Project project) throws InterruptedException, UnusableNodeException {
+        Path root = project.root();
+        boolean isElsewhere = build.revision().isEmpty() && !root.equals(setup.folder());
+        String enter = isElsewhere
+                ? "cd "
+                        + ShellWords.quoted(
+                                root.startsWith(setup.folder()) ? setup.folder().relativize(root) : root) + " && "
+                : "";
+        try {
+            if (!isSkipped) {
+                project.build(command -> announce(enter + command, () -> shell(command, root)));
+            }
+            return project.programs();
+        } catch (IOException e) {
+            throw new UnusableNodeException(
+                    "a project whose files can't be read or written (" + e + ")",
+                    "check the permissions of " + root + ", or name a node that is already built");
+        }
+    }
+
+    private Optional<String> shell(String command, Path directory) throws IOException, InterruptedException {
+        // shell: a build is the user's own shell command, or that of a build tool with quoted words
+        ProcessBuilder shell = new ProcessBuilder("/bin/sh", "-c", command).directory(directory.toFile());
+        shell.environment().putAll(setup.environment());
+        return log.run(shell, command, build.limit(), stopSwitch);
+    }
+
+    private void announce(String description, Step step) throws InterruptedException {
+        events.accept(new RunEvent.BuildBegan(setup.node(), description));
+        long startNanos = System.nanoTime();
+        Optional<String> why;
+        try {
+            why = step.run();
+        } catch (IOException e) {
+            throw ArchiveException.notWritten(log.file(), e);
+        }
+        double tookSeconds = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos) / 1000.0;
+        List<String> output = why.isPresent() ? log.excerpt() : List.of();
+        events.accept(new RunEvent.BuildEnded(
+                setup.node(),
+                why.isEmpty(),
+                tookSeconds,
+                why.orElse(""),
+                log.file().toString(),
+                output));
+        if (why.isPresent()) {
+            throw new FailedException(why.get());
+        }
+    }
+}

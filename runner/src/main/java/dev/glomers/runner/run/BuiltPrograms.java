@@ -1,0 +1,61 @@
+package dev.glomers.runner.run;
+
+import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.NodeSetup;
+import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.experiment.discovery.Assignment;
+import dev.glomers.runner.experiment.discovery.Challenge;
+import dev.glomers.runner.experiment.discovery.NodeFiles;
+import dev.glomers.runner.experiment.discovery.Probes;
+import dev.glomers.runner.experiment.project.Projects;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Gives cells the programs of a directory that is built during their run, when the cells are already planned. */
+final class BuiltPrograms {
+    private final Path named;
+    private final Map<String, List<Path>> byCell = new LinkedHashMap<>();
+
+    /** A single program takes all cells, as a named executable does. */
+    BuiltPrograms(Path named, NodeFiles files, List<Cell> cells) throws InterruptedException {
+        this.named = named;
+        if (files.nodes().size() == 1) {
+            cells.forEach(cell -> byCell.put(cell.id(), files.nodes()));
+            return;
+        }
+        List<Challenge> challenges = Challenge.of(cells);
+        new Assignment(named, files, challenges, new Probes())
+                .choose(challenges)
+                .forEach((challenge, programs) -> challenge.cells().forEach(cell -> byCell.put(cell.id(), programs)));
+    }
+
+    /** @param command the node of the cell, which still names the directory */
+    NodeSpec nodeOf(Cell cell, NodeSpec.Command command) {
+        NodeSetup setup = command.workplace().orElseThrow();
+        List<Path> programs = byCell.getOrDefault(cell.id(), List.of());
+        if (programs.isEmpty()) {
+            return new NodeSpec.Missing(
+                    CellStatus.NOT_HANDED_IN, setup.node() + " has no program that answers " + cell.workload() + ".");
+        }
+        if (programs.size() > 1) {
+            String names = programs.stream()
+                    .map(program -> "./" + setup.folder().relativize(program))
+                    .collect(Collectors.joining(", "));
+            return new NodeSpec.Missing(
+                    CellStatus.NOT_BUILT,
+                    setup.node() + " has several programs that answer " + cell.workload() + ". Name one of them: "
+                            + names + ".");
+        }
+        Path program = programs.get(0);
+        // A container sees only the node's directory, and the programs of a module are in the root of its project.
+        NodeSetup home = program.startsWith(setup.folder())
+                ? setup
+                : setup.with(Projects.rootOf(program).orElse(named), Optional.empty());
+        return new NodeSpec.Command(program, command.arguments(), Optional.of(home)).running(program);
+    }
+}

@@ -1,0 +1,147 @@
+package dev.glomers.runner.support.jvm;
+
+import dev.glomers.bench.process.program.ProgramFile;
+import dev.glomers.bench.support.ShellWords;
+import dev.glomers.runner.support.UnusableNodeException;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/** A jar that the user has named as a node. Its path is absolute. */
+public record Jar(Path file) {
+    /** Where builds usually copy the dependencies, beside the jar. */
+    private static final List<String> LIBRARY_DIRECTORIES = List.of("lib", "libs", "dependency");
+
+    private static final LocalDateTime TIME_OF_ENTRIES = LocalDateTime.of(2000, 1, 1, 0, 0);
+    private static final int MAX_LISTED = 5;
+
+    /** Whether the path names a jar, which need not exist yet. One that begins with a start script is an executable. */
+    public static boolean isAt(Path path) {
+        return path.toString().endsWith(".jar")
+                && !Files.isDirectory(path)
+                && !(Files.isExecutable(path) && new ProgramFile(path).isProgram());
+    }
+
+    /** The jars in a directory, by name; none if there is no such directory. */
+    public static List<Path> allIn(Path directory) {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.filter(Jar::isAt).sorted().toList();
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
+    /** The class that the manifest names, or else all that can be started. */
+    public List<MainClass> mainClasses() throws IOException {
+        Optional<String> declared = attribute(Attributes.Name.MAIN_CLASS);
+        if (declared.isEmpty()) {
+            return MainClass.allIn(file);
+        }
+        // The class may inherit its main method, or be in another jar. Its release is then unknown.
+        return List.of(MainClass.named(declared.get(), file).orElse(new MainClass(declared.get(), 0, false)));
+    }
+
+    /** The files that the manifest adds to the class path. */
+    List<Path> declaredClassPath() {
+        try {
+            return attribute(Attributes.Name.CLASS_PATH).stream()
+                    .flatMap(urls -> Stream.of(urls.split(" +", -1)))
+                    .map(url -> file.toUri().resolve(url))
+                    .filter(url -> "file".equals(url.getScheme()))
+                    .map(Path::of)
+                    .toList();
+        } catch (IOException | IllegalArgumentException e) {
+            // The JVM reports a damaged jar when the node starts.
+            return List.of();
+        }
+    }
+
+    private Optional<String> attribute(Attributes.Name name) throws IOException {
+        try (JarFile jar = new JarFile(file.toFile(), false)) {
+            return Optional.ofNullable(jar.getManifest())
+                    .map(manifest -> manifest.getMainAttributes().getValue(name))
+                    .map(String::strip)
+                    .filter(value -> !value.isEmpty());
+        }
+    }
+
+    /**
+     * The command that runs the jar with the libraries beside it.
+     *
+     * @throws UnusableNodeException if the jar does not have exactly one class to start
+     */
+    public JavaCommand command() throws UnusableNodeException {
+        MainClass main = onlyMainClass();
+        Set<Path> classPath = new LinkedHashSet<>(List.of(file));
+        LIBRARY_DIRECTORIES.forEach(name -> classPath.addAll(allIn(file.resolveSibling(name))));
+        if (file.resolveSibling("").endsWith("lib")) {
+            // In a distribution, the application's jar is one among its libraries.
+            classPath.addAll(allIn(file.resolveSibling("")));
+        }
+        List<String> arguments = new ArrayList<>(main.javaOptions());
+        arguments.addAll(
+                List.of("-cp", classPath.stream().map(Path::toString).collect(Collectors.joining(":")), main.name()));
+        return new JavaCommand(arguments);
+    }
+
+    private MainClass onlyMainClass() throws UnusableNodeException {
+        if (!Files.isRegularFile(file)) {
+            throw new UnusableNodeException(
+                    "no file at " + file, "build it first, or name the directory of its project");
+        }
+        List<MainClass> all;
+        try {
+            all = mainClasses();
+        } catch (IOException e) {
+            throw new UnusableNodeException("a jar that can't be read (" + e.getMessage() + ")", "build it again");
+        }
+        if (all.isEmpty()) {
+            throw new UnusableNodeException("a jar in which no class has a main method", "name the jar of your node");
+        }
+        if (all.size() > 1) {
+            String some = all.stream().limit(MAX_LISTED).map(MainClass::name).collect(Collectors.joining(", "));
+            throw new UnusableNodeException(
+                    "a jar without a Main-Class, and with " + all.size() + " main methods, as in " + some,
+                    "choose one with the command java -cp " + ShellWords.quoted(file) + " CLASS");
+        }
+        return all.get(0);
+    }
+
+    /** Packs a directory of classes. The same files always give the same bytes. */
+    static byte[] pack(Path directory) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream jar = new ZipOutputStream(bytes);
+                Stream<Path> tree = Files.walk(directory)) {
+            // Frameworks that scan a package need the entries of directories.
+            for (Path path : tree.skip(1).sorted().toList()) {
+                ZipEntry entry = new ZipEntry(directory.relativize(path) + (Files.isDirectory(path) ? "/" : ""));
+                entry.setTimeLocal(TIME_OF_ENTRIES);
+                jar.putNextEntry(entry);
+                if (!entry.isDirectory()) {
+                    Files.copy(path, jar);
+                }
+            }
+        }
+        return bytes.toByteArray();
+    }
+
+    /** The files of an entry of a class path, by name: those in a directory, or the jar itself. */
+    public static List<Path> filesBelow(Path entry) throws IOException {
+        try (Stream<Path> tree = Files.walk(entry)) {
+            return tree.filter(Files::isRegularFile).sorted().toList();
+        }
+    }
+}
