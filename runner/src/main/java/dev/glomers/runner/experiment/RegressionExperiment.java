@@ -1,5 +1,6 @@
 package dev.glomers.runner.experiment;
 
+import dev.glomers.runner.experiment.project.Projects;
 import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.input.SystemFile;
@@ -157,6 +158,12 @@ public final class RegressionExperiment {
             return new NodeSpec.Program(command.get(0), command.subList(1, command.size()));
         }
         Launch.AsProcess process = (Launch.AsProcess) launch;
+        Optional<Path> project = Projects.rootOf(process.program());
+        if (script.isEmpty() && process.directory().isEmpty() && project.isPresent()) {
+            // The test was kept from --node, which records no build.
+            NodeSetup setup = new NodeSetup(name, project.get(), process.environment(), Optional.of(NodeSetup.NodeBuild.of(NodeSetup.NodeBuild.AUTO)));
+            return new NodeSpec.Command(process.program(), process.arguments(), Optional.of(setup)).running(process.program());
+        }
         Optional<NodeSetup.NodeBuild> build = Optional.empty();
         if (!script.isEmpty()) {
             process = DisguisedNodes.withoutShell(process);

@@ -187,12 +187,8 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
             if (place.isHandedIn()) {
                 Optional<String> missing = missing(words, home.folder());
                 if (missing.isPresent()) {
-                    return Optional.of(Case.Node.missing(
-                            first.place(),
-                            home.node() + " has no " + missing.get() + "."
-                                    + (Projects.at(home.folder()).isEmpty()
-                                            ? ""
-                                            : " To build its project, " + ASK_FOR_BUILD + ".")));
+                    warnOfProject(first, home.folder());
+                    return Optional.of(Case.Node.missing(first.place(), home.node() + " has no " + missing.get() + "."));
                 }
             } else {
                 check(line, words, home.folder());
@@ -221,9 +217,17 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
             }
             return Optional.of(new Case.Node(first, command.running(new Jar(named)), arguments));
         } catch (UnusableNodeException e) {
-            return place.isHandedIn()
-                    ? Optional.of(Case.Node.missing(first.place(), setup.node() + ": " + e.getMessage() + "."))
-                    : first.refuse(e.found(), "an executable or a jar", e.fix());
+            if (!place.isHandedIn()) {
+                return first.refuse(e.found(), "an executable or a jar", e.fix());
+            }
+            warnOfProject(first, named);
+            return Optional.of(Case.Node.missing(first.place(), setup.node() + ": " + e.getMessage() + "."));
+        }
+    }
+
+    private static void warnOfProject(Yaml command, Path submission) {
+        if (!Projects.at(submission).isEmpty()) {
+            command.place().warn("a submission that is a project, and is not built", ASK_FOR_BUILD);
         }
     }
 

@@ -34,9 +34,8 @@ final class BuildLog {
     private static final int SAID_LINES = 3;
     private static final int EXCERPT_LINES = 20;
     private static final int MAX_LINE = 1000;
-    /** A compiler's error with its place, as in {@code Echo.java:3: error} or {@code [ERROR] Echo.java:[3,5]}. */
-    private static final Pattern DIAGNOSTIC =
-            Pattern.compile("^(\\[ERROR]|e:) .*\\.\\w+:\\[?\\d|:\\d+: error|^error\\[");
+    /** Where Maven, Gradle, javac, kotlinc and rustc begin to describe an error. It only chooses the lines to show. */
+    private static final Pattern DIAGNOSTIC = Pattern.compile("^\\[ERROR] \\S|^\\* What went wrong|:\\d+: error|^e: |^error\\[");
     /** Maven prints these in batch mode too. */
     private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
 

@@ -1,5 +1,6 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.process.os.HostCommands;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.process.program.ProgramFile;
@@ -65,7 +66,7 @@ public final class NodeBuilds implements AutoCloseable {
 
     /** Runs the script of {@code --build} in the current directory. */
     public void runHere(String script) throws InterruptedException {
-        steps(here(script)).runScript();
+        stepsHere(script, Collections.emptySortedMap()).runScript();
     }
 
     /**
@@ -76,24 +77,21 @@ public final class NodeBuilds implements AutoCloseable {
      */
     public Optional<NodeFiles> programsAt(Path named, String script)
             throws InterruptedException, UnusableNodeException {
-        Optional<NodeFiles> files = steps(here(script)).programsAt(named);
+        Optional<NodeFiles> files = stepsHere(script, Collections.emptySortedMap()).programsAt(named);
         files.ifPresent(found -> current.addAll(found.nodes()));
         return files;
     }
 
     /** Builds the program of a stored test again if a project has made it, so that a replay tests the current sources. */
-    public void renew(Path program) throws InterruptedException, UnusableNodeException {
+    public void renew(Launch.AsProcess node) throws InterruptedException, UnusableNodeException {
+        Path program = node.directory().orElse(node.namedIn()).resolve(node.program()).normalize();
         if (Projects.rootOf(program).isPresent() && !current.contains(program)) {
-            Optional<NodeFiles> unused = programsAt(program, NodeBuild.AUTO);
+            Optional<NodeFiles> unused = stepsHere(NodeBuild.AUTO, node.environment()).programsAt(program);
         }
     }
 
-    private static NodeSetup here(String script) {
-        return new NodeSetup(
-                NodeSetup.UNNAMED,
-                Path.of("").toAbsolutePath(),
-                Collections.emptySortedMap(),
-                Optional.of(NodeBuild.of(script)));
+    private BuildSteps stepsHere(String script, SortedMap<String, String> environment) {
+        return steps(new NodeSetup(NodeSetup.UNNAMED, Path.of("").toAbsolutePath(), environment, Optional.of(NodeBuild.of(script))));
     }
 
     /** Returns the cells with the built nodes. If a build fails, the node is {@link NodeSpec.Missing}. */

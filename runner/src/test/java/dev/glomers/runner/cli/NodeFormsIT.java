@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli;
 
+import dev.glomers.bench.process.os.TemporaryDirectory;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -109,14 +110,18 @@ final class NodeFormsIT {
     }
 
     @Test
-    void aFailureOfAHuntReplaysWithTheCorrectedSources() throws Exception {
+    void storedAndKeptFailuresRunWithTheCorrectedSources() throws Exception {
         samples.projectWithFakeWrapper();
         samples.write("src/Echo.java", wrongEcho());
-        glomers(ExitCode.MISSED, "hunt suite.yaml --node . --seeds 1 --hunt seeds --shrink 0s -j 1");
+        glomers(ExitCode.MISSED, "hunt suite.yaml --node . --seeds 1 --hunt seeds --no-shrink -j 1");
         glomers(ExitCode.MISSED, "test suite.yaml --node .");
+        passes("keep results/tests/store/latest --variations 0");
         samples.write("src/Echo.java", JavaSamples.echo());
         assertHas("Building node: ./mvnw", passes("test results/tests/store/latest"));
         assertEquals(2, Files.readAllLines(folder.resolve("builds.log")).size());
+        // A fresh clone has no programs.
+        TemporaryDirectory.delete(folder.resolve(".glomers"));
+        assertHas("Building node: ./mvnw", passes("run regressions"));
     }
 
     @Test

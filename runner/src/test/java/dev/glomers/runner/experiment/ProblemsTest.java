@@ -347,7 +347,7 @@ final class ProblemsTest {
             """);
         assertRefused("question: q\nworkload: echo\nnode: [/bin/sh, --loud]\n", """
             x.yaml:3:7: node: found a list; write it as {command: [./your-node, ...]}
-                expected an example node's name, an executable's path or a map, such as {command: [./my-node, --verbose]}
+                expected an example node's name, a path, a java command or a map, such as {command: [./my-node, --verbose]}
             """);
         for (String node : new String[] {"sh -c x", "{command: sh -c x}"}) {
             String line = refusal("question: q\nworkload: echo\nnode: " + node + "\n");

@@ -162,10 +162,7 @@ abstract class SingleTestCommand extends ArchiveCommand {
         for (Role role : plan.nodeRoles()) {
             if (role.launch() instanceof Launch.AsProcess process) {
                 try {
-                    builds.renew(process.directory()
-                            .orElse(process.namedIn())
-                            .resolve(process.program())
-                            .normalize());
+                    builds.renew(process);
                 } catch (UnusableNodeException e) {
                     throw new UserError(process.program() + ": " + e.getMessage());
                 }
