@@ -1,6 +1,5 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.runner.experiment.project.Projects;
 import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.input.SystemFile;
@@ -15,6 +14,7 @@ import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.DirectoryName;
 import dev.glomers.runner.archive.IfReadable;
+import dev.glomers.runner.experiment.project.Projects;
 import dev.glomers.runner.support.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -161,8 +161,13 @@ public final class RegressionExperiment {
         Optional<Path> project = Projects.rootOf(process.program());
         if (script.isEmpty() && process.directory().isEmpty() && project.isPresent()) {
             // The test was kept from --node, which records no build.
-            NodeSetup setup = new NodeSetup(name, project.get(), process.environment(), Optional.of(NodeSetup.NodeBuild.of(NodeSetup.NodeBuild.AUTO)));
-            return new NodeSpec.Command(process.program(), process.arguments(), Optional.of(setup)).running(process.program());
+            NodeSetup setup = new NodeSetup(
+                    name,
+                    project.get(),
+                    process.environment(),
+                    Optional.of(NodeSetup.NodeBuild.of(NodeSetup.NodeBuild.AUTO)));
+            return new NodeSpec.Command(process.program(), process.arguments(), Optional.of(setup))
+                    .running(process.program());
         }
         Optional<NodeSetup.NodeBuild> build = Optional.empty();
         if (!script.isEmpty()) {

@@ -188,7 +188,8 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
                 Optional<String> missing = missing(words, home.folder());
                 if (missing.isPresent()) {
                     warnOfProject(first, home.folder());
-                    return Optional.of(Case.Node.missing(first.place(), home.node() + " has no " + missing.get() + "."));
+                    return Optional.of(
+                            Case.Node.missing(first.place(), home.node() + " has no " + missing.get() + "."));
                 }
             } else {
                 check(line, words, home.folder());

@@ -35,7 +35,8 @@ final class BuildLog {
     private static final int EXCERPT_LINES = 20;
     private static final int MAX_LINE = 1000;
     /** Where Maven, Gradle, javac, kotlinc and rustc begin to describe an error. It only chooses the lines to show. */
-    private static final Pattern DIAGNOSTIC = Pattern.compile("^\\[ERROR] \\S|^\\* What went wrong|:\\d+: error|^e: |^error\\[");
+    private static final Pattern DIAGNOSTIC =
+            Pattern.compile("^\\[ERROR] \\S|^\\* What went wrong|:\\d+: error|^e: |^error\\[");
     /** Maven prints these in batch mode too. */
     private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
 

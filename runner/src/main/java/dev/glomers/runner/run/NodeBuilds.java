@@ -77,21 +77,25 @@ public final class NodeBuilds implements AutoCloseable {
      */
     public Optional<NodeFiles> programsAt(Path named, String script)
             throws InterruptedException, UnusableNodeException {
-        Optional<NodeFiles> files = stepsHere(script, Collections.emptySortedMap()).programsAt(named);
+        Optional<NodeFiles> files =
+                stepsHere(script, Collections.emptySortedMap()).programsAt(named);
         files.ifPresent(found -> current.addAll(found.nodes()));
         return files;
     }
 
     /** Builds the program of a stored test again if a project has made it, so that a replay tests the current sources. */
     public void renew(Launch.AsProcess node) throws InterruptedException, UnusableNodeException {
-        Path program = node.directory().orElse(node.namedIn()).resolve(node.program()).normalize();
+        Path program =
+                node.directory().orElse(node.namedIn()).resolve(node.program()).normalize();
         if (Projects.rootOf(program).isPresent() && !current.contains(program)) {
-            Optional<NodeFiles> unused = stepsHere(NodeBuild.AUTO, node.environment()).programsAt(program);
+            Optional<NodeFiles> unused =
+                    stepsHere(NodeBuild.AUTO, node.environment()).programsAt(program);
         }
     }
 
     private BuildSteps stepsHere(String script, SortedMap<String, String> environment) {
-        return steps(new NodeSetup(NodeSetup.UNNAMED, Path.of("").toAbsolutePath(), environment, Optional.of(NodeBuild.of(script))));
+        return steps(new NodeSetup(
+                NodeSetup.UNNAMED, Path.of("").toAbsolutePath(), environment, Optional.of(NodeBuild.of(script))));
     }
 
     /** Returns the cells with the built nodes. If a build fails, the node is {@link NodeSpec.Missing}. */

@@ -1,11 +1,11 @@
 package dev.glomers.runner.cli;
 
-import dev.glomers.bench.process.os.TemporaryDirectory;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.cli.common.ExitCode;

@@ -1,19 +1,20 @@
 package dev.glomers.runner.docker;
 
-import dev.glomers.runner.archive.Archive;
-import java.util.ArrayList;
-import dev.glomers.runner.archive.CellRecord;
-import dev.glomers.runner.archive.CellStatus;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
-import dev.glomers.bench.support.ShellWords;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.glomers.bench.support.ShellWords;
+import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.support.jvm.JavaSamples;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A Java node runs on the image's JVM, and finds its classes wherever they are on this machine. */
 @NeedsDocker
