@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
@@ -47,6 +48,15 @@ public record Condition(TestOption option, List<String> values) {
     public static String valueOf(CellRecord cell, TestOption option) {
         String value = cell.parameters().getOrDefault(option.label(), option.defaultValue());
         return value.isEmpty() ? NONE : option.withoutUnit(value);
+    }
+
+    /** Whether a cell with these parameters has a nemesis, stalls, or a scenario, which may script faults. */
+    public static boolean hasFaults(Map<String, String> parameters) {
+        String nemesis = parameters.getOrDefault(TestOption.NEMESIS.label(), "");
+        String stall = parameters.getOrDefault(TestOption.STALL.label(), TestOption.STALL.defaultValue());
+        return !(nemesis.isEmpty() || nemesis.equals(NONE))
+                || !stall.equals(TestOption.STALL.defaultValue())
+                || parameters.containsKey("scenario");
     }
 
     private static boolean areNumbers(List<String> values) {

@@ -1,5 +1,6 @@
 package dev.glomers.runner.support.statistics;
 
+import java.util.Collection;
 import java.util.List;
 import org.apache.commons.statistics.distribution.TDistribution;
 
@@ -8,7 +9,7 @@ public record Estimate(double value, double standardError, double degreesOfFreed
     /** Sums of equal values leave rounding errors of this size, which are no differences. */
     private static final double ROUNDING = 1e-12;
 
-    public static double mean(List<Double> values) {
+    public static double mean(Collection<Double> values) {
         return values.stream().mapToDouble(Double::doubleValue).average().orElseThrow();
     }
 
