@@ -2,7 +2,8 @@ question: What does each way to broadcast cost, in messages and in time, as the 
 
 workload: broadcast
 node: broadcast
-options: {rate: 50, time-limit: 20}
+# The faults are short, so that the default seed gives each shape of partition. --repeats adds fault schedules.
+options: {rate: 50, time-limit: 20, nemesis-interval: 2}
 
 matrix:
   strategy: [flood, gossip, tree, star, epoch]

@@ -2,7 +2,8 @@ question: What does it cost to count together, with a replica on each node or wi
 
 workload: g-counter
 node: g-counter
-options: {rate: 100, time-limit: 20}
+# The faults are short, so that the default seed gives each shape of partition. --repeats adds fault schedules.
+options: {rate: 100, time-limit: 20, nemesis-interval: 2}
 
 matrix:
   strategy: [crdt, seq-kv]

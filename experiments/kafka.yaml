@@ -2,7 +2,8 @@ question: What does each way to keep logs cost, and how late do readers learn of
 
 workload: kafka
 node: kafka
-options: {rate: 100, time-limit: 20, concurrency: 2n}
+# The faults are short, so that the default seed gives each shape of partition. --repeats adds fault schedules.
+options: {rate: 100, time-limit: 20, concurrency: 2n, nemesis-interval: 2}
 
 matrix:
   strategy: [lamport, owner, lin-kv]

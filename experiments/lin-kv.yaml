@@ -4,7 +4,8 @@ question: What does a linearizable store cost, in messages and in time, and how 
 
 workload: lin-kv
 node: lin-kv
-options: {rate: 100, time-limit: 30, concurrency: 4n, nemesis-interval: 5}
+# The faults are short, so that the default seed gives each shape of partition. --repeats adds fault schedules.
+options: {rate: 100, time-limit: 30, concurrency: 4n, nemesis-interval: 3}
 
 # With three nodes, a ring of majorities leaves no two nodes that both hear each other, so no node can lead meanwhile.
 matrix:

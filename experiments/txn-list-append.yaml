@@ -4,7 +4,8 @@ question: What do strict serializable transactions cost, one by one and in batch
 
 workload: txn-list-append
 node: {program: txn-list-append, args: {strategy: serializable}}
-options: {rate: 100, time-limit: 30, concurrency: 4n, nemesis-interval: 5}
+# The faults are short, so that the default seed gives each shape of partition. --repeats adds fault schedules.
+options: {rate: 100, time-limit: 30, concurrency: 4n, nemesis-interval: 3}
 
 matrix:
   max-batch: [1, 1000]
