@@ -130,10 +130,10 @@ $unsafe{Chart.shapes()}
 <h2>Faults</h2>
 <div class="scroll" tabindex="0" role="region" aria-label="faults">
 <table class="plain">
-<thead><tr><th scope="col">fault</th><th scope="col">time</th><th scope="col">connected majority</th><th scope="col">without service</th></tr></thead>
+<thead><tr><th scope="col">fault</th><th scope="col">time</th>@if(page.knowsVictims())<th scope="col">nodes hit</th>@endif<th scope="col">connected majority</th><th scope="col">without service</th></tr></thead>
 <tbody>
 @for(var impact : page.detail().impacts())
-<tr><th scope="row">${impact.kind()}</th><td>${UnitFormat.threeDigits(impact.from())}–${UnitFormat.threeDigits(impact.to())} s</td><td>${impact.majorityInWords()}</td><td>${impact.downtime() == 0 ? Numbers.NOTHING : UnitFormat.threeDigits(impact.downtime()) + " s"}${impact.isShared() ? ", with other faults" : ""}</td></tr>
+<tr><th scope="row">${impact.kind()}</th><td>${UnitFormat.threeDigits(impact.from())}–${UnitFormat.threeDigits(impact.to())} s</td>@if(page.knowsVictims())<td class="victims">${impact.nodes().isEmpty() ? Numbers.NOTHING : String.join(", ", impact.nodes())}</td>@endif<td>${impact.majorityInWords()}</td><td>${impact.downtime() == 0 ? Numbers.NOTHING : UnitFormat.threeDigits(impact.downtime()) + " s"}${impact.isShared() ? ", with other faults" : ""}</td></tr>
 @endfor
 </tbody>
 </table>

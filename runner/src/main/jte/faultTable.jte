@@ -33,3 +33,4 @@
 @endif
 <p class="quiet">${String.join(" ", table.notes())}</p>
 </section>
+@template.faultSchedules(schedules = table.schedules(), addresses = addresses)

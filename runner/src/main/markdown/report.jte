@@ -28,7 +28,7 @@
 
 **${page.answer().mark().sign()} ${page.answer().headline()}**@for(String sentence : page.answer().sentences()) ${sentence}@endfor
 
-${page.setup()}
+${(page.setup() + " " + page.faults().schedules().sentence()).strip()}
 
 @for(FailedTests failed : page.answer().firstFailures())
 ${failed.mark().sign()} **${failed.label()}**: ${failed.words()}
@@ -109,6 +109,9 @@ A dot is one test, and lines mark the means of valid tests. The data are in [cel
 
 @endif
 ${String.join(" ", page.faults().notes())}
+
+@template.faultSchedules(schedules = page.faults().schedules())
+
 
 @endif
 @if(page.nodes() != null)

@@ -7,7 +7,9 @@ import dev.glomers.checkers.text.Plural;
 import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Which faults of a test took effect. In a small cluster, Jepsen's nemesis often draws a minority without any node, and
@@ -34,6 +36,19 @@ public final class FaultEffects {
         return isPossible
                 ? ops.stream().mapToLong(fault.definition()::countEffects).sum()
                 : 0;
+    }
+
+    /** The nodes that a completed op of the nemesis has affected. Empty for a partition, whose targets are links. */
+    public static List<String> nodesHit(Fault fault, Op completion) {
+        if (!(completion.value() instanceof Map<?, ?> results)) {
+            return FaultTarget.of(completion).orElse(null) instanceof FaultTarget.Nodes nodes ? nodes.ids() : List.of();
+        }
+        // A target may have been spared, for example because it was already down.
+        return results.keySet().stream()
+                .filter(node -> fault.definition()
+                        .hasStruck(completion.withValue(Collections.singletonMap(node, results.get(node)))))
+                .map(String::valueOf)
+                .toList();
     }
 
     /** Those of the faults with these names that never took effect. */

@@ -2,6 +2,7 @@ package dev.glomers.runner.archive;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -86,5 +87,10 @@ public record CellDetail(
     /** Adds the fields that are optional or that earlier versions did not write. */
     static void addDefaults(ObjectNode json) {
         json.putIfAbsent("impacts", json.arrayNode());
+        for (JsonNode impact : json.path("impacts")) {
+            if (impact instanceof ObjectNode fields) {
+                fields.putIfAbsent("nodes", json.arrayNode());
+            }
+        }
     }
 }

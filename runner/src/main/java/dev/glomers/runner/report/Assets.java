@@ -17,8 +17,10 @@ import java.util.stream.Stream;
 
 /** The style sheets and scripts of a page, by name. The page contains them, so it needs no network. */
 public enum Assets {
-    REPORT("report charts chart/dots overview", "page run theme commands detail grid nodes table charts focus start"),
-    CELL("report charts", "page theme charts commands cell"),
+    REPORT(
+            "report charts chart/dots overview faults",
+            "page run theme commands detail grid nodes table charts focus start"),
+    CELL("report charts faults", "page theme charts commands cell"),
     NODE("report node", ""),
     HUNT("report charts hunt", "page theme charts hunt"),
     COMPARISON("charts compare", "page charts comparison"),

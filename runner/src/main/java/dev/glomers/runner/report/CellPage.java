@@ -121,6 +121,11 @@ public record CellPage(
         return hasPicture && cell.status() != CellStatus.VALID ? PICTURE + "#value" : null;
     }
 
+    /** False in the archives of versions that did not record which nodes a fault hit. */
+    public boolean knowsVictims() {
+        return detail.impacts().stream().anyMatch(impact -> !impact.nodes().isEmpty());
+    }
+
     public List<String> warnings() {
         return cell.otherWarnings().stream()
                 .limit(MAX_WARNINGS)

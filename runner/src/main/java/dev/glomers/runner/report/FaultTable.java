@@ -30,9 +30,12 @@ import java.util.stream.Stream;
  *
  * @param columns the node counts, since they decide what a fault leaves of a cluster
  * @param notes what the rows leave out, and how to read them; empty if the run has no recorded fault
+ * @param schedules how many of the counted faults are copies of each other
  */
-public record FaultTable(List<String> columns, List<Row> rows, List<String> notes) {
+public record FaultTable(List<String> columns, List<Row> rows, List<String> notes, FaultSchedules schedules) {
     public static final String HEADING = "Which faults stopped the service?";
+
+    static final FaultTable NONE = new FaultTable(List.of(), List.of(), List.of(), new FaultSchedules(List.of()));
 
     private static final String NODE_COUNT = "node-count";
 
@@ -88,13 +91,18 @@ public record FaultTable(List<String> columns, List<Row> rows, List<String> note
     }
 
     static FaultTable of(Run run) {
+        List<FaultSchedule.Member> tests = new ArrayList<>();
         List<Strike> strikes = new ArrayList<>();
         for (List<CellRecord> ofCase :
                 CellGroup.by(run.cells(), CellRecord::name).values()) {
             List<String> programs = Axes.ofPrograms(ofCase);
-            strikes.addAll(ofCase.parallelStream()
-                    .flatMap(cell -> strikes(run, cell, Axes.labelWithCase(cell, programs)))
-                    .toList());
+            for (FaultSchedule.Member test : withFaults(run, ofCase)) {
+                String system = Axes.labelWithCase(test.cell(), programs);
+                tests.add(test);
+                test.faults().stream()
+                        .filter(impact -> impact.shape() != PartitionShape.NO_CUT)
+                        .forEach(impact -> strikes.add(new Strike(system, test.cell(), impact)));
+            }
         }
         Set<String> stopped =
                 strikes.stream().filter(Strike::hasStopped).map(Strike::system).collect(toSet());
@@ -118,7 +126,8 @@ public record FaultTable(List<String> columns, List<Row> rows, List<String> note
                         listed,
                         strikes.stream()
                                 .filter(strike -> !stopped.contains(strike.system()))
-                                .toList()));
+                                .toList()),
+                FaultSchedules.of(tests));
     }
 
     /** The fault with a case's longest outage. It stands below the chart of outages, whose axes can't show that cause. */
@@ -133,11 +142,12 @@ public record FaultTable(List<String> columns, List<Row> rows, List<String> note
                         impact.kind() + (Boolean.FALSE.equals(impact.hasMajority()) ? ", no connected majority" : ""));
     }
 
-    private static Stream<Strike> strikes(Run run, CellRecord cell, String system) {
-        return Archive.detail(run.directory(), cell.id()).stream()
-                .flatMap(detail -> detail.impacts().stream())
-                .filter(impact -> impact.shape() != PartitionShape.NO_CUT)
-                .map(impact -> new Strike(system, cell, impact));
+    private static List<FaultSchedule.Member> withFaults(Run run, List<CellRecord> cells) {
+        return cells.parallelStream()
+                .flatMap(cell -> Archive.detail(run.directory(), cell.id()).stream()
+                        .map(detail -> new FaultSchedule.Member(cell, detail.impacts())))
+                .filter(test -> !test.faults().isEmpty())
+                .toList();
     }
 
     /** Empty if the experiment does not set it, as in a system of services. */

@@ -75,7 +75,7 @@ public record Page(
                 RunConclusion.of(variation),
                 setup.ofRun(),
                 isMatrix ? ChartSection.of(variation, setup, addresses) : List.of(),
-                isMatrix ? FaultTable.of(run) : new FaultTable(List.of(), List.of(), List.of()),
+                isMatrix ? FaultTable.of(run) : FaultTable.NONE,
                 hasCharts ? figures(ChartData.of(variation)) : List.of(),
                 isMatrix ? EffectTable.csv(run.manifest(), CaseSummary.effects(variation)) : "",
                 tuned,

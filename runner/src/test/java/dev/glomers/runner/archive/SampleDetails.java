@@ -42,7 +42,8 @@ public final class SampleDetails {
                                 curve("broadcast", "ok", random),
                                 curve("broadcast", "info", random),
                                 curve("read", "ok", random))),
-                List.of(new FaultImpact("partition", 5, 12.5, PartitionShape.RING, false, 7.25, false)));
+                List.of(new FaultImpact(
+                        "partition", 5, 12.5, PartitionShape.RING, List.of("n0", "n1", "n2"), false, 7.25, false)));
     }
 
     private static TimeSeries.Curve curve(String f, String outcome, Random random) {

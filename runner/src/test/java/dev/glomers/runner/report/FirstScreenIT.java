@@ -85,7 +85,7 @@ final class FirstScreenIT {
         // An older archive gets the impacts from its stores, and keeps them without the stores.
         for (CellRecord cell : Archive.read(run()).cells()) {
             Path detail = Archive.cellFolder(run(), cell.id()).resolve("detail.json");
-            Files.writeString(detail, Files.readString(detail).replaceFirst("\"impacts\":\\[.*?],", ""));
+            Files.writeString(detail, Files.readString(detail).replaceFirst("\"impacts\":\\[.*?}],", ""));
             assertEquals(
                     List.of(), Archive.detail(run(), cell.id()).orElseThrow().impacts());
         }

@@ -4,6 +4,7 @@ import static java.util.Comparator.comparingLong;
 
 import dev.glomers.bench.explain.ActiveFaults;
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.picture.FaultInterval;
 import dev.glomers.checkers.picture.Operation;
 import dev.glomers.checkers.picture.Scene;
@@ -70,6 +71,7 @@ final class FaultImpacts {
                 TimeSeriesBuilder.roundedSeconds(fault.startNanos()),
                 TimeSeriesBuilder.roundedSeconds(fault.stopNanos(endNanos)),
                 damage.shape(),
+                FaultVictims.of(fault.fault(), opsDuring(fault), scene.nodes()),
                 damage.hasMajority(),
                 TimeSeriesBuilder.roundedSeconds(
                         down.stream().mapToLong(Period::nanos).sum()),
@@ -135,18 +137,24 @@ final class FaultImpacts {
         ActiveFaults broken = new ActiveFaults();
         boolean stopsNodes = false;
         boolean hasMajority = true;
-        int end = fault.stop().map(nemesis::indexOf).orElse(nemesis.size());
-        for (Operation each : nemesis.subList(nemesis.indexOf(fault.start()), end)) {
-            if (List.of(fault.fault().begins(), fault.fault().ends())
-                    .contains(each.last().f())) {
-                broken.apply(each.last());
-                stopsNodes |= !nodes.stream().allMatch(broken::runs);
-                hasMajority &= hasMajority(nodes, broken);
-            }
+        for (Op op : opsDuring(fault)) {
+            broken.apply(op);
+            stopsNodes |= !nodes.stream().allMatch(broken::runs);
+            hasMajority &= hasMajority(nodes, broken);
         }
         return drops.isEmpty()
                 ? new Damage(null, stopsNodes ? hasMajority : null)
                 : new Damage(PartitionShape.of(nodes, broken::passes), hasMajority);
+    }
+
+    /** The completions of the fault's own ops, without the one that ends it for all nodes. */
+    private List<Op> opsDuring(FaultInterval fault) {
+        List<String> functions = List.of(fault.fault().begins(), fault.fault().ends());
+        int end = fault.stop().map(nemesis::indexOf).orElse(nemesis.size());
+        return nemesis.subList(nemesis.indexOf(fault.start()), end).stream()
+                .map(Operation::last)
+                .filter(op -> functions.contains(op.f()))
+                .toList();
     }
 
     /** Whether some node could lead. Its followers need not reach each other. */

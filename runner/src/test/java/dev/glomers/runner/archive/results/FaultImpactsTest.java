@@ -67,8 +67,9 @@ final class FaultImpactsTest {
         partition(5200, 9000, ONE);
         assertEquals(
                 List.of(
-                        new FaultImpact("partition", 2, 5, PartitionShape.RING, false, 4.5, false),
-                        new FaultImpact("partition", 5.2, 9, PartitionShape.ONE_NODE, true, 0, false)),
+                        new FaultImpact(
+                                "partition", 2, 5, PartitionShape.RING, List.of("n0", "n1", "n2"), false, 4.5, false),
+                        new FaultImpact("partition", 5.2, 9, PartitionShape.ONE_NODE, List.of("n0"), true, 0, false)),
                 withOutage(2000, 6500));
     }
 
@@ -95,7 +96,30 @@ final class FaultImpactsTest {
     void aShortKillOfAMajorityHasItsWholeRecovery() {
         nemesis(2000, "kill", "{\"n0\" :killed, \"n1\" :killed}");
         nemesis(2200, "start", "{\"n0\" :started, \"n1\" :started}");
-        assertEquals(List.of(new FaultImpact("kill", 2, 2.2, null, false, 4, false)), withOutage(2000, 6000));
+        assertEquals(
+                List.of(new FaultImpact("kill", 2, 2.2, null, List.of("n0", "n1"), false, 4, false)),
+                withOutage(2000, 6000));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            kill                    | {"n0" :not-running, "n2" :killed}        | n2
+            pause                   | {"n10" :paused, "n2" :paused}            | n2 n10
+            start-loss              | [:shaped ["n1"] {:percent 20}]           | n1
+            start-partition         | [:isolated {"n0" #{"n2"}, "n2" #{"n0"}}] | n0 n2
+            start-partition-one-way | [:isolated {"n0" #{"n1"}, "n2" #{"n1"}}] | n1
+            start-partition         | [:isolated {"n0" #{}, "n1" #{}}]         | ''
+            """)
+    void aFaultNamesTheNodesThatItHit(String f, String result, String nodes) {
+        nemesis(2000, f, result);
+        assertEquals(nodes, String.join(" ", withOutage(0, 0).get(0).nodes()));
+    }
+
+    @Test
+    void aFaultThatStrikesAgainHasTheVictimsOfBothTimes() {
+        nemesis(2000, "kill", "{\"n2\" :killed}");
+        nemesis(3000, "kill", "{\"n0\" :killed}");
+        assertEquals(List.of("n0", "n2"), withOutage(0, 0).get(0).nodes());
     }
 
     @Test

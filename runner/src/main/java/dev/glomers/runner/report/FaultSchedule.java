@@ -1,0 +1,132 @@
+package dev.glomers.runner.report;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.glomers.bench.plan.TestOption;
+import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.FaultImpact;
+import dev.glomers.runner.archive.PartitionShape;
+import dev.glomers.runner.report.format.Axes;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The tests that had the same faults at the same times, and in clusters of the same size with the same shapes and
+ * victims. The recorded faults decide, and not the seeds, since a scenario gives every seed the same faults.
+ */
+public final class FaultSchedule {
+    /** The ops of the nemesis wait for the nodes, as in a restart, so their times vary a little with the setting. */
+    private static final double TOLERANCE_SECONDS = 0.5;
+
+    private static final int MAX_NAMED_FAULTS = 6;
+
+    /** A test with its faults, in the order of time. */
+    record Member(CellRecord cell, List<FaultImpact> faults) {
+        private String nodeCount() {
+            return Axes.value(cell, TestOption.NODE_COUNT.label());
+        }
+
+        /** A fault that outlasts the time limit ends with the last request, whose time the nemesis does not choose. */
+        private double end(int place) {
+            String limit = Axes.value(cell, TestOption.TIME_LIMIT.label());
+            FaultImpact fault = faults.get(place);
+            double seconds = Axes.isNumber(limit) ? Double.parseDouble(limit) : fault.to();
+            return fault.from() < seconds ? Math.min(fault.to(), seconds) : fault.to();
+        }
+
+        private boolean hasTimesOf(Member other) {
+            return faults.size() == other.faults.size()
+                    && IntStream.range(0, faults.size()).allMatch(place -> coincides(other, place));
+        }
+
+        private boolean coincides(Member other, int place) {
+            FaultImpact own = faults.get(place);
+            FaultImpact theirs = other.faults.get(place);
+            return own.fault().equals(theirs.fault())
+                    && Math.abs(own.from() - theirs.from()) <= TOLERANCE_SECONDS
+                    && Math.abs(end(place) - other.end(place)) <= TOLERANCE_SECONDS;
+        }
+
+        private List<String> targets() {
+            return faults.stream().map(fault -> fault.kind() + fault.nodes()).toList();
+        }
+    }
+
+    /**
+     * One fault of a schedule, with its times in seconds.
+     *
+     * @param shapes those of a partition, which can depend on the size of the cluster
+     */
+    public record Span(String fault, List<PartitionShape> shapes, double from, double to) {
+        /** {@code kill}, {@code ring}, or {@code one node cut off or a minority cut off}. */
+        public String label() {
+            return shapes.isEmpty()
+                    ? fault
+                    : shapes.stream().map(PartitionShape::words).collect(joining(" or "));
+        }
+
+        /** {@code ring, 0.0–18.2 s}. */
+        public String words() {
+            return String.format(Locale.ROOT, "%s, %.1f–%.1f s", label(), from, to);
+        }
+    }
+
+    private final Member first;
+    private final Map<String, Member> firstByNodeCount = new LinkedHashMap<>();
+    private final List<CellRecord> cells = new ArrayList<>();
+
+    FaultSchedule(Member first) {
+        this.first = first;
+        add(first);
+    }
+
+    boolean fits(Member test) {
+        return first.hasTimesOf(test)
+                && firstByNodeCount
+                        .getOrDefault(test.nodeCount(), test)
+                        .targets()
+                        .equals(test.targets());
+    }
+
+    void add(Member test) {
+        firstByNodeCount.putIfAbsent(test.nodeCount(), test);
+        cells.add(test.cell());
+    }
+
+    public List<CellRecord> cells() {
+        return List.copyOf(cells);
+    }
+
+    List<Span> spans() {
+        return IntStream.range(0, first.faults().size()).mapToObj(this::span).toList();
+    }
+
+    private Span span(int place) {
+        List<PartitionShape> shapes = firstByNodeCount.values().stream()
+                .flatMap(test -> Stream.ofNullable(test.faults().get(place).shape()))
+                .distinct()
+                .sorted()
+                .toList();
+        FaultImpact fault = first.faults().get(place);
+        return new Span(fault.fault(), shapes, fault.from(), fault.to());
+    }
+
+    /** The spans of each kind of fault. Those of one kind never overlap, so a picture has them on one line. */
+    public Collection<List<Span>> lanes() {
+        return CellGroup.by(spans(), Span::fault).values();
+    }
+
+    /** {@code ring, 0.0–4.5 s; kill, 9.5–12.0 s}. */
+    public String words() {
+        int more = first.faults().size() - MAX_NAMED_FAULTS;
+        String named = spans().stream().limit(MAX_NAMED_FAULTS).map(Span::words).collect(joining("; "));
+        return more > 0 ? named + "; and " + more + " more" : named;
+    }
+}

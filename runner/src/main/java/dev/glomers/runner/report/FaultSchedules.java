@@ -1,0 +1,98 @@
+package dev.glomers.runner.report;
+
+import static java.util.Comparator.comparingInt;
+
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.UnitFormat;
+import dev.glomers.runner.archive.CellGroup;
+import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The different fault schedules of a run, the most frequent first. The settings of a matrix share their seeds, so many
+ * tests may say no more about faults than one does.
+ */
+public record FaultSchedules(List<FaultSchedule> all) {
+    public static final String HEADING = "Which faults did the tests get?";
+
+    private static final int SHOWN = 8;
+
+    static FaultSchedules of(List<FaultSchedule.Member> tests) {
+        List<FaultSchedule> schedules = new ArrayList<>();
+        for (FaultSchedule.Member test : tests) {
+            schedules.stream()
+                    .filter(schedule -> schedule.fits(test))
+                    .findFirst()
+                    .ifPresentOrElse(schedule -> schedule.add(test), () -> schedules.add(new FaultSchedule(test)));
+        }
+        schedules.sort(comparingInt(schedule -> -schedule.cells().size()));
+        return new FaultSchedules(schedules);
+    }
+
+    /** On how many schedules the run rests; empty if it has fewer than two tests with faults. */
+    public String sentence() {
+        int tests = all.stream().mapToInt(schedule -> schedule.cells().size()).sum();
+        if (tests < 2) {
+            return "";
+        }
+        String subject = "The " + Plural.of(tests, "test") + " with faults ";
+        if (all.size() == 1) {
+            return subject + "share one fault schedule, and another one may give other results.";
+        }
+        return subject + "rest on " + Plural.of(all.size(), "different fault schedule") + perSetting() + ".";
+    }
+
+    /** Empty if each setting has all schedules. */
+    private String perSetting() {
+        List<String> settings = all.stream()
+                .flatMap(schedule -> schedule.cells().stream()
+                        .map(cell -> CellGroup.idWithoutRepetition(cell.id(), cell.parameters()))
+                        .distinct())
+                .toList();
+        IntSummaryStatistics counts = CellGroup.by(settings, setting -> setting).values().stream()
+                .mapToInt(List::size)
+                .summaryStatistics();
+        if (counts.getMin() == all.size()) {
+            return "";
+        }
+        String from = counts.getMin() < counts.getMax() ? UnitFormat.count(counts.getMin()) + " to " : "";
+        return ", " + from + (counts.getMax() == 1 ? "only one" : UnitFormat.count(counts.getMax()))
+                + " in each setting";
+    }
+
+    public List<FaultSchedule> shown() {
+        return all.subList(0, Math.min(SHOWN, all.size()));
+    }
+
+    /** What the list leaves out, and how to read it; may be empty. */
+    public String note() {
+        List<String> notes = new ArrayList<>();
+        if (all.size() > SHOWN) {
+            notes.add("These are %s of %s. The page of each cell has its own."
+                    .formatted(SHOWN, Plural.of(all.size(), "schedule")));
+        }
+        if (shownSpans().stream().anyMatch(span -> span.shapes().size() > 1)) {
+            notes.add("Where a partition has several shapes, the node count decides.");
+        }
+        return String.join(" ", notes);
+    }
+
+    /** The length of the time axis, in seconds. */
+    public int seconds() {
+        return (int) Math.ceil(
+                shownSpans().stream().mapToDouble(FaultSchedule.Span::to).reduce(1, Math::max));
+    }
+
+    /** The place of a span on a time axis of this length, in CSS. */
+    public static String position(FaultSchedule.Span span, int seconds) {
+        double percent = 100.0 / seconds;
+        return String.format(
+                Locale.ROOT, "left:%.1f%%;width:%.1f%%", span.from() * percent, (span.to() - span.from()) * percent);
+    }
+
+    private List<FaultSchedule.Span> shownSpans() {
+        return shown().stream().flatMap(schedule -> schedule.spans().stream()).toList();
+    }
+}

@@ -1,0 +1,22 @@
+@import dev.glomers.checkers.text.Plural
+@import dev.glomers.runner.report.CellAddresses
+@import dev.glomers.runner.report.FaultSchedule
+@import dev.glomers.runner.report.FaultSchedules
+@param FaultSchedules schedules
+@param CellAddresses addresses
+!{int seconds = schedules.seconds();}
+<section id="schedules">
+<h2>${FaultSchedules.HEADING}</h2>
+<dl class="schedules">
+@for(FaultSchedule schedule : schedules.shown())
+<dt><a href="${addresses.ofFaults(schedule.cells().get(0))}">${Plural.of(schedule.cells().size(), "test")}</a></dt>
+<dd>
+@for(var lane : schedule.lanes())
+<div class="lane" aria-hidden="true">@for(FaultSchedule.Span span : lane)<span style="${FaultSchedules.position(span, seconds)}" title="${span.words()}">${span.label()}</span>@endfor</div>
+@endfor
+<small>${schedule.words()}</small>
+</dd>
+@endfor
+</dl>
+<p class="quiet">Each row is a fault schedule, from 0 to ${seconds} s. ${schedules.note()}</p>
+</section>
