@@ -1,33 +1,28 @@
 @import dev.glomers.runner.archive.Metric
 @import dev.glomers.runner.report.ChartSection
-@import dev.glomers.runner.report.chart.DotChart
+@import dev.glomers.runner.report.sidebyside.SideBySide
 @param ChartSection section
 @param String worstFault
 @param boolean isFirst
-<div class="chart tests">
-<header>
+<div class="case">
 @if(!section.heading().isEmpty())
 <h2>${section.heading()} <span class="quiet">${section.ownSetup()}</span></h2>
 @endif
-<p class="keys">
-@for(DotChart.Key key : section.keys())
-<span data-s="${key.isOfSeries() ? String.valueOf(key.series()) : null}"><svg class="drawn">$unsafe{key.symbol(7, 8)}</svg>${key.name()}</span>
-@endfor
-@if(isFirst)
-<i>A dot is one test, and opens it. Lines mark the means of valid tests.</i>
+@if(section.designs() != null)
+@template.designs(designs = section.designs())
 @endif
-</p>
+<div class="chart tests">
+<header>
+$unsafe{section.legendHtml()}
+@if(isFirst)
+<p class="keys"><i>A dot is one test, and opens it. Lines mark the means of valid tests.</i></p>
+@endif
 </header>
 <div class="metrics of-${section.entries().size()}">
 @for(ChartSection.Entry entry : section.entries())
-!{DotChart chart = entry.chart();}
 <figure>
-<h3>${chart.title()}</h3>
-<div class="panels" role="group" aria-label="${chart.title()}" data-figures="${chart.metric().label()}"><div class="panel">
-<svg class="drawn plot" role="img" aria-label="${chart.title()}" height="${chart.plot().height()}" style="--left:${chart.plot().left()}px">
-$unsafe{chart.plot().markup().toString()}</svg>
-</div></div>
-@if(chart.metric() == Metric.DOWNTIME && !worstFault.isEmpty())
+$unsafe{entry.chart().panelsHtml()}
+@if(entry.metric() == Metric.DOWNTIME && !worstFault.isEmpty())
 <p>Fault with the longest outage<br><a href="#faults">${worstFault}</a></p>
 @endif
 @if(!entry.sentences().isEmpty())
@@ -36,6 +31,16 @@ $unsafe{chart.plot().markup().toString()}</svg>
 </figure>
 @endfor
 </div>
+</div>
+@if(section.designs() != null && section.designs().comparison().settingCount() > 1)
+!{int settings = section.designs().comparison().settingCount();}
+<details class="settings" open="${settings <= 6}">
+<summary>The designs in each of the ${settings} settings</summary>
+@for(SideBySide table : section.designs().comparison().tablesOfSettings())
+@template.sideBySide(table = table)
+@endfor
+</details>
+@endif
 @if(section.listsSetups())
 <details>
 <summary>The set-up of each case</summary>

@@ -6,7 +6,6 @@
 @import dev.glomers.runner.report.ChartSection
 @import dev.glomers.runner.report.FailedTests
 @import dev.glomers.runner.report.RunConclusion
-@import dev.glomers.runner.report.chart.Dots
 @import dev.glomers.runner.report.chart.Figure
 @import dev.glomers.runner.report.analysis.VerdictGrid
 @import dev.glomers.runner.report.format.CheckedExpectation
@@ -32,7 +31,6 @@
 </header>
 <main>
 $unsafe{Chart.shapes()}
-<svg style="display:none">$unsafe{Dots.SHAPES}</svg>
 <section class="answer">
 <h1>${manifest.question()}</h1>
 <div class="verdict">
@@ -243,11 +241,7 @@ $unsafe{Chart.shapes()}
 @endif
 
 @if(!page.figures().isEmpty())
-<section id="charts">
-<div class="controls" id="focus" hidden></div>
-@if(!page.focus().isEmpty())
-<p class="quiet" id="setting">In focus: ${page.focus()}.</p>
-@endif
+<section id="charts" class="opens">
 @for(Figure figure : page.figures())
 @template.figure(figure = figure)
 @endfor

@@ -69,6 +69,16 @@ Warnings about the experiment:
 ${section.ownSetup()}
 
 @endif
+@if(section.designs() != null)
+@template.designs(designs = section.designs().comparison())
+
+@endif
+@for(Picture picture : section.tradeoffFiles())
+![${picture.chart().title()}]($unsafe{picture.file()})
+
+${picture.caption()}
+
+@endfor
 @for(List<ChartSection.Entry> pair : section.pairs())
 @for(ChartSection.Entry entry : pair)
 ![${entry.chart().title()}]($unsafe{entry.file()})
@@ -185,11 +195,8 @@ Each row is a group of cells that differ only in their seed. A cell passes if it
 
 ![${picture.chart().title()}]($unsafe{picture.file()})
 
-!{String words = (picture.focus() + " " + picture.caption()).strip();}
-@if(!words.isEmpty())
-${words}
+${picture.caption()}
 
-@endif
 @endfor
 @if(page.nodes() == null || page.run().cells().size() <= 60)
 @if(!page.troubles().isEmpty())

@@ -3,6 +3,7 @@
 @import dev.glomers.runner.report.MarkdownTables
 @import dev.glomers.runner.report.Page
 @import dev.glomers.runner.report.RunWarnings
+@import dev.glomers.runner.report.designs.DesignComparison
 @import java.util.List
 @param Page page
 !{var manifest = page.run().manifest();}
@@ -13,6 +14,14 @@
 
 ${manifest.question()}
 
+@for(DesignComparison designs : DesignComparison.of(page.variation()))
+@if(!designs.name().isEmpty())
+#### ${designs.name()}
+
+@endif
+@template.designs(designs = designs)
+
+@endfor
 @if(page.nodes() != null)
 @template.nodes(nodes = page.nodes(), mostRows = 50, isLinked = false)
 @endif

@@ -60,12 +60,12 @@ public record Axis(String name, Scale scale) {
      */
     void drawBelow(PanelDrawing drawing, double narrowest, double top, double bottom) {
         for (Tick tick : ticksAcross(narrowest)) {
-            drawing.line("line", tick.position(), tick.position(), top, bottom, CellReference.NONE);
-            drawing.text(new Spot(tick.position(), 0, bottom + 16, "middle"), "", tick.text(), CellReference.NONE);
+            drawing.line("line", tick.position(), tick.position(), top, bottom);
+            drawing.text(new Spot(tick.position(), 0, bottom + 16, "middle"), "", tick.text());
         }
-        drawing.line("axis", 0, 1, bottom, bottom, CellReference.NONE);
+        drawing.line("axis", 0, 1, bottom, bottom);
         if (!name.isEmpty()) {
-            drawing.text(new Spot(0.5, 0, bottom + 33, "middle"), "quiet", title(), CellReference.NONE);
+            drawing.text(new Spot(0.5, 0, bottom + 33, "middle"), "quiet", title());
         }
     }
 

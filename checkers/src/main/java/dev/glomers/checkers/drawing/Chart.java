@@ -13,12 +13,13 @@ import java.util.TreeSet;
  * @param legend explains the marks; each entry is a series
  * @param axis the name of the horizontal axis if all panels share it; otherwise empty
  * @param figures the names of the metrics that a page shows for the cell under the pointer
- * @param keepsOthers whether marks that are not in focus stay faintly visible
  */
-public record Chart(
-        String title, List<Entry> legend, String axis, List<Panel> panels, List<String> figures, boolean keepsOthers) {
+public record Chart(String title, List<Entry> legend, String axis, List<Panel> panels, List<String> figures) {
     /** The width of a file, which is the usual width of a README on websites. */
     static final int WIDTH = 760;
+
+    /** Two files of this width fit side by side in a README, and one fits on a phone. */
+    private static final int NARROW_WIDTH = 400;
 
     private static final int MARGIN = 12;
     private static final int GAP = 28;
@@ -29,13 +30,11 @@ public record Chart(
     /** The distance from a mark in the legend to its text. */
     private static final int KEY = 16;
 
-    private static final double MAX_KEY_WIDTH = WIDTH - 2 * MARGIN - KEY;
-
     public record Entry(MarkStyle look, String name) {}
 
     /** A chart whose marks have their own tooltips. */
     public static Chart of(String title, List<Entry> legend, List<? extends Panel> panels) {
-        return new Chart(title, legend, "", List.copyOf(panels), List.of(), false);
+        return new Chart(title, legend, "", List.copyOf(panels), List.of());
     }
 
     /** The series for the legend. Empty if there is only one, since that needs no legend. */
@@ -65,10 +64,19 @@ public record Chart(
 
     /** Creates an SVG file with two panels in each row. The note is a line below them, and may be empty. */
     public String file(String note) {
+        return file(note, WIDTH);
+    }
+
+    /** Creates a narrow SVG file of a chart that has one panel. */
+    public String narrowFile() {
+        return file("", NARROW_WIDTH);
+    }
+
+    private String file(String note, int fileWidth) {
         Markup file = new Markup().add("$\n", MarkStyle.Shape.definitions());
-        double top = MARGIN + drawLegend(file);
+        double top = MARGIN + drawLegend(file, fileWidth);
         int columns = Math.min(2, panels.size());
-        double width = (WIDTH - 2.0 * MARGIN - (columns - 1) * GAP) / Math.max(1, columns);
+        double width = (fileWidth - 2.0 * MARGIN - (columns - 1) * GAP) / Math.max(1, columns);
         double[] heights = new double[2];
         for (Panel panel : panels) {
             int column = columns < 2 || heights[0] <= heights[1] ? 0 : 1;
@@ -80,7 +88,7 @@ public record Chart(
                 }
                 heights[column] += HEAD - TextWidth.LINE_HEIGHT;
             }
-            PanelDrawing drawing = new PanelDrawing(false, keepsOthers, columns == 1);
+            PanelDrawing drawing = new PanelDrawing(false, columns == 1 && fileWidth == WIDTH);
             panel.draw(drawing, legend.stream().map(Entry::look).toList());
             file.add("<svg x=\"$\" y=\"$\"", left + panel.left(), top + heights[column])
                     .add(" width=\"$\" height=\"$\">\n", width - panel.left() - Panel.RIGHT, panel.height())
@@ -89,21 +97,21 @@ public record Chart(
         }
         int height = (int) (top + Math.max(heights[0], heights[1]));
         if (!note.isEmpty()) {
-            file.text("quiet", MARGIN, height + 2, TextWidth.PROSE.cutInside(note, WIDTH - 2.0 * MARGIN));
+            file.text("quiet", MARGIN, height + 2, TextWidth.PROSE.cutInside(note, fileWidth - 2.0 * MARGIN));
             height += LINE;
         }
-        return file.file(title, WIDTH, height, WordTable.text(Chart.class, "colours.css") + style());
+        return file.file(title, fileWidth, height, WordTable.text(Chart.class, "colours.css") + style());
     }
 
     /** @return the height of the legend */
-    private double drawLegend(Markup file) {
+    private double drawLegend(Markup file, int fileWidth) {
         double x = MARGIN;
         double y = LEGEND_TOP;
         for (int series : keys()) {
             Entry entry = legend.get(series);
-            String text = TextWidth.PROSE.cutInside(entry.name(), MAX_KEY_WIDTH);
+            String text = TextWidth.PROSE.cutInside(entry.name(), fileWidth - 2.0 * MARGIN - KEY);
             double width = KEY + TextWidth.PROSE.of(text);
-            if (x > MARGIN && x + width > WIDTH - MARGIN) {
+            if (x > MARGIN && x + width > fileWidth - MARGIN) {
                 x = MARGIN;
                 y += LINE;
             }
@@ -120,9 +128,11 @@ public record Chart(
 
     /** Creates a part of a page. The page must contain {@link #shapes}, {@link #style} and the charts' script. */
     public String html() {
-        if (panels.isEmpty()) {
-            return "";
-        }
+        return panels.isEmpty() ? "" : legendHtml() + panelsHtml();
+    }
+
+    /** The legend alone, for a page in which several charts share it. */
+    public String legendHtml() {
         Markup html = new Markup();
         if (!keys().isEmpty() || !axis.isEmpty()) {
             html.raw("<p class=\"keys\">");
@@ -133,21 +143,27 @@ public record Chart(
             }
             html.add("$</p>\n", Markup.unlessEmpty("<i>across: $</i>", axis));
         }
+        return html.toString();
+    }
+
+    /** The panels without the legend. */
+    public String panelsHtml() {
+        Markup html = new Markup();
         // If panels have similar heights, they leave no gaps side by side.
         IntSummaryStatistics heights = panels.stream().mapToInt(Panel::height).summaryStatistics();
         String layout = heights.getMax() <= 1.5 * heights.getMin() ? "rows" : "columns";
         int columns = Math.min(MAX_SIDE_BY_SIDE, panels.size());
-        html.add("<div class=\"panels $-$$\" role=\"group\"", layout, columns, keepsOthers ? "" : " alone")
+        html.add("<div class=\"panels $-$\" role=\"group\"", layout, columns)
                 .add(" aria-label=\"$\" data-figures=\"$\">\n", title, String.join(" ", figures));
         panels.forEach(panel -> add(panel, html));
         return html.raw("</div>\n").toString();
     }
 
     private void add(Panel panel, Markup html) {
-        PanelDrawing drawing = new PanelDrawing(true, keepsOthers, true);
+        PanelDrawing drawing = new PanelDrawing(true, true);
         panel.draw(drawing, legend.stream().map(Entry::look).toList());
         Markup heading = Markup.unlessEmpty("<h3>$</h3>", panel.title());
-        html.add("<div$>$", panel.reference().attributes("panel", true), heading);
+        html.add("<div class=\"panel\">$", heading);
         html.add("<svg class=\"drawn plot\" role=\"img\"");
         html.add(" aria-label=\"$\"", panel.title().isEmpty() ? title : panel.title());
         html.add(" height=\"$\" style=\"--left:$px\"$>\n", panel.height(), panel.left(), panel.attributes());

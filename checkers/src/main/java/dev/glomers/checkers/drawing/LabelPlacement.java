@@ -37,7 +37,7 @@ final class LabelPlacement {
      */
     record Spot(double share, double offset, double y, String anchor) {}
 
-    private record Placed(String text, Spot spot, CellReference reference, boolean isRoomy) {}
+    private record Placed(String text, Spot spot, boolean isRoomy) {}
 
     /** A rectangle in pixels. */
     record Box(double left, double top, double width, double height) {
@@ -88,12 +88,12 @@ final class LabelPlacement {
     /**
      * Places the text at the first spot that is free, also on phones if that is asked. Returns whether there was one.
      */
-    boolean place(String text, List<Spot> spots, CellReference reference, boolean onPhones) {
+    boolean place(String text, List<Spot> spots, boolean onPhones) {
         List<Plot> needed = onPhones ? plots : plots.subList(1, plots.size());
         for (Spot spot : spots) {
             if (needed.stream().allMatch(plot -> plot.hasRoom(text, spot))) {
                 needed.forEach(plot -> plot.taken.add(plot.box(text, spot)));
-                placed.add(new Placed(text, spot, reference, !onPhones));
+                placed.add(new Placed(text, spot, !onPhones));
                 return true;
             }
         }
@@ -102,7 +102,7 @@ final class LabelPlacement {
 
     void drawTo(PanelDrawing drawing, String style) {
         for (Placed each : placed) {
-            drawing.text(each.spot, each.isRoomy ? style + PanelDrawing.ROOMY : style, each.text, each.reference);
+            drawing.text(each.spot, each.isRoomy ? style + PanelDrawing.ROOMY : style, each.text);
         }
     }
 }

@@ -9,9 +9,8 @@ import java.util.List;
  * @param series an index in the chart's legend; -1 for none
  * @param words the tooltip of all points that have no text of their own, with {@code {x}} and {@code {y}} in place of
  *     the values; may be empty
- * @param reference the cells of a line
  */
-public record Layer(Kind kind, int series, String words, List<Point> points, CellReference reference) {
+public record Layer(Kind kind, int series, String words, List<Point> points) {
     public enum Kind {
         /** A mark for each point. */
         MARKS,
@@ -26,10 +25,10 @@ public record Layer(Kind kind, int series, String words, List<Point> points, Cel
     }
 
     public static Layer marks(int series, String words, List<Point> points) {
-        return new Layer(Kind.MARKS, series, words, points, CellReference.NONE);
+        return new Layer(Kind.MARKS, series, words, points);
     }
 
-    public static Layer curve(int series, List<Point> corners, CellReference reference) {
-        return new Layer(Kind.CURVE, series, "", corners, reference);
+    public static Layer curve(int series, List<Point> corners) {
+        return new Layer(Kind.CURVE, series, "", corners);
     }
 }

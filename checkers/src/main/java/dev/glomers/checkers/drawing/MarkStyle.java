@@ -17,6 +17,18 @@ public record MarkStyle(String colour, Shape shape, boolean filled) {
     /** Indices of colours for shaded areas. The colours that differ most from the marks on top come first. */
     private static final List<Integer> SHADES = List.of(4, 3, 5, 6, 1, 2, 7);
 
+    /** Indices of colours for designs and settings. Red comes last, since it stands for failures among their tests. */
+    private static final List<Integer> ALTERNATIVES = List.of(0, 4, 2, 6, 5, 3, 7, 1);
+
+    /** How many alternatives have colours of their own. */
+    public static final int MAX_ALTERNATIVES = ALTERNATIVES.size();
+
+    /** Triangles are left for tests that miss an expectation. */
+    private static final List<Shape> SHAPES_OF_ALTERNATIVES = List.of(Shape.CIRCLE, Shape.SQUARE, Shape.DIAMOND);
+
+    private static final String TRANSLUCENT = " fill-opacity=\".55\" stroke-width=\".6\"";
+    private static final String RED_OUTLINE = " stroke=\"#e5323e\" stroke-width=\"1.8\"";
+
     private static final List<String> DASHES = List.of("", "6 4", "2 3", "8 3 2 3");
     private static final List<Shape> SHAPES = List.of(Shape.CIRCLE, Shape.SQUARE, Shape.TRIANGLE, Shape.DIAMOND);
 
@@ -35,15 +47,27 @@ public record MarkStyle(String colour, Shape shape, boolean filled) {
         STAR("m0 -7l1.7 4.6l4.9 .2l-3.9 3l1.4 4.8l-4.1 -2.8l-4.1 2.8l1.4 -4.8l-3.9 -3l4.9 -.2z"),
         STROKE("m-1.5 -8h3v16h-3z"),
         /** The background of a part of the chart. */
-        SHADE("m-7 -6h14v12h-14z");
+        SHADE("m-7 -6h14v12h-14z"),
+        SMALL_CIRCLE("m-2.8 0a2.8 2.8 0 1 0 5.6 0a2.8 2.8 0 1 0 -5.6 0z", TRANSLUCENT),
+        SMALL_SQUARE("m-2.5 -2.5h5v5h-5z", TRANSLUCENT),
+        SMALL_DIAMOND("m0 -3.5l3.5 3.5l-3.5 3.5l-3.5 -3.5z", TRANSLUCENT),
+        RED_CROSS("m-3.5 -3.5l7 7m0 -7l-7 7", RED_OUTLINE),
+        RED_TRIANGLE("m0 -4.5l4.5 8h-9z", RED_OUTLINE),
+        DASHED_LINE("m-6 0h5m2 0h5");
 
         private final String path;
+        private final String attributes;
 
         Shape(String path) {
-            this.path = path;
+            this(path, "");
         }
 
-        String id() {
+        Shape(String path, String attributes) {
+            this.path = path;
+            this.attributes = attributes;
+        }
+
+        public String id() {
             return "m" + ordinal();
         }
 
@@ -51,7 +75,7 @@ public record MarkStyle(String colour, Shape shape, boolean filled) {
         static Markup definitions() {
             Markup text = new Markup().raw("<defs>");
             for (Shape shape : values()) {
-                text.add("<path id=\"$\" d=\"M0 0$\"/>", shape.id(), shape.path);
+                text.add("<path id=\"$\" d=\"M0 0$\"", shape.id(), shape.path).raw(shape.attributes + "/>");
             }
             return text.raw("</defs>");
         }
@@ -73,6 +97,22 @@ public record MarkStyle(String colour, Shape shape, boolean filled) {
         int colours = COLOURS.size();
         Shape shape = SHAPES.get((place + place / colours) % SHAPES.size());
         return new MarkStyle(COLOURS.get(place % colours), shape, filled);
+    }
+
+    /** The style of a design, or of a value of a parameter, in all charts and tables of a run. */
+    public static MarkStyle ofAlternative(int place) {
+        Shape shape = SHAPES_OF_ALTERNATIVES.get(place % SHAPES_OF_ALTERNATIVES.size());
+        return new MarkStyle(COLOURS.get(ALTERNATIVES.get(place % MAX_ALTERNATIVES)), shape, true);
+    }
+
+    /** The same style for one of many marks that may overlap. */
+    public MarkStyle small() {
+        Shape small = switch (shape) {
+            case SQUARE -> Shape.SMALL_SQUARE;
+            case DIAMOND -> Shape.SMALL_DIAMOND;
+            default -> Shape.SMALL_CIRCLE;
+        };
+        return new MarkStyle(colour, small, filled);
     }
 
     /** The value of {@code stroke-dasharray} for the series' line; empty for a solid line. */

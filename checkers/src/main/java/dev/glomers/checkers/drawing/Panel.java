@@ -4,19 +4,14 @@ import java.util.List;
 import java.util.Set;
 
 /** One plot of a chart. Its drawing adapts to any width. */
-public sealed interface Panel permits PointPanel, RowPanel {
+public interface Panel {
     /** The space to the right of every plot, for the last number of its axis. */
     int RIGHT = 20;
     /** The width of a panel on a phone, in pixels. This is the minimal width. */
     int PHONE = 358;
 
-    /** The heading. Empty if the chart has only this panel. */
+    /** The heading. It may be empty. */
     String title();
-
-    /** The cells that the panel shows, if it does not show all. */
-    default CellReference reference() {
-        return CellReference.NONE;
-    }
 
     /** The series in this panel, as indices in the legend. */
     Set<Integer> series();

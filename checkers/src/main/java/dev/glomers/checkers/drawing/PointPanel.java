@@ -14,17 +14,10 @@ import java.util.TreeSet;
  *
  * @param plotHeight the height of the plot without the texts around it, in pixels
  * @param layers the layers, with the topmost one at the end
- * @param names groups of texts beside points; a page shows one group at a time, and only if there is room for all of
- *     its names
+ * @param names texts beside points, which are drawn only if there is room for all of them
  */
 public record PointPanel(
-        String title,
-        int plotHeight,
-        Axis across,
-        Axis upwards,
-        List<Layer> layers,
-        List<Line> lines,
-        List<List<Name>> names)
+        String title, int plotHeight, Axis across, Axis upwards, List<Layer> layers, List<Line> lines, List<Name> names)
         implements Panel {
     private static final int TOP = 24;
     private static final int NARROWEST_LEFT = 30;
@@ -33,11 +26,8 @@ public record PointPanel(
 
     public record Name(String text, Point point) {}
 
-    /**
-     * A line across the whole plot, upright or not, at a value of its axis: a published result, or else a limit for
-     * these cells.
-     */
-    public record Line(boolean upright, double at, String text, boolean published, CellReference reference) {}
+    /** A line across the whole plot, upright or not, at a value of its axis: a published result, or else a limit. */
+    public record Line(boolean upright, double at, String text, boolean published) {}
 
     /** A result that is not valid is not filled. The words are a tooltip, and may be empty. */
     public record Point(double x, double y, boolean filled, String words, CellReference reference) {
@@ -82,19 +72,19 @@ public record PointPanel(
     public void draw(PanelDrawing drawing, List<MarkStyle> styles) {
         int bottom = TOP + plotHeight;
         layers.stream().filter(layer -> layer.kind() == Kind.BANDS).forEach(layer -> draw(drawing, layer, styles));
-        drawing.text(new Spot(0, -left(), 11, "start"), "quiet", upwards.title(), CellReference.NONE);
+        drawing.text(new Spot(0, -left(), 11, "start"), "quiet", upwards.title());
         for (Axis.Tick tick : upwards.ticksUp(plotHeight)) {
             double y = bottom - tick.position() * plotHeight;
-            drawing.line("line", 0, 1, y, y, CellReference.NONE);
-            drawing.text(new Spot(0, -8, y + 4, "end"), "", tick.text(), CellReference.NONE);
+            drawing.line("line", 0, 1, y, y);
+            drawing.label("", y, tick.text());
         }
         across.drawBelow(drawing, narrowest(), TOP, bottom);
         for (Line line : lines) {
             String style = line.published() ? "published" : "limit";
             if (line.upright()) {
-                drawing.line(style, x(line.at()), x(line.at()), TOP, bottom, line.reference());
+                drawing.line(style, x(line.at()), x(line.at()), TOP, bottom);
             } else {
-                drawing.line(style, 0, 1, y(line.at()), y(line.at()), line.reference());
+                drawing.line(style, 0, 1, y(line.at()), y(line.at()));
             }
         }
         layers.stream().filter(layer -> layer.kind() != Kind.BANDS).forEach(layer -> draw(drawing, layer, styles));
@@ -105,7 +95,7 @@ public record PointPanel(
         if (layer.kind() == Kind.FRONTIER) {
             if (layer.points().size() > 1) {
                 drawing.add("<g class=\"frontier\">");
-                drawing.path(height(), "fill=\"none\"", corners(layer), layer.reference());
+                drawing.path(height(), "fill=\"none\"", corners(layer));
                 drawing.end();
             }
             return;
@@ -123,7 +113,7 @@ public record PointPanel(
                 String dashes = style.filled() ? MarkStyle.dashesOf(layer.series()) : "6 4";
                 String line = "fill=\"none\" stroke-width=\"2\""
                         + (dashes.isEmpty() ? "" : " stroke-dasharray=\"" + dashes + "\"");
-                drawing.path(height(), line, corners(layer), layer.reference());
+                drawing.path(height(), line, corners(layer));
             }
         }
         drawing.end();
@@ -159,36 +149,29 @@ public record PointPanel(
         return Markup.of("<path class=\"dots\" d=\"$\"/>$", joined, single);
     }
 
-    /** Places the texts of lines first, and then each group of names independently of the other groups. */
+    /** Places the texts of lines first, and then the names. */
     private void write(PanelDrawing drawing) {
         LabelPlacement ofLines = new LabelPlacement(narrowest(), TOP, TOP + plotHeight);
         layers.stream()
                 .filter(layer -> layer.kind() == Kind.MARKS)
                 .flatMap(layer -> layer.points().stream())
-                .filter(point -> point.reference().inFocus())
                 .forEach(point -> ofLines.keepFree(x(point.x()), y(point.y())));
         for (Line line : lines) {
             String text = TextWidth.PROSE.cutInside(line.text(), narrowest() - 20);
             List<Spot> spots = line.upright() ? beside(line) : along(line);
-            if (!ofLines.place(text, spots, line.reference(), true)) {
-                ofLines.place(text, spots, line.reference(), false);
+            if (!ofLines.place(text, spots, true)) {
+                ofLines.place(text, spots, false);
             }
         }
         ofLines.drawTo(drawing, "name");
-        for (List<Name> group : names) {
-            // Draw all names or none, since it would mislead if only some of the marks had a name.
-            if (!write(drawing, new LabelPlacement(ofLines), group, true)) {
-                write(drawing, new LabelPlacement(ofLines), group, false);
-            }
+        // Draw all names or none, since it would mislead if only some of the marks had a name.
+        if (!write(drawing, new LabelPlacement(ofLines), true)) {
+            write(drawing, new LabelPlacement(ofLines), false);
         }
     }
 
-    private boolean write(PanelDrawing drawing, LabelPlacement placement, List<Name> group, boolean onPhones) {
-        group.forEach(
-                name -> placement.keepFree(x(name.point().x()), y(name.point().y())));
-        boolean haveRoom = group.stream()
-                .allMatch(it -> placement.place(
-                        it.text(), around(it.point()), it.point().reference(), onPhones));
+    private boolean write(PanelDrawing drawing, LabelPlacement placement, boolean onPhones) {
+        boolean haveRoom = names.stream().allMatch(it -> placement.place(it.text(), around(it.point()), onPhones));
         if (haveRoom) {
             placement.drawTo(drawing, "name call");
         }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Rows of marks on one axis. Short labels are to the left of their rows. If any label is long, all labels are above
@@ -14,8 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param roomForLabels the space for labels to the left of the plot, in pixels; 0 if the labels are above their rows
  */
-public record RowPanel(String title, Axis axis, List<Row> rows, CellReference reference, int roomForLabels)
-        implements Panel {
+public record RowPanel(String title, Axis axis, List<Row> rows, int roomForLabels) implements Panel {
     private static final int ROW = 22;
     private static final int HIGH_ROW = 44;
     private static final int TOP = 4;
@@ -42,22 +40,12 @@ public record RowPanel(String title, Axis axis, List<Row> rows, CellReference re
      * @param at the value
      * @param name a text beside the mark, if there is room; may be empty
      * @param words the text of a tooltip; if empty, a page shows the data of the cell
-     * @param reference the cells of this mark; null for those of its row
      */
-    public record Mark(
-            int series,
-            double at,
-            String name,
-            String words,
-            @Nullable CellReference reference) {
-        public Mark(int series, double at, String name, String words) {
-            this(series, at, name, words, null);
-        }
-    }
+    public record Mark(int series, double at, String name, String words) {}
 
     /** Creates the only panel of a chart. */
     public static RowPanel of(Axis axis, List<Row> rows) {
-        return new RowPanel("", axis, rows, CellReference.NONE, room(rows));
+        return new RowPanel("", axis, rows, room(rows));
     }
 
     /**
@@ -115,19 +103,19 @@ public record RowPanel(String title, Axis axis, List<Row> rows, CellReference re
         for (int place = 0; place < rows.size(); place++) {
             Row row = rows.get(place);
             double y = y(place);
-            drawing.line("line", 0, 1, y, y, row.reference());
+            drawing.line("line", 0, 1, y, y);
             for (Span span : row.spans()) {
                 String style = span.broad() ? "band" : "span";
-                drawing.line(style, at(span.from()), at(span.to()), y, y, row.reference());
+                drawing.line(style, at(span.from()), at(span.to()), y, y);
             }
             List<String> lines = label(row);
             for (int line = 0; line < lines.size(); line++) {
                 double raised = y - (lines.size() - 1 - line) * TextWidth.LINE_HEIGHT;
-                drawing.text(labelSpot(raised), isHigh() ? "name" : "", lines.get(line), row.reference());
+                drawing.text(labelSpot(raised), isHigh() ? "name" : "", lines.get(line));
             }
             if (!row.note().isEmpty()) {
                 String style = notesHaveRoom() ? "name quiet" : "name quiet" + PanelDrawing.ROOMY;
-                drawing.text(noteSpot(y), style, row.note(), row.reference());
+                drawing.text(noteSpot(y), style, row.note());
             }
             LabelPlacement names = names(place);
             place(names, place, namesHaveRoom);
@@ -146,16 +134,12 @@ public record RowPanel(String title, Axis axis, List<Row> rows, CellReference re
         for (int place = 0; place < rows.size(); place++) {
             for (Mark mark : rows.get(place).marks()) {
                 if (mark.series() == series) {
-                    CellReference cells = cells(rows.get(place), mark);
-                    drawing.mark(style, at(mark.at()), y(place), style.filled(), mark.words(), cells);
+                    CellReference cell = rows.get(place).reference();
+                    drawing.mark(style, at(mark.at()), y(place), style.filled(), mark.words(), cell);
                 }
             }
         }
         drawing.end();
-    }
-
-    private static CellReference cells(Row row, Mark mark) {
-        return mark.reference() == null ? row.reference() : mark.reference();
     }
 
     private double y(int place) {
@@ -210,7 +194,7 @@ public record RowPanel(String title, Axis axis, List<Row> rows, CellReference re
                         new Spot(at, -11, y + 4, "end"),
                         new Spot(at, 0, y - ABOVE, "middle"));
                 String name = TextWidth.PROSE.cutInside(mark.name(), MAX_NAME_WIDTH);
-                haveRoom &= names.place(name, spots, cells(rows.get(place), mark), onPhones);
+                haveRoom &= names.place(name, spots, onPhones);
             }
         }
         return haveRoom;

@@ -68,19 +68,19 @@ public final class TimeChart {
         String colour = MarkStyle.ofSeries(functions.indexOf(f), true).colour();
         int series = add(f + " " + outcome + note, new MarkStyle(colour, shape, isOk), points);
         if (isJoined) {
-            layers.add(Layer.curve(series, points, CellReference.NONE));
+            layers.add(Layer.curve(series, points));
         }
         List<Point> marks = points.stream()
                 .map(point -> new Point(point.x(), point.y(), isOk, point.words(), point.reference()))
                 .toList();
-        layers.add(new Layer(isOk ? Kind.DOTS : Kind.MARKS, series, words, marks, CellReference.NONE));
+        layers.add(new Layer(isOk ? Kind.DOTS : Kind.MARKS, series, words, marks));
     }
 
     /** Adds the lines of one series. There are several lines if values are missing between them. */
     void addLines(String name, List<List<Point>> lines) {
         List<Point> points = lines.stream().flatMap(List::stream).toList();
         int series = add(name, MarkStyle.ofSeries(legend.size(), true), points);
-        lines.forEach(line -> layers.add(Layer.curve(series, line, CellReference.NONE)));
+        lines.forEach(line -> layers.add(Layer.curve(series, line)));
         layers.add(Layer.marks(series, "", points));
     }
 
@@ -95,7 +95,7 @@ public final class TimeChart {
         List<Chart.Entry> entries = new ArrayList<>(legend);
         List<Layer> all = new ArrayList<>();
         faults.forEach((fault, stretches) -> {
-            all.add(new Layer(Kind.BANDS, entries.size(), "", stretches, CellReference.NONE));
+            all.add(new Layer(Kind.BANDS, entries.size(), "", stretches));
             entries.add(new Chart.Entry(MarkStyle.shade(all.size() - 1), fault));
         });
         all.addAll(layers);

@@ -57,7 +57,7 @@ final class ChartsTest {
                 continue;
             }
             String style = element.getAttribute("class");
-            boolean isHidden = style.contains("faint") || style.endsWith("roomy") && !roomy;
+            boolean isHidden = style.endsWith("roomy") && !roomy;
             if (element.getTagName().equals("text") && !isHidden) {
                 double wide = TextWidth.PROSE.of(element.getTextContent());
                 double x = left + across(element, width);
@@ -131,7 +131,7 @@ final class ChartsTest {
                 new Axis("msgs-per-op", Scale.over(points.stream().map(Point::y).toList(), false)),
                 layers,
                 lines,
-                List.of(names));
+                names);
         return Chart.of("msgs-per-op against latency", legend, List.of(panel));
     }
 
@@ -170,9 +170,9 @@ final class ChartsTest {
         List<Line> lines = new ArrayList<>();
         for (int i = 0; i < 12; i++) {
             String limit = "case-%d: < %d ms".formatted(i, 100 + 5 * i);
-            lines.add(new Line(true, 100 + 5 * i, limit, false, CellReference.NONE));
+            lines.add(new Line(true, 100 + 5 * i, limit, false));
             String record = "%d by somebody/with-a-long-name".formatted(i);
-            lines.add(new Line(false, 3 + 0.1 * i, record, i % 2 == 0, CellReference.NONE));
+            lines.add(new Line(false, 3 + 0.1 * i, record, i % 2 == 0));
         }
         assertReadable(scatter(names(4), points(4, 60), lines));
     }
@@ -201,8 +201,8 @@ final class ChartsTest {
                         CellReference.NONE,
                         List.of(),
                         List.of(
-                                new RowPanel.Mark(0, i, i + " by somebody", "", CellReference.NONE),
-                                new RowPanel.Mark(0, 6, "6 by somebody else", "", CellReference.NONE))))
+                                new RowPanel.Mark(0, i, i + " by somebody", ""),
+                                new RowPanel.Mark(0, 6, "6 by somebody else", ""))))
                 .toList();
         Axis axis = new Axis("share", Scale.over(List.of(12.0), false));
         Chart chart = Chart.of(
@@ -221,10 +221,8 @@ final class ChartsTest {
                     210,
                     new Axis("node-count", Scale.over(List.of(5.0, 25.0), false)),
                     new Axis("msgs-per-op", Scale.over(List.of(most / 3000, most), true)),
-                    List.of(Layer.curve(0, points, CellReference.NONE), Layer.marks(0, "", points)),
-                    List.of(
-                            new Line(false, most, "< " + most, false, CellReference.NONE),
-                            new Line(false, most * 0.99, "a record", true, CellReference.NONE)),
+                    List.of(Layer.curve(0, points), Layer.marks(0, "", points)),
+                    List.of(new Line(false, most, "< " + most, false), new Line(false, most * 0.99, "a record", true)),
                     List.of()));
         }
         assertReadable(Chart.of("growth", List.of(new Chart.Entry(MarkStyle.ofSeries(0, true), "star")), panels));
@@ -233,11 +231,7 @@ final class ChartsTest {
     @Test
     void foreignTextIsNeverMarkup() throws Exception {
         RowPanel.Row row = new RowPanel.Row(
-                HOSTILE,
-                HOSTILE,
-                CellReference.NONE,
-                List.of(),
-                List.of(new RowPanel.Mark(0, 1, "", HOSTILE, CellReference.NONE)));
+                HOSTILE, HOSTILE, CellReference.NONE, List.of(), List.of(new RowPanel.Mark(0, 1, "", HOSTILE)));
         Axis axis = new Axis(HOSTILE, Scale.over(List.of(1.0), false));
         List<Chart.Entry> legend = List.of(new Chart.Entry(MarkStyle.LIMIT, HOSTILE));
         parsed("<div>"
@@ -245,23 +239,14 @@ final class ChartsTest {
                         .html() + "</div>");
         parsed(Chart.of(HOSTILE, legend, List.of(RowPanel.of(axis, List.of(row))))
                 .file());
-        assertReadable(scatter(
-                List.of(HOSTILE), points(1, 1), List.of(new Line(true, 100, HOSTILE, true, CellReference.NONE))));
+        assertReadable(scatter(List.of(HOSTILE), points(1, 1), List.of(new Line(true, 100, HOSTILE, true))));
     }
 
     @Test
-    void aFileHasOnlyMarksInFocusAndAPageHasAll() {
-        Point other = new Point(120, 4, true, "", new CellReference(List.of("7"), false));
-        PointPanel panel = new PointPanel(
-                "",
-                100,
-                new Axis("x", Scale.over(List.of(120.0), false)),
-                new Axis("y", Scale.over(List.of(4.0), false)),
-                List.of(Layer.marks(0, "", List.of(other))),
-                List.of(),
-                List.of(List.of(new PointPanel.Name("somewhere else", other))));
-        Chart chart = Chart.of("one", List.of(new Chart.Entry(MarkStyle.ofSeries(0, true), "all")), List.of(panel));
-        assertTrue(chart.html().contains("data-c=\"7\"") && chart.html().contains("somewhere else"), chart::html);
-        assertFalse(chart.file().contains("somewhere else"), chart::file);
+    void aMarkLinksToItsCellInAPageButNotInAFile() {
+        Point point = new Point(120, 4, true, "", new CellReference("cells/a/cell.html", 7));
+        Chart chart = scatter(names(1), List.of(point), List.of());
+        assertTrue(chart.html().contains("<a href=\"cells/a/cell.html\""), chart::html);
+        assertFalse(chart.file().contains("cell.html"), chart::file);
     }
 }

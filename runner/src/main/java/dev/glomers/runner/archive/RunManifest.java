@@ -66,6 +66,9 @@ public record RunManifest(
     /** The fact that is present if the settings of a matrix share their seeds. Up to version 1.3, they did not. */
     public static final String PAIRED = "paired-seeds";
 
+    /** The fact that is present if the nodes are submissions, which the experiment has found in directories. */
+    public static final String SUBMISSIONS = "submissions";
+
     private static final Pattern SETTING_IN_ID = Pattern.compile("(^|,)(?!(repeat|seed|node)=)[^,=]+=");
 
     public RunManifest {

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
  * An experiment, ready to run. Its name is that of the archive's directory. The last axis of a matrix varies fastest.
  *
  * @param raceTests the value of the key {@code race-tests}, if the experiment has it
+ * @param hasSubmissions whether {@code nodes} has the key {@code from}
  */
 public record Experiment(
         String name,
@@ -18,23 +19,24 @@ public record Experiment(
         String question,
         MemoryRequest memory,
         Optional<Boolean> raceTests,
+        boolean hasSubmissions,
         List<Cell> cells,
         List<Problem> warnings) {
     /** The parameter that names the one of the experiment's {@code nodes} that runs in a cell. */
     public static final String NODE = Parameters.NODE;
 
     public Experiment only(List<Cell> some) {
-        return new Experiment(name, file, source, question, memory, raceTests, some, warnings);
+        return new Experiment(name, file, source, question, memory, raceTests, hasSubmissions, some, warnings);
     }
 
     public Experiment with(String newName, String newQuestion, List<Cell> some) {
-        return new Experiment(newName, file, source, newQuestion, memory, raceTests, some, warnings);
+        return new Experiment(newName, file, source, newQuestion, memory, raceTests, hasSubmissions, some, warnings);
     }
 
     /** The same experiment with one more warning, the first in the list. */
     public Experiment withWarning(Problem warning) {
         List<Problem> all = Stream.concat(Stream.of(warning), warnings.stream()).toList();
-        return new Experiment(name, file, source, question, memory, raceTests, cells, all);
+        return new Experiment(name, file, source, question, memory, raceTests, hasSubmissions, cells, all);
     }
 
     /**

@@ -102,6 +102,7 @@ final class ExperimentDocument {
                 question,
                 request,
                 entries.get(RACE_TESTS).flatMap(this::raceTests),
+                entries.get("nodes").filter(NodesReader::findsDirectories).isPresent(),
                 cells,
                 problems.warnings());
     }

@@ -60,6 +60,10 @@ record NodesReader(SubmissionReader submissionReader) {
         return nodes;
     }
 
+    static boolean findsDirectories(Yaml nodes) {
+        return nodes instanceof Yaml.Mapping map && map.has(FROM);
+    }
+
     private void directories(Yaml.Mapping map, Map<String, Submission> nodes) {
         Yaml from = map.get(FROM).orElseThrow();
         Yaml.Mapping each = NodeShorthand.asMap(map.without(FROM));

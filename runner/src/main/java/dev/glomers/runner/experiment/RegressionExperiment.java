@@ -95,6 +95,7 @@ public final class RegressionExperiment {
                         + (hasVariations ? ", also in variations of their scenarios?" : "?"),
                 Experiment.MemoryRequest.NONE,
                 Optional.empty(),
+                false,
                 cells,
                 List.of());
     }

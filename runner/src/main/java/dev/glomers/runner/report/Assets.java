@@ -18,12 +18,12 @@ import java.util.stream.Stream;
 /** The style sheets and scripts of a page, by name. The page contains them, so it needs no network. */
 public enum Assets {
     REPORT(
-            "report charts chart/dots overview faults",
-            "page run theme commands detail grid nodes table charts focus start"),
+            "report charts sidebyside overview faults",
+            "page run theme commands detail grid nodes table charts marks start"),
     CELL("report charts faults", "page theme charts commands cell"),
     NODE("report node", ""),
     HUNT("report charts hunt", "page theme charts hunt"),
-    COMPARISON("charts compare", "page charts comparison"),
+    COMPARISON("charts compare sidebyside", "page charts comparison"),
     /** For the pages that only a server has. None of them has a chart. */
     SERVER("report server", "page theme live"),
     INDEX("report index", "page theme commands pick index"),

@@ -2,15 +2,20 @@ package dev.glomers.runner.report;
 
 import static java.util.Comparator.comparing;
 
+import dev.glomers.checkers.drawing.Chart;
+import dev.glomers.checkers.drawing.Panel;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.analysis.Finding;
 import dev.glomers.runner.report.analysis.Variation;
+import dev.glomers.runner.report.chart.ChartData;
+import dev.glomers.runner.report.chart.Colouring;
 import dev.glomers.runner.report.chart.DotChart;
 import dev.glomers.runner.report.chart.DotLayout;
-import dev.glomers.runner.report.chart.Dots;
+import dev.glomers.runner.report.chart.Figure;
+import dev.glomers.runner.report.designs.DesignComparison;
 import dev.glomers.runner.report.format.Axes;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,37 +24,55 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The charts of one case that has axes, or those that all cases without axes share.
  *
  * @param heading empty if the run has no other section, and this one is not a single case
  * @param setups what each case adds to the set-up of the run, by its name
+ * @param designs null if the case has only one design
  */
-public record ChartSection(String heading, Map<String, String> setups, List<Entry> entries) {
+public record ChartSection(
+        String heading,
+        Map<String, String> setups,
+        @Nullable Designs designs,
+        List<Entry> entries) {
     private static final int SHARED_CHARTS = 3;
 
     /** A chart, the name of its SVG file, and the sentences that it shows. */
-    public record Entry(DotChart chart, String file, List<String> sentences) {}
+    public record Entry(Metric metric, Chart chart, String file, List<String> sentences) {
+        public String svg() {
+            return chart.narrowFile();
+        }
+    }
+
+    /** The designs side by side, and the chart that stands beside their table. */
+    public record Designs(DesignComparison comparison, Optional<Figure> tradeoff) {}
 
     /** The cells that a chart has, and its sentences. */
     private record Content(Metric metric, List<CellRecord> cells, List<Finding> findings) {}
 
     static List<ChartSection> of(Variation variation, Setup setup, CellAddresses addresses) {
-        Map<String, Dots.Link> links = new HashMap<>();
-        variation.cells().forEach(cell -> links.put(cell.id(), new Dots.Link(addresses.of(cell), links.size())));
+        ChartData data = ChartData.of(variation, addresses::of);
         List<ChartSection> sections = new ArrayList<>();
+        Map<String, DesignComparison> comparisons = new HashMap<>();
+        DesignComparison.of(variation).forEach(comparison -> comparisons.put(comparison.name(), comparison));
         List<CaseSummary> withoutAxes = new ArrayList<>();
         List<CaseSummary> cases = CaseSummary.of(variation).stream()
                 .filter(it -> !started(it).isEmpty())
+                // The cases that compare designs come first.
+                .sorted(comparing(it -> !comparisons.containsKey(it.name())))
                 .toList();
         for (CaseSummary each : cases) {
             List<CellRecord> cells = started(each);
-            DotLayout layout = DotLayout.of(cells);
+            Optional<DesignComparison> comparison = Optional.ofNullable(comparisons.get(each.name()));
+            DotLayout layout = DotLayout.of(
+                    cells, comparison.map(DesignComparison::colouring).orElse(Colouring.NONE));
             if (layout.axes().isEmpty()) {
                 withoutAxes.add(each);
                 continue;
@@ -57,16 +80,19 @@ public record ChartSection(String heading, Map<String, String> setups, List<Entr
             List<Content> contents = metrics(each).stream()
                     .map(metric -> new Content(metric, cells, each.findings(metric)))
                     .toList();
+            String id = sections.isEmpty() ? "tradeoff" : "tradeoff-" + (sections.size() + 1);
             sections.add(new ChartSection(
                     cases.size() > 1 ? name(each) : each.name(),
                     setups(List.of(each), setup),
-                    draw(sections.size(), contents, layout, links)));
+                    comparison.map(it -> new Designs(it, it.tradeoff(data, id))).orElse(null),
+                    draw(sections.size(), contents, layout, data)));
         }
         if (!withoutAxes.isEmpty()) {
             sections.add(new ChartSection(
                     sections.isEmpty() ? "" : "Other cases",
                     setups(withoutAxes, setup),
-                    draw(sections.size(), shared(withoutAxes), DotLayout.OF_CASES, links)));
+                    null,
+                    draw(sections.size(), shared(withoutAxes), DotLayout.OF_CASES, data)));
         }
         sections.removeIf(section -> section.entries().isEmpty());
         return sections;
@@ -131,14 +157,11 @@ public record ChartSection(String heading, Map<String, String> setups, List<Entr
         return setups;
     }
 
-    private static List<Entry> draw(int place, List<Content> contents, DotLayout layout, Map<String, Dots.Link> links) {
+    private static List<Entry> draw(int place, List<Content> contents, DotLayout layout, ChartData data) {
         return contents.stream()
                 .map(content -> new Entry(
-                        DotChart.of(
-                                content.metric(),
-                                content.cells(),
-                                layout,
-                                cell -> Objects.requireNonNull(links.get(cell.id()))),
+                        content.metric(),
+                        DotChart.of(content.metric(), content.cells(), layout, data::link),
                         "report-%s-%s.svg".formatted(place + 1, content.metric().label()),
                         content.findings().stream().map(Finding::text).toList()))
                 .toList();
@@ -153,12 +176,19 @@ public record ChartSection(String heading, Map<String, String> setups, List<Entr
         return !setups.isEmpty() && ownSetup().isEmpty();
     }
 
+    /** The picture of the designs' trade-off for {@code report.md}, if there is one. */
+    public List<Figure.Picture> tradeoffFiles() {
+        return designs == null
+                ? List.of()
+                : Figure.files(designs.tradeoff().stream().toList());
+    }
+
     /** The legend of all charts. */
-    public List<DotChart.Key> keys() {
-        return entries.stream()
-                .flatMap(entry -> entry.chart().keys().stream())
-                .distinct()
+    public String legendHtml() {
+        List<Panel> panels = entries.stream()
+                .flatMap(entry -> entry.chart().panels().stream())
                 .toList();
+        return Chart.of(heading, entries.get(0).chart().legend(), panels).legendHtml();
     }
 
     /** The charts by twos, as Markdown shows them above their sentences. */

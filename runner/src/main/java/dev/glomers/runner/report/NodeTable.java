@@ -45,12 +45,17 @@ public record NodeTable(List<Challenge> challenges, List<Row> rows) {
         }
     }
 
-    /** Empty if the run does not compare nodes of several people. */
+    /** Empty if the run does not grade a class. */
     public static Optional<NodeTable> of(Run run) {
         return of(Variation.of(run));
     }
 
     static Optional<NodeTable> of(Variation variation) {
+        return variation.isClass() ? ofAnyNodes(variation) : Optional.empty();
+    }
+
+    /** Also for designs, whose report shows no grades: scripts may read their {@code grades.csv}. */
+    static Optional<NodeTable> ofAnyNodes(Variation variation) {
         return variation.comparesNodes() ? variation.compared().map(node -> of(variation, node)) : Optional.empty();
     }
 

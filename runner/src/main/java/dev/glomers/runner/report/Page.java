@@ -13,7 +13,6 @@ import dev.glomers.runner.report.analysis.TunedRun;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.analysis.VerdictGrid;
 import dev.glomers.runner.report.chart.ChartData;
-import dev.glomers.runner.report.chart.ChartFocus;
 import dev.glomers.runner.report.chart.Figure;
 import dev.glomers.runner.report.chart.MarginPicture;
 import dev.glomers.runner.report.chart.TradeoffPicture;
@@ -50,12 +49,12 @@ public record Page(
         @Nullable NodeTable nodes,
         @Nullable VerdictGrid grid) {
     static Page of(Variation variation) {
-        return of(variation, new CellAddresses(variation.run(), true), variation.suitsCharts());
+        return of(variation, new CellAddresses(variation.run(), true), !variation.isClass());
     }
 
     /** A page that links to no file of a cell, for a published run. */
     static Page withoutCellPages(Variation variation) {
-        return of(variation, new CellAddresses(variation.run(), false), variation.suitsCharts());
+        return of(variation, new CellAddresses(variation.run(), false), !variation.isClass());
     }
 
     /** A page without measurements, for a summary. */
@@ -68,6 +67,7 @@ public record Page(
         NodeTable nodes = NodeTable.of(variation).orElse(null);
         TunedRun tuned = TunedRun.of(run).orElse(null);
         Setup setup = new Setup(variation);
+        ChartData data = ChartData.of(variation, addresses::of);
         boolean isMatrix = hasCharts && tuned == null;
         return new Page(
                 variation,
@@ -76,25 +76,27 @@ public record Page(
                 setup.ofRun(),
                 isMatrix ? ChartSection.of(variation, setup, addresses) : List.of(),
                 isMatrix ? FaultTable.of(run) : FaultTable.NONE,
-                hasCharts ? figures(ChartData.of(variation)) : List.of(),
+                hasCharts ? figures(data, tuned) : List.of(),
                 isMatrix ? EffectTable.csv(run.manifest(), CaseSummary.effects(variation)) : "",
                 tuned,
                 nodes,
                 nodes == null ? VerdictGrid.of(variation).orElse(null) : null);
     }
 
-    private static List<Figure> figures(ChartData data) {
-        return data.variation().named() && data.tuned().isEmpty()
+    private static List<Figure> figures(ChartData data, @Nullable TunedRun tuned) {
+        return tuned == null
                 ? new MarginPicture(data).figures()
-                : TradeoffPicture.of(data);
+                : TradeoffPicture.of(data, tuned).stream().toList();
     }
 
     /** The SVG files that {@code report.md} shows, by name. */
     Map<String, String> pictures() {
         Map<String, String> files = new TreeMap<>();
         for (ChartSection section : sections) {
-            section.entries()
-                    .forEach(entry -> files.put(entry.file(), entry.chart().file(section.heading())));
+            section.entries().forEach(entry -> files.put(entry.file(), entry.svg()));
+            section.tradeoffFiles()
+                    .forEach(
+                            picture -> files.put(picture.file(), picture.chart().file()));
         }
         Figure.files(figures)
                 .forEach(picture -> files.put(picture.file(), picture.chart().file()));
@@ -122,16 +124,11 @@ public record Page(
     }
 
     public List<PublishedComparison> comparisons() {
-        return variation.suitsCharts() && tuned == null ? PublishedComparison.of(run()) : List.of();
+        return !variation.isClass() && tuned == null ? PublishedComparison.of(run()) : List.of();
     }
 
     public List<ScalingSeries> scaled() {
         return ScalingSeries.of(variation);
-    }
-
-    /** The setting that charts show first; empty if there is only one. */
-    public String focus() {
-        return ChartFocus.of(variation).describe();
     }
 
     /** JSON for the scripts, safe in a script element. */

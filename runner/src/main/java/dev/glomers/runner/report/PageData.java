@@ -10,7 +10,6 @@ import dev.glomers.runner.archive.PackedCells;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.report.analysis.Parameter;
 import dev.glomers.runner.report.analysis.Variation;
-import dev.glomers.runner.report.chart.ChartFocus;
 import dev.glomers.runner.report.format.CheckedExpectation;
 import dev.glomers.runner.report.format.ProvenanceLines;
 import dev.glomers.runner.report.format.SafeText;
@@ -18,7 +17,6 @@ import dev.glomers.runner.report.format.StatusMark;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -70,7 +68,6 @@ record PageData(Variation variation, CellAddresses addresses, int longestText, M
         tree.put("leading", variation.leading().map(Parameter::name).orElse(null));
         tree.put("ranked", variation.compared().isPresent() && !variation.named());
         tree.put("settings", variation.settings().stream().map(Parameter::name).toList());
-        tree.put("focus", ChartFocus.of(variation).setting());
         tree.put("parameters", parameters);
         tree.put("metrics", metrics.stream().map(PageData::column).toList());
         Stream<StatusMark> marks = Arrays.stream(StatusMark.values());
@@ -96,15 +93,10 @@ record PageData(Variation variation, CellAddresses addresses, int longestText, M
     }
 
     private Map<String, Object> columns(List<Parameter> parameters, List<Metric> metrics) {
-        Map<String, Integer> groups = new HashMap<>();
-        for (int i = 0; i < variation.groups().size(); i++) {
-            int group = i;
-            variation.groups().get(i).cells().forEach(cell -> groups.put(cell.id(), group));
-        }
+
         Map<String, Object> columns = new LinkedHashMap<>();
         columns.put("id", each(CellRecord::id));
         columns.put("label", each(variation::label));
-        columns.put("group", each(cell -> groups.get(cell.id())));
         columns.put("page", each(cell -> addresses.hasPage(cell) ? 1 : 0));
         columns.put("mark", each(cell -> StatusMark.of(cell).ordinal()));
         columns.put("status", each(cell -> cell.status().ordinal()));

@@ -33,7 +33,7 @@ public final class Reports {
     /**
      * Writes {@code report.html}, {@code report.md} with its pictures, and a {@code cell.html} for each cell. Runs with
      * repeats also get {@code groups.csv}, and runs whose conditions vary get {@code effects.csv}. Runs with
-     * nodes of several people also get {@code grades.csv} and a page for each node. The same run always gives the same
+     * several named nodes also get {@code grades.csv} and a page for each node. The same run always gives the same
      * bytes. A run with packed cells keeps the reports that it was published with, and gets {@link PackedRunPages}.
      *
      * @return the HTML report that links to the pages of the cells
@@ -61,10 +61,10 @@ public final class Reports {
         if (CellGroup.areRepeated(page.variation().groups())) {
             AtomicFile.write(directory.resolve("groups.csv"), CellGroup.table(run));
         }
-        if (page.nodes() != null) {
-            AtomicFile.write(directory.resolve(GRADES), page.nodes().csv());
-            NodePage.write(run, page.nodes());
-        }
+        NodeTable.ofAnyNodes(page.variation()).ifPresent(nodes -> {
+            AtomicFile.write(directory.resolve(GRADES), nodes.csv());
+            NodePage.write(run, nodes);
+        });
         Path html = directory.resolve(HTML);
         AtomicFile.write(html, Assets.render("report.jte", page));
         return html;

@@ -31,6 +31,7 @@ final class KnownFailuresReaderTest {
                 "?",
                 MemoryRequest.NONE,
                 Optional.empty(),
+                false,
                 List.of(),
                 List.of());
     }

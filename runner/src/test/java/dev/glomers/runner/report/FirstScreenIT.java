@@ -3,6 +3,7 @@ package dev.glomers.runner.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.checkers.drawing.MarkStyle;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.cli.Printed;
@@ -57,7 +58,8 @@ final class FirstScreenIT {
             assertFinds("once\\S*: 2 of 2 tests are invalid, as expected\\..* (lost|never)", text);
         }
         assertFinds("\\| \\*\\*once\\*\\* \\| ⊗ 2/2 invalid, as expected \\| – \\|", markdown);
-        assertFinds("<use href=\"#failed\"[^>]* data-c", read("report-1-lost-count.svg"));
+        assertFinds(
+                "<use href=\"#" + MarkStyle.Shape.RED_CROSS.id() + "\" x=\"[\\d.]+%", read("report-1-lost-count.svg"));
         assertFinds("2 are invalid, as expected", Files.readString(results.resolve(ArchiveReport.FILE)));
     }
 

@@ -41,6 +41,9 @@ record NewRun(
         if (cells().stream().anyMatch(cell -> cell.pairing().isPresent())) {
             provenance.put(RunManifest.PAIRED, "true");
         }
+        if (experiment.hasSubmissions()) {
+            provenance.put(RunManifest.SUBMISSIONS, "true");
+        }
         if (!label.isEmpty()) {
             provenance.put("label", label);
         }

@@ -31,9 +31,12 @@ import dev.glomers.runner.report.FailedTests;
 import dev.glomers.runner.report.NodeTable;
 import dev.glomers.runner.report.Reports;
 import dev.glomers.runner.report.analysis.CaseSummary;
+import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.command.NextStep;
+import dev.glomers.runner.report.designs.DesignComparison;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.StatusMark;
+import dev.glomers.runner.report.sidebyside.SideBySide;
 import dev.glomers.runner.run.Timing;
 import dev.glomers.runner.support.TextTable.Column;
 import dev.glomers.runner.support.UserError;
@@ -54,7 +57,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Prints the results of a run: a table of the cells, then problems and warnings. */
+/** Prints the results of a run: its designs side by side, a table of the cells, then problems and warnings. */
 public record Summary(Terminal terminal, Run run) {
     private static final int MAX_REMARKS = 3;
     private static final int MAX_REMARKS_OF_NODES = 8;
@@ -63,6 +66,8 @@ public record Summary(Terminal terminal, Run run) {
         List<CellGroup> groups = CellGroup.of(run.cells());
         Optional<NodeTable> nodes = NodeTable.of(run);
         terminal.println();
+        Variation variation = Variation.of(run);
+        DesignComparison.of(variation).forEach(this::printDesigns);
         if (nodes.isPresent()) {
             new NodeSummary(terminal, run, nodes.get()).print();
         } else if (CellGroup.areRepeated(groups)) {
@@ -73,7 +78,7 @@ public record Summary(Terminal terminal, Run run) {
         }
         terminal.println();
         CaseSummary.lines(run).forEach(terminal::text);
-        if (nodes.isPresent()) {
+        if (variation.comparesNodes()) {
             printRemarksOfNodes();
         } else {
             printRemarksOfGroups(groups);
@@ -119,6 +124,17 @@ public record Summary(Terminal terminal, Run run) {
         }
         String cell = run.cells().size() == 1 ? "" : shown(valid.get(0)) + " is valid. ";
         return Optional.of(cell + Terminal.printable(valid.get(0).basisInWords()));
+    }
+
+    private void printDesigns(DesignComparison designs) {
+        if (!designs.name().isEmpty()) {
+            terminal.title(Terminal.printable(designs.name()));
+        }
+        SideBySide table = designs.table();
+        table.lines(terminal.width().orElse(Integer.MAX_VALUE)).forEach(terminal::println);
+        terminal.text(table.note(), Style.FAINT);
+        designs.sentences().forEach(sentence -> terminal.text("- " + Terminal.printable(sentence)));
+        terminal.println();
     }
 
     private void printCells(List<CellRecord> cells) {

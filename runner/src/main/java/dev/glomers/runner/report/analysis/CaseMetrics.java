@@ -47,7 +47,7 @@ public final class CaseMetrics {
     }
 
     /** Whether the cell's value is above 0, and above what the harness alone can cause. */
-    static boolean isTelling(Metric metric, CellRecord cell) {
+    public static boolean isTelling(Metric metric, CellRecord cell) {
         Double value = cell.metric(metric);
         return value != null && value > (metric == Metric.OP_P50 ? harnessDelayMs(cell) : 0);
     }

@@ -58,9 +58,9 @@ public record CaseSummary(String name, List<CellRecord> cells, List<Metric> metr
     }
 
     /** Imported tests are no experiment: the program may have changed from each test to the next. */
-    private static boolean isMatrix(Variation variation) {
+    public static boolean isMatrix(Variation variation) {
         Run run = variation.run();
-        return variation.suitsCharts()
+        return !variation.isClass()
                 && !run.manifest().engine().equals(RunManifest.IMPORTED)
                 && TunedRun.of(run).isEmpty();
     }

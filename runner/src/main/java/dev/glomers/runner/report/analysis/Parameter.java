@@ -20,8 +20,6 @@ import java.util.Set;
  */
 public record Parameter(String name, List<String> values, boolean numeric) {
 
-    private static final List<String> TASKS = List.of("workload", "scenario");
-
     static Parameter over(List<CellRecord> cells, String name) {
         Set<String> distinct = new LinkedHashSet<>();
         cells.forEach(cell -> distinct.add(valueOf(cell, name)));
@@ -67,7 +65,7 @@ public record Parameter(String name, List<String> values, boolean numeric) {
      * asks.
      */
     boolean isRanked() {
-        return !repeats() && !Condition.isOption(name) && !TASKS.contains(name);
+        return !repeats() && !Condition.isOption(name) && !Axes.TASKS.contains(name);
     }
 
     /** {@code node-count 25}, but only {@code star}. */

@@ -4,10 +4,13 @@ import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toMap;
 
+import dev.glomers.checkers.drawing.MarkStyle;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
+import dev.glomers.runner.report.format.Axes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +42,6 @@ public record Variation(
     /** The parameter that names the node, if the experiment compares nodes of several people. */
     static final String NODE = "node";
 
-    private static final int MAX_NODES_IN_CHARTS = 8;
     private static final List<String> USUALLY_COMPARED = List.of(NODE, "strategy", "program", "bin");
 
     public static Variation of(Run run) {
@@ -107,10 +109,26 @@ public record Variation(
         return leading.filter(parameter -> parameter.name().equals(NODE)).isPresent();
     }
 
-    /** Whether charts of all cells are useful: colours distinguish few nodes, and challenges are not comparable. */
-    public boolean suitsCharts() {
-        boolean areFew = leading.stream().allMatch(it -> it.values().size() <= MAX_NODES_IN_CHARTS);
-        return !comparesNodes() || !named && areFew;
+    /**
+     * Whether the nodes are the submissions of a class, which get grades, rather than designs. They are if the experiment
+     * has found them in directories or they were imported, if they are many, or if they take challenges.
+     */
+    public boolean isClass() {
+        if (!comparesNodes()) {
+            return false;
+        }
+        return run.manifest().provenance().containsKey(RunManifest.SUBMISSIONS)
+                || run.manifest().engine().equals(RunManifest.IMPORTED)
+                || leading.orElseThrow().values().size() > MarkStyle.MAX_ALTERNATIVES
+                || hasChallenges();
+    }
+
+    /** Challenges are cases for several workloads without a matrix, or cases that a node may leave out. */
+    private boolean hasChallenges() {
+        boolean hasMatrix = CellGroup.by(cells(), CellRecord::name).values().stream()
+                .anyMatch(ofCase -> Axes.of(ofCase).size() > 1);
+        return !hasMatrix && Axes.varies(cells(), "workload")
+                || cells().stream().anyMatch(cell -> cell.status() == CellStatus.NOT_HANDED_IN);
     }
 
     /** The varying parameters, without the leading one and repetitions. */

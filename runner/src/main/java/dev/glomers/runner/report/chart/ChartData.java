@@ -1,12 +1,11 @@
 package dev.glomers.runner.report.chart;
 
+import dev.glomers.checkers.drawing.CellReference;
 import dev.glomers.checkers.drawing.Chart;
 import dev.glomers.checkers.drawing.MarkStyle;
-import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.RunManifest.PublishedRecord;
-import dev.glomers.runner.report.analysis.TunedRun;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.format.Bound;
 import java.util.HashMap;
@@ -14,21 +13,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The data of a run's pictures: results of others, by cell, and the setting that is shown first. */
+/** What the pictures of a run need besides its measurements: results of others, and links, both by the id of the cell. */
 public record ChartData(
-        Variation variation, Map<String, List<PublishedRecord>> published, ChartFocus focus, Optional<TunedRun> tuned) {
+        Variation variation, Map<String, List<PublishedRecord>> published, Map<String, CellReference> links) {
     static final Chart.Entry PUBLISHED = new Chart.Entry(MarkStyle.PUBLISHED, "published by others");
 
-    public static ChartData of(Variation variation) {
+    public static ChartData of(Variation variation, Function<CellRecord, String> addresses) {
         Map<String, List<PublishedRecord>> published = new HashMap<>();
         variation.run().manifest().plan().forEach(planned -> published.put(planned.id(), planned.records()));
-        return new ChartData(variation, published, ChartFocus.of(variation), TunedRun.of(variation.run()));
+        Map<String, CellReference> links = new HashMap<>();
+        variation.cells().forEach(cell -> links.put(cell.id(), new CellReference(addresses.apply(cell), links.size())));
+        return new ChartData(variation, published, links);
     }
 
-    String leadingValueOf(CellRecord cell) {
-        return variation.leading().map(parameter -> parameter.of(cell)).orElse("all cells");
+    public CellReference link(CellRecord cell) {
+        return links.getOrDefault(cell.id(), CellReference.NONE);
     }
 
     /** The limits and published results for these metrics, each once. */
@@ -46,15 +48,5 @@ public record ChartData(
                             .add(cell));
         }
         return List.copyOf(bounds.values());
-    }
-
-    static List<CellRecord> cells(List<CellGroup> groups) {
-        return groups.stream().flatMap(group -> group.cells().stream()).toList();
-    }
-
-    List<CellGroup> groups(Metric metric) {
-        return variation.groups().stream()
-                .filter(it -> !it.figures(metric).isEmpty())
-                .toList();
     }
 }

@@ -3,9 +3,9 @@ package dev.glomers.runner.report.chart;
 import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingInt;
 
+import dev.glomers.checkers.drawing.MarkStyle;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.report.format.Axes;
-import dev.glomers.runner.report.format.SettingWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,14 +14,13 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Gives each axis of a matrix its place in the charts. A number runs across, the programs or another axis have colours,
+ * Gives each axis of a matrix its place in the charts. A number runs across, the designs or another axis have colours,
  * each nemesis has a facet, and each combination of the remaining axes has a strip of facets. Where no number varies,
  * each setting has a row.
  *
- * @param colour the axis whose values have colours; empty if there is none
  * @param strips empty for a layout of rows
  */
-public record DotLayout(List<String> axes, String colour, List<String> colourValues, List<Strip> strips) {
+public record DotLayout(List<String> axes, Colouring colouring, List<Strip> strips) {
     private static final String NEMESIS = "nemesis";
     private static final int MAX_FACETS = 3;
     /** With more strips than this, their lines share one strip. */
@@ -33,10 +32,14 @@ public record DotLayout(List<String> axes, String colour, List<String> colourVal
     record Facet(String title, List<CellRecord> cells) {}
 
     /** A row for each case. */
-    public static final DotLayout OF_CASES = new DotLayout(List.of(), "", List.of(), List.of());
+    public static final DotLayout OF_CASES = new DotLayout(List.of(), Colouring.NONE, List.of());
 
-    /** The layout for the cells of one case. */
-    public static DotLayout of(List<CellRecord> cells) {
+    /**
+     * The layout for the cells of one case.
+     *
+     * @param ofDesigns the colours of the case's designs; with {@link Colouring#NONE}, another axis gets the colours
+     */
+    public static DotLayout of(List<CellRecord> cells, Colouring ofDesigns) {
         List<String> axes = Axes.of(cells);
         List<String> programs = Axes.ofPrograms(cells);
         List<String> rest = new ArrayList<>(axes);
@@ -45,16 +48,15 @@ public record DotLayout(List<String> axes, String colour, List<String> colourVal
                 .filter(axis -> Axes.areNumbers(Axes.values(cells, axis)))
                 .max(comparingInt(axis -> Axes.values(cells, axis).size()));
         across.ifPresent(rest::remove);
-        String colour = rest.stream()
-                .filter(axis -> Axes.values(cells, axis).size() <= Dots.COLOURS.size())
+        Colouring colouring = rest.stream()
+                .filter(axis -> ofDesigns.equals(Colouring.NONE))
+                .filter(axis -> Axes.values(cells, axis).size() <= MarkStyle.MAX_ALTERNATIVES)
                 .min(comparing(axis -> !programs.contains(axis)))
-                .orElse("");
-        rest.remove(colour);
+                .map(axis -> Colouring.byValues(cells, axis))
+                .orElse(ofDesigns);
+        rest.removeAll(colouring.axes());
         return new DotLayout(
-                axes,
-                colour,
-                colour.isEmpty() ? List.of() : Axes.values(cells, colour),
-                across.map(axis -> strips(cells, axis, rest)).orElse(List.of()));
+                axes, colouring, across.map(axis -> strips(cells, axis, rest)).orElse(List.of()));
     }
 
     private static List<Strip> strips(List<CellRecord> cells, String across, List<String> rest) {
@@ -91,18 +93,5 @@ public record DotLayout(List<String> axes, String colour, List<String> colourVal
                 .mapToObj(i -> facets.subList(i * facets.size() / count, (i + 1) * facets.size() / count))
                 .map(some -> new Strip(title, across, Axes.values(cells, across), some))
                 .toList();
-    }
-
-    int series(CellRecord cell) {
-        return colour.isEmpty() ? 0 : colourValues.indexOf(Axes.value(cell, colour));
-    }
-
-    /** The name of each colour. Rows have their names beside them, and need no legend. */
-    List<String> legend() {
-        return strips.isEmpty()
-                ? List.of()
-                : colourValues.stream()
-                        .map(value -> SettingWords.label(colour, value))
-                        .toList();
     }
 }

@@ -1,53 +1,53 @@
 package dev.glomers.runner.report.chart;
 
-import dev.glomers.checkers.drawing.Markup;
+import dev.glomers.checkers.drawing.CellReference;
+import dev.glomers.checkers.drawing.Chart;
+import dev.glomers.checkers.drawing.MarkStyle;
+import dev.glomers.checkers.drawing.PanelDrawing;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
-/**
- * The SVG of a plot in which each test is a dot. A position across is a share of the width, so that the plot fits any
- * screen, and a position down is in pixels.
- */
-public final class Dots {
-    /** Mostly Okabe and Ito's colours. None is red, which stands for failures. */
-    static final List<String> COLOURS =
-            List.of("#0072b2", "#e69f00", "#009e73", "#8a63d2", "#56b4e9", "#cc79a7", "#7f7f7f", "#8a6d00");
+/** Draws each test as a dot that links to its cell. The dot's shape shows whether the test failed. */
+record Dots(Colouring colouring, Function<CellRecord, CellReference> links) {
+    private static final Chart.Entry FAILED = key(MarkStyle.Shape.RED_CROSS, "not valid");
+    private static final Chart.Entry MISSED = key(MarkStyle.Shape.RED_TRIANGLE, "misses an expectation");
+    private static final Chart.Entry LIMIT = key(MarkStyle.Shape.DASHED_LINE, "limit");
 
-    static final String FAILED = "failed";
-    static final String MISSED = "missed";
-    static final String LIMIT = "bound";
-
-    /** Each page and each file with dots must contain this once. */
-    public static final String SHAPES = """
-            <defs><circle id="dot0" r="2.8"/><path id="dot1" d="M-2.5 -2.5h5v5h-5z"/>\
-            <path id="dot2" d="M0 -3.5l3.5 3.5l-3.5 3.5l-3.5 -3.5z"/><path id="missed" d="M0 -4.5l4.5 8h-9z"/>\
-            <path id="failed" d="M-3.5 -3.5l7 7m0 -7l-7 7"/><path id="bound" d="M-6 0h12"/></defs>""";
-
-    private static final int SHAPES_OF_SERIES = 3;
-
-    /** @param place the cell's index in the run, by which the page's script knows it */
-    public record Link(String href, int place) {}
-
-    private final Markup markup = new Markup();
-    private final Function<CellRecord, Link> links;
-
-    Dots(Function<CellRecord, Link> links) {
-        this.links = links;
+    private static Chart.Entry key(MarkStyle.Shape shape, String name) {
+        return new Chart.Entry(new MarkStyle("", shape, false), name);
     }
 
-    Markup markup() {
-        return markup;
+    List<Chart.Entry> legend() {
+        return Stream.concat(colouring.legend().stream(), Stream.of(FAILED, MISSED, LIMIT))
+                .toList();
     }
 
-    static String shape(int series) {
-        return "dot" + series % SHAPES_OF_SERIES;
+    /** The indices of the entries of the legend that a plot of these cells needs. */
+    Set<Integer> series(List<CellRecord> cells, ValueAxis axis) {
+        List<Chart.Entry> legend = legend();
+        Set<Integer> series = new TreeSet<>();
+        for (CellRecord cell : cells) {
+            series.add(colouring.series(cell));
+            failure(cell).ifPresent(entry -> series.add(legend.indexOf(entry)));
+        }
+        if (!axis.limits().isEmpty()) {
+            series.add(legend.indexOf(LIMIT));
+        }
+        return series;
     }
 
-    static String shape(CellRecord cell, int series) {
-        return cell.status() != CellStatus.VALID ? FAILED : cell.grade() == Grade.MISSED ? MISSED : shape(series);
+    private static Optional<Chart.Entry> failure(CellRecord cell) {
+        if (cell.status() != CellStatus.VALID) {
+            return Optional.of(FAILED);
+        }
+        return cell.grade() == Grade.MISSED ? Optional.of(MISSED) : Optional.empty();
     }
 
     /** Spreads the repeats of a setting from -0.5 to 0.5, so that equal values do not hide each other. */
@@ -55,34 +55,14 @@ public final class Dots {
         return (repeat + 0.5) / repeats - 0.5;
     }
 
-    /** Gives the colour of a series to everything up to {@link #end}. */
-    void begin(int series) {
-        markup.add("<g data-s=\"$\" fill=\"$\" stroke=\"$\">\n", series, COLOURS.get(series), COLOURS.get(series));
+    /** Gives the cell's colour to everything up to {@link PanelDrawing#end}. */
+    void begin(PanelDrawing drawing, CellRecord cell) {
+        int series = colouring.series(cell);
+        drawing.begin(series, MarkStyle.ofAlternative(series), "");
     }
 
-    void end() {
-        markup.raw("</g>\n");
-    }
-
-    void dot(CellRecord cell, int series, double x, double y) {
-        Link link = links.apply(cell);
-        // The arrow keys go from dot to dot, so that the tab key can pass a chart in one step.
-        markup.add("<a href=\"$\" tabindex=\"-1\">", link.href())
-                .add(
-                        "<use href=\"#$\" x=\"$%\" y=\"$\" data-c=\"$\"/></a>\n",
-                        shape(cell, series), 100 * x, y, link.place());
-    }
-
-    void line(String style, double x1, double y1, double x2, double y2) {
-        markup.add("<line class=\"$\" x1=\"$%\" y1=\"$\" x2=\"$%\" y2=\"$\"/>\n", style, 100 * x1, y1, 100 * x2, y2);
-    }
-
-    void text(String style, double x, double y, String text) {
-        markup.add("<text class=\"$\" x=\"$%\" y=\"$\">$</text>\n", style, 100 * x, y, text);
-    }
-
-    /** A text in the margin to the left of the plot. */
-    void label(String style, double y, String text) {
-        markup.text(style + " end", -8, y + 4, text);
+    void draw(PanelDrawing drawing, CellRecord cell, double x, double y) {
+        MarkStyle usual = MarkStyle.ofAlternative(colouring.series(cell)).small();
+        drawing.mark(failure(cell).map(Chart.Entry::look).orElse(usual), x, y, true, "", links.apply(cell));
     }
 }

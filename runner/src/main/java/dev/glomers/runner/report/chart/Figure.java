@@ -13,23 +13,14 @@ public record Figure(String id, String heading, String control, Map<String, Pict
         this(id, picture.heading(), "", Map.of("", picture));
     }
 
-    static List<Figure> of(String id, String heading, String control, Map<String, Picture> choices) {
-        return choices.isEmpty() ? List.of() : List.of(new Figure(id, heading, control, choices));
-    }
-
     /**
      * A chart with its texts. It is interactive in a page, and an SVG file beside {@code report.md}.
      *
      * @param file the name of the SVG file; empty if only the page shows the chart
      * @param chart without panels if the caption says everything
-     * @param focus a sentence about the setting in focus, for {@code report.md}; may be empty
      * @param caption how to read the chart, and what it does not show
      */
-    public record Picture(String file, String heading, Chart chart, String focus, String caption) {
-        public Picture(String file, String heading, Chart chart, String caption) {
-            this(file, heading, chart, "", caption);
-        }
-    }
+    public record Picture(String file, String heading, Chart chart, String caption) {}
 
     public static String sentences(String... sentences) {
         return Stream.of(sentences).filter(it -> !it.isEmpty()).collect(joining(" "));

@@ -1,5 +1,8 @@
 package dev.glomers.runner.report.chart;
 
+import dev.glomers.checkers.drawing.MarkStyle;
+import dev.glomers.checkers.drawing.Panel;
+import dev.glomers.checkers.drawing.PanelDrawing;
 import dev.glomers.checkers.drawing.TextWidth;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
@@ -7,113 +10,149 @@ import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.SettingWords;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Draws tests over a number, with a line through the means of the settings that differ only in that number. */
-final class LinePlot {
+record LinePlot(List<CellRecord> cells, DotLayout layout, ValueAxis axis, Dots dots) implements Panel {
     private static final int LEFT = 50;
     private static final int HEIGHT = 130;
     private static final int HEIGHT_AMONG_OTHERS = 100;
     private static final int TEXT_LINE = 17;
+    private static final int GAP = 6;
     private static final int MAX_TICKS = 6;
 
     // These are shares of the plot's width.
     private static final double FACET_GAP = 0.04;
     private static final double MAX_SERIES_WIDTH = 0.016;
 
-    private final DotLayout layout;
-    private final ValueAxis axis;
-    private final Dots dots;
-    private final int height;
-    /** Where the current strip's scale ends. */
-    private double top;
-
-    LinePlot(DotLayout layout, ValueAxis axis, Dots dots) {
-        this.layout = layout;
-        this.axis = axis;
-        this.dots = dots;
-        this.height = layout.strips().size() == 1 ? HEIGHT : HEIGHT_AMONG_OTHERS;
+    @Override
+    public String title() {
+        return axis.title();
     }
 
-    DotChart.Plot draw() {
-        layout.strips().forEach(this::draw);
-        return new DotChart.Plot(dots.markup(), LEFT, (int) top);
+    @Override
+    public Set<Integer> series() {
+        return dots.series(cells, axis);
     }
 
-    private void draw(DotLayout.Strip strip) {
-        List<DotLayout.Facet> facets = strip.facets();
-        double width = (1 + FACET_GAP) / facets.size() - FACET_GAP;
+    @Override
+    public int left() {
+        return LEFT;
+    }
+
+    @Override
+    public int height() {
+        return layout.strips().stream().mapToInt(this::height).sum();
+    }
+
+    private int height(DotLayout.Strip strip) {
+        return heightAbove(strip) + scaleHeight() + 2 * TEXT_LINE + GAP;
+    }
+
+    /** The room above a strip's scale: for its title, for those of its facets, and for tests without a value. */
+    private int heightAbove(DotLayout.Strip strip) {
+        return GAP
+                + (strip.title().isEmpty() ? 0 : TEXT_LINE)
+                + (strip.facets().get(0).title().isEmpty() ? 0 : TEXT_LINE)
+                + (lacksValues(strip) ? TEXT_LINE : 0);
+    }
+
+    private int scaleHeight() {
+        return layout.strips().size() == 1 ? HEIGHT : HEIGHT_AMONG_OTHERS;
+    }
+
+    private boolean lacksValues(DotLayout.Strip strip) {
+        return strip.facets().stream()
+                .flatMap(facet -> facet.cells().stream())
+                .anyMatch(cell -> axis.place(cell).isEmpty());
+    }
+
+    /** The part of a drawing that the scale of a strip takes, in pixels. */
+    private record Band(PanelDrawing drawing, double top, double height) {
+        double y(double place) {
+            return top + height * (1 - place);
+        }
+    }
+
+    @Override
+    public void draw(PanelDrawing drawing, List<MarkStyle> styles) {
+        int top = 0;
+        for (DotLayout.Strip strip : layout.strips()) {
+            drawStrip(drawing, strip, top);
+            top += height(strip);
+        }
+    }
+
+    private void drawStrip(PanelDrawing drawing, DotLayout.Strip strip, int top) {
+        Band band = new Band(drawing, top + heightAbove(strip), scaleHeight());
+        int baseline = top + 12;
         if (!strip.title().isEmpty()) {
-            dots.text("head middle", 0.5, top + 12, fitted(strip.title(), 1));
-            top += TEXT_LINE;
+            drawing.centredText("head", 0.5, baseline, fitted(strip.title(), 1));
+            baseline += TEXT_LINE;
         }
-        if (!facets.get(0).title().isEmpty()) {
-            for (int i = 0; i < facets.size(); i++) {
-                dots.text(
-                        "middle",
-                        i * (width + FACET_GAP) + width / 2,
-                        top + 12,
-                        fitted(facets.get(i).title(), width));
+        if (lacksValues(strip)) {
+            drawing.label("quiet", band.top() - TEXT_LINE, DotChart.NO_VALUE);
+        }
+        axis.ticks(MAX_TICKS).forEach(tick -> drawing.label("quiet", band.y(tick.place()), tick.text()));
+        double width = (1 + FACET_GAP) / strip.facets().size() - FACET_GAP;
+        double left = 0;
+        for (DotLayout.Facet facet : strip.facets()) {
+            if (!facet.title().isEmpty()) {
+                drawing.centredText("", left + width / 2, baseline, fitted(facet.title(), width));
             }
-            top += TEXT_LINE;
+            drawFacet(band, strip, facet, left, width);
+            left += width + FACET_GAP;
         }
-        top += 6;
-        if (facets.stream()
-                .flatMap(it -> it.cells().stream())
-                .anyMatch(cell -> axis.place(cell).isEmpty())) {
-            dots.label("quiet", top, DotChart.NO_VALUE);
-            top += TEXT_LINE;
-        }
-        axis.ticks(MAX_TICKS).forEach(tick -> dots.label("quiet", y(tick.place()), tick.text()));
-        for (int i = 0; i < facets.size(); i++) {
-            draw(strip, facets.get(i), i * (width + FACET_GAP), width);
-        }
-        top += height + 2 * TEXT_LINE;
-        dots.text("quiet middle", 0.5, top - 2, fitted(SettingWords.axis(strip.across()), 1));
-        top += 6;
+        drawing.centredText("quiet", 0.5, band.y(0) + 2 * TEXT_LINE - 2, fitted(SettingWords.axis(strip.across()), 1));
     }
 
-    private void draw(DotLayout.Strip strip, DotLayout.Facet facet, double left, double width) {
-        axis.ticks(MAX_TICKS).forEach(tick -> dots.line("line", left, y(tick.place()), left + width, y(tick.place())));
+    private void drawFacet(Band band, DotLayout.Strip strip, DotLayout.Facet facet, double left, double width) {
+        for (ValueAxis.Tick tick : axis.ticks(MAX_TICKS)) {
+            band.drawing().line("line", left, left + width, band.y(tick.place()), band.y(tick.place()));
+        }
         List<String> values = strip.values();
         double slot = width / values.size();
         List<Double> xs = places(values).stream()
                 .map(place -> left + slot / 2 + place * (width - slot))
                 .toList();
-        drawValues(values, xs);
-        int seriesCount = Math.max(1, layout.colourValues().size());
+        drawValues(band, values, xs);
+        Colouring colouring = layout.colouring();
+        boolean joinsColours = colouring.axes().contains(strip.across());
+        int seriesCount = colouring.names().size();
         double seriesWidth = Math.min(MAX_SERIES_WIDTH, 0.6 * slot / seriesCount);
         List<String> others = layout.axes().stream()
                 .filter(name -> !name.equals(strip.across()))
                 .toList();
         for (List<CellRecord> line : Axes.split(facet.cells(), others)) {
-            int series = layout.series(line.get(0));
-            double shift = Dots.offset(series, seriesCount) * seriesCount * seriesWidth;
+            int series = colouring.series(line.get(0));
+            double shift = joinsColours ? 0 : Dots.offset(series, seriesCount) * seriesCount * seriesWidth;
             SortedMap<Double, List<CellRecord>> settings = new TreeMap<>(CellGroup.by(
                     line, cell -> shift + xs.get(values.indexOf(Axes.value(cell, strip.across())))));
-            dots.begin(series);
-            drawMeans(settings);
-            settings.forEach((x, repeats) -> drawSetting(repeats, series, x, seriesWidth));
-            dots.end();
+            dots.begin(band.drawing(), line.get(0));
+            // A line from one design to the next is grey, like an axis.
+            drawMeans(band, settings, joinsColours ? "mean axis" : "mean");
+            band.drawing().end();
+            settings.forEach((x, repeats) -> drawSetting(band, repeats, x, seriesWidth));
         }
     }
 
     /** Writes as many of the values below a facet as fit on a phone. */
-    private void drawValues(List<String> values, List<Double> xs) {
+    private void drawValues(Band band, List<String> values, List<Double> xs) {
         double free = Double.NEGATIVE_INFINITY;
         for (int i = 0; i < values.size(); i++) {
-            double half = (TextWidth.PROSE.of(values.get(i)) + 4) / 2 / DotChart.narrowest(LEFT);
+            double half = (TextWidth.PROSE.of(values.get(i)) + 4) / 2 / narrowest();
             if (xs.get(i) - half >= free) {
-                dots.text("quiet middle", xs.get(i), y(0) + TEXT_LINE, values.get(i));
+                band.drawing().centredText("quiet", xs.get(i), band.y(0) + TEXT_LINE, values.get(i));
                 free = xs.get(i) + half;
             }
         }
     }
 
     /** A setting without a valid test interrupts the line. */
-    private void drawMeans(SortedMap<Double, List<CellRecord>> settings) {
+    private void drawMeans(Band band, SortedMap<Double, List<CellRecord>> settings, String style) {
         List<Double> xs = List.copyOf(settings.keySet());
         List<Optional<Double>> means = settings.values().stream()
                 .map(CellGroup::new)
@@ -123,19 +162,21 @@ final class LinePlot {
             Optional<Double> from = means.get(i - 1);
             Optional<Double> to = means.get(i);
             if (from.isPresent() && to.isPresent()) {
-                dots.line("mean", xs.get(i - 1), y(from.get()), xs.get(i), y(to.get()));
+                band.drawing().line(style, xs.get(i - 1), xs.get(i), band.y(from.get()), band.y(to.get()));
             }
         }
     }
 
-    private void drawSetting(List<CellRecord> repeats, int series, double x, double width) {
+    private void drawSetting(Band band, List<CellRecord> repeats, double x, double width) {
+        dots.begin(band.drawing(), repeats.get(0));
         for (double limit : axis.placesOfLimits(new CellGroup(repeats))) {
-            dots.line(Dots.LIMIT, x - width, y(limit), x + width, y(limit));
+            band.drawing().line("limit", x - width, x + width, band.y(limit), band.y(limit));
         }
         for (int i = 0; i < repeats.size(); i++) {
-            double y = axis.place(repeats.get(i)).map(this::y).orElse(top - TEXT_LINE);
-            dots.dot(repeats.get(i), series, x + Dots.offset(i, repeats.size()) * width, y);
+            double y = axis.place(repeats.get(i)).map(band::y).orElse(band.top() - TEXT_LINE);
+            dots.draw(band.drawing(), repeats.get(i), x + Dots.offset(i, repeats.size()) * width, y);
         }
+        band.drawing().end();
     }
 
     /** The places of ascending numbers from 0 to 1: to scale, or evenly spaced if some would be too close. */
@@ -153,11 +194,7 @@ final class LinePlot {
                 .toList();
     }
 
-    private double y(double place) {
-        return top + height * (1 - place);
-    }
-
-    private static String fitted(String text, double width) {
-        return TextWidth.PROSE.cutInside(text, width * DotChart.narrowest(LEFT));
+    private String fitted(String text, double width) {
+        return TextWidth.PROSE.cutInside(text, width * narrowest());
     }
 }

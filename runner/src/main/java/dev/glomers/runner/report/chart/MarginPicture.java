@@ -66,7 +66,7 @@ public record MarginPicture(ChartData chartData) {
         return new Row(
                 group.name() + ": " + metric.words(),
                 found + " of " + limit.text().replaceAll("^[<=]+\\s*", ""),
-                chartData.focus().all(group.cells()),
+                chartData.link(group.first()),
                 List.of(new Span(measurements.min() / limit.value(), measurements.max() / limit.value(), false)),
                 marks);
     }

@@ -46,13 +46,13 @@ final class ChangePicture {
             List<RowPanel.Row> rows =
                     changes.stream().limit(MAX_ROWS).map(ChangePicture::row).toList();
             Axis axis = new Axis("", Scale.ofMultiples(RowPanel.values(rows)));
-            panels.add(new RowPanel(metric.words(), axis, rows, CellReference.NONE, 0));
+            panels.add(new RowPanel(metric.words(), axis, rows, 0));
         });
         boolean ofEngines = run.criteria().comparesEngines();
         String heading = ofEngines ? "Two engines beside two seeds" : "Metrics as multiples of the base's";
         String axis = run.runTitle() + " ÷ " + run.baseTitle()
                 + (ofEngines && run.hasRepeats() ? "; the orange bar shows how much two seeds typically differ" : "");
-        Chart chart = new Chart(heading + "; the tables have the values", LEGEND, axis, panels, List.of(), false);
+        Chart chart = new Chart(heading + "; the tables have the values", LEGEND, axis, panels, List.of());
         return new Figure("changes-" + place, new Figure.Picture("", heading, chart, caption(run, byMetric)));
     }
 

@@ -26,6 +26,9 @@ public final class Axes {
     /** Where two parameters say the same, such as a node and its command, the one that stands here is the axis. */
     private static final List<String> PREFERRED = List.of("node", "nemesis", "node-count", "strategy", "program");
 
+    /** These say what a test asks, although they are no options. */
+    public static final List<String> TASKS = List.of("workload", "scenario");
+
     private static final Map<String, TestOption> OPTIONS =
             Stream.of(TestOption.values()).collect(toMap(TestOption::label, option -> option));
 
@@ -56,6 +59,11 @@ public final class Axes {
     /** The axes that choose what is tested, such as the program and its arguments, and are not options of the test. */
     public static List<String> ofPrograms(List<CellRecord> cells) {
         return of(cells).stream().filter(name -> !OPTIONS.containsKey(name)).toList();
+    }
+
+    /** The axes whose values are alternatives for the same task. */
+    public static List<String> ofDesigns(List<CellRecord> cells) {
+        return ofPrograms(cells).stream().filter(name -> !TASKS.contains(name)).toList();
     }
 
     public static boolean varies(List<CellRecord> cells, String name) {

@@ -5,6 +5,7 @@ import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -98,6 +99,12 @@ public final class Numbers {
                 ? "operations per second"
                 : metric.unit().suffix();
         return unit.isEmpty() ? metric.words() : metric.words() + " in " + unit;
+    }
+
+    /** {@code 0.068 ×}, {@code 1.07 ×}, {@code 3.3 ×}. Just above 1, it takes a third digit to show a few percent. */
+    public static String factor(double ratio) {
+        int digits = ratio >= 1 && ratio < 2 ? 3 : 2;
+        return UnitFormat.exact(new BigDecimal(ratio, new MathContext(digits))) + " ×";
     }
 
     /** A share in percent: {@code 7 %}, {@code 0.2 %}. */

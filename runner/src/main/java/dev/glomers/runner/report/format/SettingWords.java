@@ -1,5 +1,7 @@
 package dev.glomers.runner.report.format;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.TestOption;
 import java.util.List;
@@ -19,6 +21,14 @@ public final class SettingWords {
             return value.equals(Axes.NONE) ? "no faults" : faults(value);
         }
         return Axes.isNumber(value) ? withUnit(parameter, value) : parameter + " " + value;
+    }
+
+    /** The same for several values: {@code 5 or 15 nodes}, {@code kills or pauses}. */
+    public static String atAnyOf(String parameter, List<String> values) {
+        return SafeText.visible(
+                Axes.areNumbers(values)
+                        ? withUnit(parameter, String.join(" or ", values))
+                        : values.stream().map(value -> at(parameter, value)).collect(joining(" or ")));
     }
 
     /** One value or a list of values, with as much of the parameter's name as a label needs: {@code 3 or 5 nodes}. */

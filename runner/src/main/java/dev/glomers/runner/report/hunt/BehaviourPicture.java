@@ -1,7 +1,6 @@
 package dev.glomers.runner.report.hunt;
 
 import dev.glomers.checkers.drawing.Axis;
-import dev.glomers.checkers.drawing.CellReference;
 import dev.glomers.checkers.drawing.Chart;
 import dev.glomers.checkers.drawing.Layer;
 import dev.glomers.checkers.drawing.MarkStyle;
@@ -39,7 +38,7 @@ final class BehaviourPicture {
                 HEIGHT,
                 new Axis("tests, in the order of their seeds", Scale.until(curve.tests())),
                 new Axis("different behaviours", Scale.over(List.of(0.0, (double) curve.behaviours()), false)),
-                List.of(Layer.curve(0, corners, CellReference.NONE)),
+                List.of(Layer.curve(0, corners)),
                 List.of(),
                 List.of());
         String title = "Whether the hunt still finds new behaviour";

@@ -4,7 +4,6 @@ import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingInt;
 
 import dev.glomers.checkers.drawing.Axis;
-import dev.glomers.checkers.drawing.CellReference;
 import dev.glomers.checkers.drawing.Chart;
 import dev.glomers.checkers.drawing.MarkStyle;
 import dev.glomers.checkers.drawing.RowPanel;
@@ -168,7 +167,7 @@ record Coverage(List<Condition> conditions) {
         for (Condition condition : conditions) {
             List<Row> rows = condition.values().stream().map(Coverage::row).toList();
             Axis axis = new Axis("", Scale.over(RowPanel.values(rows), false));
-            panels.add(new RowPanel(condition.name(), axis, rows, CellReference.NONE, RowPanel.room(rows)));
+            panels.add(new RowPanel(condition.name(), axis, rows, RowPanel.room(rows)));
         }
         List<Chart.Entry> legend = List.of(new Chart.Entry(MarkStyle.LIMIT, "failed"));
         return panels.isEmpty() ? null : Chart.of("Tests and failures by condition", legend, panels);

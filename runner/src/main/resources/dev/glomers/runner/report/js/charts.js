@@ -95,10 +95,12 @@ function startPanels(panels) {
 
 /** A key of a legend hides what it stands for, and shows it again. */
 function startKey(key, chart) {
+  const groups = chart.querySelectorAll(`.plot [data-s="${key.dataset.s}"]`);
+  if (groups.length === 0) return;
   const turn = () => {
     const isShown = key.getAttribute("aria-pressed") !== "true";
     key.setAttribute("aria-pressed", `${isShown}`);
-    chart.querySelectorAll(`.plot [data-s="${key.dataset.s}"]`).forEach(marks => marks.classList.toggle("off", !isShown));
+    groups.forEach(marks => marks.classList.toggle("off", !isShown));
   };
   for (const [name, value] of [["role", "button"], ["tabindex", "0"], ["aria-pressed", "true"]]) key.setAttribute(name, value);
   key.addEventListener("click", turn);
@@ -122,7 +124,6 @@ function startCharts() {
     if (charts.length < 2) continue;
     controls.append(choice(controls.dataset.label, charts.map(({dataset: {name}}) => [name, name]), charts[0].dataset.name, name => {
       charts.forEach(chart => { chart.hidden = chart.dataset.name !== name; });
-      changed();
     }));
     controls.hidden = false;
   }

@@ -30,7 +30,3 @@ function choice(label, options, chosen, onChange) {
     ...options.map(([value, text]) => element("option", {value, selected: value === chosen}, text)));
   return element("label", {}, label, select);
 }
-
-/** Who wants to know that the rows or the focus changed. */
-const listeners = [];
-const changed = () => listeners.forEach(listener => listener());

@@ -3,5 +3,5 @@ startGrid();
 startNodes();
 startTable();
 startCharts();
-startFocus();
+startMarks();
 startDetail();

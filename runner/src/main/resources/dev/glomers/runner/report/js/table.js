@@ -85,7 +85,7 @@ function sortBy(name) {
   if (table.sortedBy !== name) Object.assign(table, {sortedBy: name, descending: false});
   else if (!table.descending) table.descending = true;
   else Object.assign(table, {sortedBy: null, descending: false});
-  changed();
+  drawTable();
   document.querySelector(`#table button[data-column="${CSS.escape(name)}"]`)?.focus();
 }
 
@@ -156,14 +156,13 @@ function startTable() {
   controls.append(
     element("input", {type: "search", placeholder: "filter: star -partition msgs-per-op<5", "aria-label": "filter the cells", oninput: event => {
       table.filter = event.target.value;
-      changed();
+      drawTable();
     }}),
-    choice("outcome", [["", "all"], ...marks], "", value => { table.mark = value; changed(); }),
+    choice("outcome", [["", "all"], ...marks], "", value => { table.mark = value; drawTable(); }),
     columnChoice(),
     element("button", {type: "button", onclick: event => copy(event.target, asCsv())}, "copy as CSV"),
     element("button", {type: "button", onclick: event => copy(event.target, asMarkdown())}, "copy as Markdown"),
     element("span", {id: "row-count", role: "status", class: "quiet"}));
   controls.hidden = false;
-  listeners.push(drawTable);
   drawTable();
 }

@@ -2,6 +2,8 @@ package dev.glomers.runner.report.chart;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.glomers.checkers.drawing.CellReference;
+import dev.glomers.checkers.drawing.MarkStyle;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Metric;
@@ -38,10 +40,12 @@ final class DotChartTest {
     }
 
     private static String plot(List<CellRecord> cells) {
-        return DotChart.of(Metric.MSGS_PER_OP, cells, DotLayout.of(cells), cell -> new Dots.Link(cell.id(), 0))
-                .plot()
-                .markup()
-                .toString();
+        return DotChart.of(
+                        Metric.MSGS_PER_OP,
+                        cells,
+                        DotLayout.of(cells, Colouring.NONE),
+                        cell -> new CellReference(cell.id(), 0))
+                .panelsHtml();
     }
 
     private static List<String> all(String regex, String text) {
@@ -99,7 +103,8 @@ final class DotChartTest {
                 .ended(CellStatus.INVALID, 1, "Lost.")
                 .record());
 
-        assertEquals(2, all("(#failed)", plot(cells)).size());
+        assertEquals(
+                2, all("(#" + MarkStyle.Shape.RED_CROSS.id() + ")", plot(cells)).size());
         assertEquals(means, all("(\"mean\".*)", plot(cells)));
     }
 }
