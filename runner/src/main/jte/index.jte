@@ -2,12 +2,11 @@
 @import dev.glomers.runner.archive.HuntManifest.HuntOutcome
 @import dev.glomers.runner.report.ArchiveReport
 @import dev.glomers.runner.report.Assets
-@import dev.glomers.runner.report.ArchiveReport.Trend
 @import dev.glomers.runner.report.format.ProvenanceLines
 @import dev.glomers.runner.report.format.StatusMark
 @import dev.glomers.runner.archive.EngineNames
 @param ArchiveReport page
-@template.page(assets = page.isLive() ? Assets.LIVE_INDEX : Assets.INDEX, title = "Glomers: all runs", isLive = page.isLive(), content = @`
+@template.page(assets = page.isLive() ? Assets.LIVE_INDEX : Assets.INDEX, title = "Glomers: all runs", images = "'self' file: data:", isLive = page.isLive(), content = @`
 <header class="bar">
 <p><b>Glomers</b> <span>all runs</span></p>
 <button type="button" id="theme" hidden>theme: auto</button>
@@ -18,6 +17,14 @@
 @if(page.title().isEmpty())
 <p>glomers run EXPERIMENT makes one.</p>
 @endif
+@if(page.experiments().size() > 1)
+<nav aria-label="experiments">
+@for(ArchiveReport.Section section : page.experiments())
+!{StatusMark mark = section.answers().get(0).mark();}
+<span><b class="sign ${mark.label()}">${mark.sign()}</b> <a href="#of-${section.name()}">${section.name()}</a></span>
+@endfor
+</nav>
+@endif
 @for(String problem : page.problems())
 <p class="trouble">${problem}</p>
 @endfor
@@ -25,9 +32,8 @@
 @if(page.isLive())
 <div id="now"></div>
 @endif
-<ul class="questions">
 @for(ArchiveReport.Section section : page.experiments())
-<li>
+<section class="experiment" id="of-${section.name()}">
 <h2>${section.question()} <span class="quiet">${section.name()}</span></h2>
 @for(ArchiveReport.Answer answer : section.answers())
 <p><b class="sign ${answer.mark().label()}">${answer.mark().sign()}</b> @if(answer.link().isEmpty())${answer.verdict()}@else<a href="${answer.link()}">${answer.verdict()}</a>@endif <span class="quiet">${answer.origin()}</span></p>
@@ -39,26 +45,17 @@
 @endfor
 </p>
 @endif
-</li>
-@endfor
-</ul>
-@for(ArchiveReport.Section section : page.experiments())
-<section class="experiment">
-<h2>${section.name()}</h2>
-@if(!section.trends().isEmpty())
-<ul class="trends">
-@for(Trend trend : section.trends())
-<li>
-<svg viewBox="0 0 ${Trend.WIDTH} ${Trend.HEIGHT}" width="${Trend.WIDTH}" height="${Trend.HEIGHT}" role="img" aria-label="${trend.words()}"><polyline points="${trend.line()}"></polyline><circle cx="${trend.endX()}" cy="${trend.endY()}" r="3"></circle></svg>
-<b>${trend.newest()}</b> <span class="quiet">${trend.name()}</span>
-</li>
-@endfor
-</ul>
-<p class="quiet">${section.comparable()}</p>
+@if(section.highlight().isPresent())
+@template.highlight(highlight = section.highlight().get())
 @endif
+@for(var series : section.series())
+@template.runSeries(series = series)
+@endfor
 @if(!section.rows().isEmpty())
+!{boolean isCompared = section.rows().stream().anyMatch(row -> !row.comparisons().isEmpty());}
+<div class="long" tabindex="0" role="region" aria-label="runs of ${section.name()}">
 <table class="runs">
-<thead><tr><th scope="col">began (UTC)</th><th scope="col">as expected</th><th scope="col">engine</th><th scope="col">harness</th><th scope="col">commit</th><th scope="col"><span class="hidden">remark</span></th></tr></thead>
+<thead><tr><th scope="col">began (UTC)</th><th scope="col">as expected</th><th scope="col">engine</th><th scope="col">harness</th><th scope="col">commit</th>@if(isCompared)<th scope="col">compared</th>@endif<th scope="col"><span class="hidden">remark</span></th></tr></thead>
 <tbody>
 @for(ArchiveReport.Row row : section.rows())
 <tr data-run="${row.name()}">
@@ -67,6 +64,9 @@
 <td>${EngineNames.shown(row.summary().engine())}</td>
 <td>${ProvenanceLines.harness(row.summary().harness())}</td>
 <td class="commit">${ProvenanceLines.version(row.summary().provenance())}</td>
+@if(isCompared)
+<td class="compared">@for(var link : row.comparisons())<span><a href="${link.href()}">${link.text()}</a> </span>@endfor</td>
+@endif
 <td class="quiet">@if(row.summary().isQuick())<span class="quick" title="--quick shortened the tests of this run">quick</span> @endif${row.remark()}
 @for(var step : row.steps())
 <span class="${step.isWorse() ? "step worse" : "step"}">${step.text()}</span>
@@ -76,6 +76,7 @@
 @endfor
 </tbody>
 </table>
+</div>
 @endif
 @if(section.older() > 0)
 <p class="quiet">and ${section.older()} older; glomers list shows them all</p>

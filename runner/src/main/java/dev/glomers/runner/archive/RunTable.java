@@ -2,14 +2,17 @@ package dev.glomers.runner.archive;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A run as read from {@code cells.csv}, since opening each {@code cell.json} of a large archive takes too long. Long
@@ -81,6 +84,58 @@ public record RunTable(RunSummary summary, List<String> columns, List<String[]> 
             }
         }
         return places;
+    }
+
+    /**
+     * The run, without opening the files of its cells. Each cell has its parameters, outcome, metrics and seed, but no
+     * expectations, command, times or texts.
+     */
+    public Run measurements(Path runDir) {
+        RunManifest manifest = Archive.manifest(runDir);
+        int id = place("cell");
+        Map<String, List<String[]>> byId = CellGroup.by(rows, row -> row[id]);
+        List<CellRecord> cells = new ArrayList<>();
+        for (RunManifest.PlannedCell planned : manifest.plan()) {
+            List<String[]> found = byId.get(planned.id());
+            if (found == null) {
+                return Archive.read(runDir);
+            }
+            cells.add(cell(planned, found.get(0)));
+        }
+        return new Run(runDir, manifest, cells);
+    }
+
+    private CellRecord cell(RunManifest.PlannedCell planned, String[] row) {
+        SortedMap<String, Double> metrics = new TreeMap<>();
+        for (Metric metric : Metric.values()) {
+            metrics.put(metric.label(), figure(row[place(metric.label())]));
+        }
+        return new CellRecord(
+                planned.id(),
+                planned.name(),
+                planned.parameters(),
+                Labeled.parse(row[place("status")], CellStatus.UNREADABLE),
+                Labeled.parse(row[place("grade")], Grade.NONE),
+                List.of(),
+                metrics,
+                seed(row[place("seed")]),
+                summary.engine(),
+                summary.harness(),
+                List.of(),
+                null,
+                summary.start(),
+                Duration.ZERO,
+                "",
+                List.of(),
+                1);
+    }
+
+    private static @Nullable Long seed(String field) {
+        try {
+            return Long.valueOf(field);
+        } catch (NumberFormatException withoutSeed) {
+            return null;
+        }
     }
 
     private boolean isWhole() {

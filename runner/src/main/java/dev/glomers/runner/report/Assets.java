@@ -26,8 +26,8 @@ public enum Assets {
     COMPARISON("charts compare sidebyside", "page charts comparison"),
     /** For the pages that only a server has. None of them has a chart. */
     SERVER("report server", "page theme live"),
-    INDEX("report index", "page theme commands pick index"),
-    LIVE_INDEX("report server index", "page theme commands pick live");
+    INDEX("report sidebyside index", "page theme commands pick index"),
+    LIVE_INDEX("report server sidebyside index", "page theme commands pick live");
 
     private static final TemplateEngine TEMPLATES = TemplateEngine.createPrecompiled(ContentType.Html);
     /** Files of the chart library that earlier reports used. They are deleted. */

@@ -12,7 +12,6 @@ import dev.glomers.runner.archive.RunTable;
 import dev.glomers.runner.report.format.StatusMark;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** How the tests of a run ended, in one sentence. It says what happened first, and then whether that was expected. */
 public record RunVerdict(List<Outcome> outcomes) {
@@ -28,15 +27,9 @@ public record RunVerdict(List<Outcome> outcomes) {
         int status = table.place("status");
         int grade = table.place("grade");
         return new RunVerdict(table.rows().stream()
-                .map(row -> new Outcome(labeled(row[status], CellStatus.UNREADABLE), labeled(row[grade], Grade.NONE)))
+                .map(row -> new Outcome(
+                        Labeled.parse(row[status], CellStatus.UNREADABLE), Labeled.parse(row[grade], Grade.NONE)))
                 .toList());
-    }
-
-    private static <E extends Enum<E> & Labeled> E labeled(String label, E otherwise) {
-        return Stream.of(otherwise.getDeclaringClass().getEnumConstants())
-                .filter(constant -> constant.label().equals(label))
-                .findFirst()
-                .orElse(otherwise);
     }
 
     /** The mark of the worst outcome. */

@@ -149,6 +149,15 @@ final class PublishedResultsIT {
     }
 
     @Test
+    void theirIndexBeginsWithTheMatrixAndHasAPictureOfEachExperiment() throws IOException {
+        List<String> parts =
+                List.of(Files.readString(RESULTS.resolve(INDEX)).split("<section class=\"experiment\"", -1));
+
+        assertTrue(parts.get(1).startsWith(" id=\"of-matrix\""), parts.get(1));
+        parts.stream().skip(1).forEach(section -> assertTrue(section.contains("<img "), section));
+    }
+
+    @Test
     void noPageOrPictureHasADeadLinkInAFreshClone() throws IOException, InterruptedException {
         List<Path> committed = committedFiles().stream().map(RESULTS::resolve).toList();
         for (Path page : committed) {

@@ -8,15 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.PageLinks;
 import dev.glomers.runner.archive.RunWriter;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleRuns;
-import dev.glomers.runner.report.ArchiveReport.Trend;
+import dev.glomers.runner.report.index.Trend;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,7 +87,7 @@ final class ArchiveReportIT {
         String page = page();
 
         for (String part : List.of(
-                "<h2>gossip-glomers</h2>",
+                ">gossip-glomers</span></h2>",
                 "Do our node programs pass the fly.io challenges within their limits?",
                 "<a href=\"gossip-glomers/20261123T103000Z/report.html\">2026-11-23 10:30</a>",
                 "<td class=\"over\"><b>▲</b> incomplete</td>",
@@ -107,7 +109,7 @@ final class ArchiveReportIT {
         String page = page();
 
         assertTrue(page.contains("messages per operation, oldest run first: 4, 3, 2\""), page);
-        assertTrue(page.contains("Medians of 3 runs with the same cells on the simulator"), page);
+        assertTrue(page.contains("3 runs of the same 2 cells on the simulator"), page);
     }
 
     @Test
@@ -146,7 +148,7 @@ final class ArchiveReportIT {
 
         String page = page();
 
-        assertTrue(page.contains("3d: messages per operation</span>"), page);
+        assertTrue(page.contains("<dt>3d</dt>"), page);
         assertFalse(page.contains(" ms<"), page);
     }
 
@@ -160,7 +162,7 @@ final class ArchiveReportIT {
 
         String page = page();
 
-        String opening = page.substring(page.indexOf("<main>"), page.indexOf("class=\"experiment\""));
+        String opening = page.substring(page.indexOf("<main>"), page.indexOf("class=\"runs\""));
         for (String part : List.of(
                 "Does it hold?",
                 "-2/report.html\">All 3 tests are valid and meet their expectations.</a>",
@@ -169,6 +171,97 @@ final class ArchiveReportIT {
             assertTrue(opening.contains(part), part + " is not in " + opening);
         }
         assertFalse(page.contains("compare.md"), "it compares other runs");
+    }
+
+    private static Path movedToMaelstrom(Path run) throws IOException {
+        Path manifest = run.resolve("run.json");
+        String text = Files.readString(manifest);
+        Files.writeString(
+                manifest, text.replace("\"embedded\"", "\"docker\"").replace("bench 1.0.0", "maelstrom 0.2.4"));
+        return run;
+    }
+
+    private void runOf(SampleCells... cells) {
+        SampleRuns.write(archive(), "trial", "?", List.of(cells), cells.length);
+    }
+
+    private List<String> trends() throws IOException {
+        return Pattern.compile("oldest run first: ([^\"]*)")
+                .matcher(page())
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+    }
+
+    @Test
+    void eachEngineHasItsOwnTrendWhichARunOfOneCellDoesNotHide() throws IOException {
+        for (int messages = 1; messages <= 2; messages++) {
+            movedToMaelstrom(run("trial", "?", 10 * messages, "a", "b"));
+            run("trial", "?", messages, "a", "b");
+        }
+        run("trial", "?", 99, "a");
+
+        assertEquals(List.of("1, 2", "10, 20"), trends());
+    }
+
+    @Test
+    void eachDesignHasItsOwnTrend() throws IOException {
+        for (int messages = 1; messages <= 2; messages++) {
+            runOf(
+                    SampleCells.at(Map.of("strategy", "tree")).with(Metric.MSGS_PER_OP, 10 * messages),
+                    SampleCells.at(Map.of("strategy", "epoch")).with(Metric.MSGS_PER_OP, messages));
+        }
+
+        assertEquals(List.of("10, 20", "1, 2"), trends());
+    }
+
+    @Test
+    void aTrendLeavesOutRunsWithOtherOptionsOrWithFailedTests() throws IOException {
+        runOf(SampleCells.cell("a").with(Metric.MSGS_PER_OP, 1));
+        runOf(SampleCells.cell("a").with(Metric.MSGS_PER_OP, 50).with(Map.of("rate", "7")));
+        runOf(SampleCells.cell("a").with(Metric.MSGS_PER_OP, 60).ended(CellStatus.INVALID, 1, "lost"));
+        runOf(SampleCells.cell("a").with(Metric.MSGS_PER_OP, 2));
+
+        assertEquals(List.of("1, 2"), trends());
+    }
+
+    @Test
+    void aRunLinksToItsComparisonWithThePreviousRunOfItsEngine() throws IOException {
+        String previous = "trial/" + run("trial", "?", 1, "a").getFileName();
+        String other = "trial/" + movedToMaelstrom(run("trial", "?", 1, "a")).getFileName();
+        String newest = "trial/" + run("trial", "?", 1, "a").getFileName();
+        Files.writeString(folder.resolve(newest + "/comparison.html"), previous + " " + newest);
+        Files.writeString(folder.resolve(newest + "/comparison-engines.html"), other + " " + newest);
+
+        String page = page();
+        String live = ArchiveReport.live(archive());
+
+        assertTrue(page.contains(newest + "/comparison.html\">with the previous run<"), page);
+        assertTrue(page.contains(newest + "/comparison-engines.html\">comparison-engines.html<"), page);
+        String query = "?base=%s&amp;run=%s".formatted(previous, newest).replace("/", "%2F");
+        assertTrue(live.contains(query + "\">with the previous run<"), live);
+        assertEquals(2, live.split("with the previous run", -1).length, "the other two are the first of their engines");
+    }
+
+    @Test
+    void anExperimentShowsTheLeadingTableAndPictureOfItsReport() throws IOException {
+        runOf(
+                SampleCells.at(Map.of("strategy", "tree"))
+                        .with(Metric.MSGS_PER_OP, 12.7)
+                        .with(Metric.STABLE_P50, 174),
+                SampleCells.at(Map.of("strategy", "epoch"))
+                        .with(Metric.MSGS_PER_OP, 1.9)
+                        .with(Metric.STABLE_P50, 229));
+        Path run = archive().runs().get(0);
+        String report = Files.readString(Reports.write(Archive.read(run)));
+
+        String page = page();
+
+        String table = page.substring(page.indexOf("<table"), page.indexOf("</table>"));
+        assertTrue(report.contains(table), table);
+        assertTrue(page.contains("<img src=\"trial/" + run.getFileName() + "/report-tradeoff"), page);
+        PageLinks.of(folder.resolve(ArchiveReport.FILE))
+                .forEach(file -> assertTrue(Files.exists(file), file::toString));
     }
 
     @Test
@@ -216,7 +309,7 @@ final class ArchiveReportIT {
         String page = page();
 
         assertTrue(page.contains("<p class=\"trouble\">"), page);
-        assertTrue(page.contains("<h2>whole</h2>"), page);
+        assertTrue(page.contains(">whole</span></h2>"), page);
     }
 
     @Test
@@ -237,18 +330,18 @@ final class ArchiveReportIT {
 
     @Test
     void aTrendStaysInItsBoxAndASmallDifferenceIsNoLeap() {
-        Trend trend = Trend.of("figure", Metric.MSGS_PER_OP, List.of(100.0, 101.0, 100.0));
+        Trend trend = Trend.of(Metric.MSGS_PER_OP, List.of(100.0, 101.0, 100.0));
         for (String point : trend.line().split(" ", -1)) {
             double y = Double.parseDouble(point.substring(point.indexOf(',') + 1));
             assertTrue(y > 14 && y < 22, "1 % of a figure takes half the box: " + trend.line());
         }
-        Trend steep = Trend.of("figure", Metric.MSGS_PER_OP, List.of(0.0, 50.0, 100.0));
+        Trend steep = Trend.of(Metric.MSGS_PER_OP, List.of(0.0, 50.0, 100.0));
         assertEquals("4.0,32.0 70.0,18.0 136.0,4.0", steep.line());
         assertEquals(
                 "4.0,18.0 136.0,18.0",
-                Trend.of("figure", Metric.LOST_COUNT, List.of(0.0, 0.0)).line());
+                Trend.of(Metric.LOST_COUNT, List.of(0.0, 0.0)).line());
         assertEquals(
                 "136.0,18.0",
-                Trend.of("figure", Metric.LOST_COUNT, List.of(7.0)).line());
+                Trend.of(Metric.LOST_COUNT, List.of(Double.NaN, 7.0)).line());
     }
 }

@@ -32,7 +32,7 @@ public final class CaseMetrics {
     private CaseMetrics() {}
 
     /** Empty if the cells have no results. */
-    static List<Metric> of(List<CellRecord> cells) {
+    public static List<Metric> of(List<CellRecord> cells) {
         List<Metric> telling = tellingOf(CANDIDATES.stream(), cells);
         // Throughput mostly repeats the requested rate, so it only fills a free place.
         return telling.size() < USUAL_COUNT

@@ -31,7 +31,7 @@ function startPicking() {
     const label = `compare ${row.dataset.run}`;
     row.firstElementChild.prepend(element("input", {type: "checkbox", "aria-label": label, onchange: event => pick(row, event.target.checked)}));
   }
-  document.querySelector(".questions").after(element("p", {class: "quiet"}, "To compare two runs, select them below."));
+  document.querySelector(".answer").append(element("p", {class: "quiet"}, "To compare two runs, select them below."));
 }
 
 startPicking();

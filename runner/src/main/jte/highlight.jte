@@ -1,0 +1,14 @@
+@import dev.glomers.runner.report.ArchiveReport
+@import dev.glomers.runner.report.index.Highlight
+@param Highlight highlight
+<figure class="highlight">
+<figcaption><b>${highlight.heading()}</b> <span class="quiet">on ${highlight.run().harness()}, ${ArchiveReport.date(highlight.run().summary().start())}</span></figcaption>
+<div class="${highlight.table().isPresent() ? "parts with-table" : "parts"}">
+@if(highlight.table().isPresent())
+<div>@template.sideBySide(table = highlight.table().get())<p class="quiet">${highlight.table().get().note()}</p></div>
+@endif
+@for(Highlight.Picture picture : highlight.pictures())
+<a href="${highlight.run().link()}"><img src="${picture.address()}" alt="${picture.description()}"></a>
+@endfor
+</div>
+</figure>
