@@ -10,6 +10,7 @@ import dev.glomers.runner.archive.PartitionShape;
 import dev.glomers.runner.report.format.Axes;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -54,6 +55,10 @@ public final class FaultSchedule {
                     && Math.abs(end(place) - other.end(place)) <= TOLERANCE_SECONDS;
         }
 
+        private List<String> kinds() {
+            return faults.stream().map(FaultImpact::kind).toList();
+        }
+
         private List<String> targets() {
             return faults.stream().map(fault -> fault.kind() + fault.nodes()).toList();
         }
@@ -62,19 +67,12 @@ public final class FaultSchedule {
     /**
      * One fault of a schedule, with its times in seconds.
      *
-     * @param shapes those of a partition, which can depend on the size of the cluster
+     * @param label the shape of a partition, or the name of another fault
      */
-    public record Span(String fault, List<PartitionShape> shapes, double from, double to) {
-        /** {@code kill}, {@code ring}, or {@code one node cut off or a minority cut off}. */
-        public String label() {
-            return shapes.isEmpty()
-                    ? fault
-                    : shapes.stream().map(PartitionShape::words).collect(joining(" or "));
-        }
-
+    public record Span(String fault, String label, double from, double to) {
         /** {@code ring, 0.0–18.2 s}. */
         public String words() {
-            return String.format(Locale.ROOT, "%s, %.1f–%.1f s", label(), from, to);
+            return String.format(Locale.ROOT, "%s, %.1f–%.1f s", label, from, to);
         }
     }
 
@@ -104,18 +102,19 @@ public final class FaultSchedule {
         return List.copyOf(cells);
     }
 
+    /** As in the largest cluster, since a minority of a small one is a single node, or none. */
     List<Span> spans() {
-        return IntStream.range(0, first.faults().size()).mapToObj(this::span).toList();
+        String largest = Collections.max(firstByNodeCount.keySet(), FaultTable.NODE_COUNT_ORDER);
+        return firstByNodeCount.getOrDefault(largest, first).faults().stream().map(FaultSchedule::span).toList();
     }
 
-    private Span span(int place) {
-        List<PartitionShape> shapes = firstByNodeCount.values().stream()
-                .flatMap(test -> Stream.ofNullable(test.faults().get(place).shape()))
-                .distinct()
-                .sorted()
-                .toList();
-        FaultImpact fault = first.faults().get(place);
-        return new Span(fault.fault(), shapes, fault.from(), fault.to());
+    private static Span span(FaultImpact fault) {
+        PartitionShape shape = fault.shape();
+        return new Span(fault.fault(), shape == null ? fault.fault() : shape.words(), fault.from(), fault.to());
+    }
+
+    boolean hasShapesThatDependOnNodeCount() {
+        return firstByNodeCount.values().stream().anyMatch(test -> !test.kinds().equals(first.kinds()));
     }
 
     /** The spans of each kind of fault. Those of one kind never overlap, so a picture has them on one line. */

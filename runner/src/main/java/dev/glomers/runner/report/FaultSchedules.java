@@ -73,8 +73,8 @@ public record FaultSchedules(List<FaultSchedule> all) {
             notes.add("These are %s of %s. The page of each cell has its own."
                     .formatted(SHOWN, Plural.of(all.size(), "schedule")));
         }
-        if (shownSpans().stream().anyMatch(span -> span.shapes().size() > 1)) {
-            notes.add("Where a partition has several shapes, the node count decides.");
+        if (shown().stream().anyMatch(FaultSchedule::hasShapesThatDependOnNodeCount)) {
+            notes.add("The shapes are those in the largest cluster. In a small one, a minority is a single node, or none.");
         }
         return String.join(" ", notes);
     }
@@ -82,7 +82,7 @@ public record FaultSchedules(List<FaultSchedule> all) {
     /** The length of the time axis, in seconds. */
     public int seconds() {
         return (int) Math.ceil(
-                shownSpans().stream().mapToDouble(FaultSchedule.Span::to).reduce(1, Math::max));
+                shown().stream().flatMap(schedule -> schedule.spans().stream()).mapToDouble(FaultSchedule.Span::to).reduce(1, Math::max));
     }
 
     /** The place of a span on a time axis of this length, in CSS. */
@@ -90,9 +90,5 @@ public record FaultSchedules(List<FaultSchedule> all) {
         double percent = 100.0 / seconds;
         return String.format(
                 Locale.ROOT, "left:%.1f%%;width:%.1f%%", span.from() * percent, (span.to() - span.from()) * percent);
-    }
-
-    private List<FaultSchedule.Span> shownSpans() {
-        return shown().stream().flatMap(schedule -> schedule.spans().stream()).toList();
     }
 }

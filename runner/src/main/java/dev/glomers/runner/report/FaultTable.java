@@ -17,6 +17,7 @@ import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.SettingWords;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,6 +37,8 @@ public record FaultTable(List<String> columns, List<Row> rows, List<String> note
     public static final String HEADING = "Which faults stopped the service?";
 
     static final FaultTable NONE = new FaultTable(List.of(), List.of(), List.of(), new FaultSchedules(List.of()));
+
+    static final Comparator<String> NODE_COUNT_ORDER = comparingInt(String::length).thenComparing(count -> count);
 
     private static final String NODE_COUNT = "node-count";
 
@@ -112,7 +115,7 @@ public record FaultTable(List<String> columns, List<Row> rows, List<String> note
         List<String> nodeCounts = listed.stream()
                 .map(FaultTable::nodeCount)
                 .distinct()
-                .sorted(comparingInt(String::length).thenComparing(count -> count))
+                .sorted(NODE_COUNT_ORDER)
                 .toList();
         List<Row> rows = CellGroup.by(listed, Strike::system).values().stream()
                 .flatMap(ofSystem -> rows(ofSystem, nodeCounts).stream())
