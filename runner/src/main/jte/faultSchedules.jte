@@ -9,7 +9,7 @@
 <h2>${FaultSchedules.HEADING}</h2>
 <dl class="schedules">
 @for(FaultSchedule schedule : schedules.shown())
-<dt><a href="${addresses.ofFaults(schedule.cells().get(0))}">${Plural.of(schedule.cells().size(), "test")}</a></dt>
+<dt><a href="${schedule.link(addresses)}">${Plural.of(schedule.cells().size(), "test")}</a></dt>
 <dd>
 @for(var lane : schedule.lanes())
 <div class="lane" aria-hidden="true">@for(FaultSchedule.Span span : lane)<span style="${FaultSchedules.position(span, seconds)}" title="${span.words()}">${span.label()}</span>@endfor</div>

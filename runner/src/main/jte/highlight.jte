@@ -1,8 +1,9 @@
 @import dev.glomers.runner.report.ArchiveReport
 @import dev.glomers.runner.report.index.Highlight
 @param Highlight highlight
+@param boolean isOneOfSeveral
 <figure class="highlight">
-<figcaption><b>${highlight.heading()}</b> <span class="quiet">on ${highlight.run().harness()}, ${ArchiveReport.date(highlight.run().summary().start())}</span></figcaption>
+<figcaption><b>${highlight.heading()}</b>@if(isOneOfSeveral) <span class="quiet">on ${highlight.run().harness()}, ${ArchiveReport.date(highlight.run().summary().start())}</span>@endif</figcaption>
 <div class="${highlight.table().isPresent() ? "parts with-table" : "parts"}">
 @if(highlight.table().isPresent())
 <div>@template.sideBySide(table = highlight.table().get())<p class="quiet">${highlight.table().get().note()}</p></div>

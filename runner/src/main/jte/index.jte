@@ -46,7 +46,7 @@
 </p>
 @endif
 @if(section.highlight().isPresent())
-@template.highlight(highlight = section.highlight().get())
+@template.highlight(highlight = section.highlight().get(), isOneOfSeveral = section.rows().size() > 1)
 @endif
 @for(var series : section.series())
 @template.runSeries(series = series)

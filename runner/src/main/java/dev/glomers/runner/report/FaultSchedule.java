@@ -1,5 +1,6 @@
 package dev.glomers.runner.report;
 
+import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.joining;
 
 import dev.glomers.bench.plan.TestOption;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The tests that had the same faults at the same times, and in clusters of the same size with the same shapes and
@@ -102,10 +102,18 @@ public final class FaultSchedule {
         return List.copyOf(cells);
     }
 
-    /** As in the largest cluster, since a minority of a small one is a single node, or none. */
+    /** A test of the largest cluster, since a minority of a small one is a single node, or none. */
+    private Member example() {
+        return Collections.max(firstByNodeCount.values(), comparing(Member::nodeCount, FaultTable.NODE_COUNT_ORDER));
+    }
+
+    /** The address of a test with exactly the faults that are shown. */
+    public String link(CellAddresses addresses) {
+        return addresses.ofFaults(example().cell());
+    }
+
     List<Span> spans() {
-        String largest = Collections.max(firstByNodeCount.keySet(), FaultTable.NODE_COUNT_ORDER);
-        return firstByNodeCount.getOrDefault(largest, first).faults().stream().map(FaultSchedule::span).toList();
+        return example().faults().stream().map(FaultSchedule::span).toList();
     }
 
     private static Span span(FaultImpact fault) {

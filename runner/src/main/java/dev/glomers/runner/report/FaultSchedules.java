@@ -74,15 +74,18 @@ public record FaultSchedules(List<FaultSchedule> all) {
                     .formatted(SHOWN, Plural.of(all.size(), "schedule")));
         }
         if (shown().stream().anyMatch(FaultSchedule::hasShapesThatDependOnNodeCount)) {
-            notes.add("The shapes are those in the largest cluster. In a small one, a minority is a single node, or none.");
+            notes.add(
+                    "The shapes are those in the largest cluster. In a small one, a minority is a single node, or none.");
         }
         return String.join(" ", notes);
     }
 
     /** The length of the time axis, in seconds. */
     public int seconds() {
-        return (int) Math.ceil(
-                shown().stream().flatMap(schedule -> schedule.spans().stream()).mapToDouble(FaultSchedule.Span::to).reduce(1, Math::max));
+        return (int) Math.ceil(shown().stream()
+                .flatMap(schedule -> schedule.spans().stream())
+                .mapToDouble(FaultSchedule.Span::to)
+                .reduce(1, Math::max));
     }
 
     /** The place of a span on a time axis of this length, in CSS. */

@@ -38,7 +38,8 @@ public record FaultTable(List<String> columns, List<Row> rows, List<String> note
 
     static final FaultTable NONE = new FaultTable(List.of(), List.of(), List.of(), new FaultSchedules(List.of()));
 
-    static final Comparator<String> NODE_COUNT_ORDER = comparingInt(String::length).thenComparing(count -> count);
+    static final Comparator<String> NODE_COUNT_ORDER =
+            comparingInt(String::length).thenComparing(count -> count);
 
     private static final String NODE_COUNT = "node-count";
 
@@ -191,6 +192,7 @@ public record FaultTable(List<String> columns, List<Row> rows, List<String> note
         }
         if (!harmless.isEmpty() || !listed.isEmpty()) {
             notes.add("Only a second or more without a served request counts, so a short fault may not show.");
+            notes.add("A fault counts once for each test that had it.");
         }
         if (listed.stream()
                 .anyMatch(strike -> Boolean.FALSE.equals(strike.impact().hasMajority()))) {

@@ -20,7 +20,9 @@ final class FaultSchedulesTest {
     }
 
     private static List<String> schedules(Member... tests) {
-        return FaultSchedules.of(List.of(tests)).all().stream().map(FaultSchedule::words).toList();
+        return FaultSchedules.of(List.of(tests)).all().stream()
+                .map(FaultSchedule::words)
+                .toList();
     }
 
     @Test

@@ -8,10 +8,10 @@ import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunSummary;
 import dev.glomers.runner.archive.RunTable;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -22,7 +22,13 @@ import java.util.stream.Stream;
  */
 public record ListedRun(Path directory, String address, String link, RunTable table) {
     /** What two runs must share for their metrics to lie on one line. The node and the seeds may differ. */
-    record Conditions(String engine, String harness, String clock, boolean isQuick, Set<String> cells) {}
+    record Conditions(
+            String engine,
+            String harness,
+            String clock,
+            boolean isQuick,
+            List<String> columns,
+            Set<List<String>> cells) {}
 
     public RunSummary summary() {
         return table.summary();
@@ -52,21 +58,17 @@ public record ListedRun(Path directory, String address, String link, RunTable ta
 
     Conditions conditions() {
         // An id has only the options that vary within the run.
-        List<Integer> places = Stream.concat(
+        List<String> columns = Stream.concat(
                         Stream.of("cell", "workload"),
                         Stream.of(TestOption.values()).map(TestOption::label))
-                .filter(column -> !column.equals("seed"))
-                .map(table::place)
-                .filter(place -> place >= 0)
+                .filter(column -> !column.equals("seed") && table.columns().contains(column))
                 .toList();
-        Set<String> cells = new TreeSet<>();
+        List<Integer> places = columns.stream().map(table::place).toList();
+        Set<List<String>> cells = new HashSet<>();
         for (String[] row : table.rows()) {
-            cells.add(places.stream()
-                    .map(place -> table.columns().get(place) + "=" + row[place])
-                    .toList()
-                    .toString());
+            cells.add(places.stream().map(place -> row[place]).toList());
         }
         String clock = summary().provenance().getOrDefault("clock", "");
-        return new Conditions(summary().engine(), harness(), clock, summary().isQuick(), cells);
+        return new Conditions(summary().engine(), harness(), clock, summary().isQuick(), columns, cells);
     }
 }
