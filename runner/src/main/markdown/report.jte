@@ -10,7 +10,7 @@
 @import dev.glomers.runner.report.chart.Figure.Picture
 @import dev.glomers.runner.report.chart.Figure
 @import dev.glomers.runner.report.format.Markdown
-@import dev.glomers.runner.report.MarkdownTables
+@import dev.glomers.runner.report.RunWarnings
 @import dev.glomers.runner.report.format.Numbers
 @import dev.glomers.runner.report.Page
 @import dev.glomers.runner.report.format.ProvenanceLines
@@ -18,12 +18,11 @@
 @import dev.glomers.runner.report.RunConclusion.MissedExpectation
 @import dev.glomers.runner.report.analysis.ScalingSeries
 @import dev.glomers.runner.report.format.StatusMark
-@import dev.glomers.runner.report.analysis.VerdictGrid
 @import java.util.List
 @param Page page
 !{RunManifest manifest = page.run().manifest();}
 !{List<MissedExpectation> misses = page.answer().misses();}
-!{VerdictGrid grid = page.grid();}
+!{RunWarnings warnings = page.warnings();}
 # ${manifest.question()}
 
 **${page.answer().mark().sign()} ${page.answer().headline()}**@for(String sentence : page.answer().sentences()) ${sentence}@endfor
@@ -103,7 +102,7 @@ ${picture.caption()}
 @endif
 @endfor
 @if(!page.sections().isEmpty())
-A dot is one test, and lines mark the means of valid tests. The data are in [cells.csv](cells.csv)$unsafe{page.effects().isEmpty() ? "" : " and [effects.csv](effects.csv)"}.
+A dot is one test, and lines mark the means of valid tests.
 
 @endif
 @if(!page.faults().notes().isEmpty())
@@ -130,23 +129,10 @@ ${String.join(" ", page.faults().notes())}
 @template.nodes(nodes = page.nodes(), mostRows = Integer.MAX_VALUE, isLinked = page.addresses().hasPages())
 $unsafe{page.legend()}
 
-For a spreadsheet: [grades.csv](grades.csv). All metrics: [cells.csv](cells.csv). [report.html](report.html) can sort the table, and links to a page for the author of each node.
-
-@else
-@if(grid != null)
-## Verdicts
-
-| ${grid.rowParameter()} |@for(List<String> column : grid.columns()) @for(int i = 0; i < column.size(); i++)@if(i > 0)<br>@endif${grid.columnParameters().get(i) + " " + column.get(i)}@endfor |@endfor
-| --- |@for(List<String> column : grid.columns()) --- |@endfor
-@for(VerdictGrid.Row row : grid.rows())
-| **${row.value()}** |@for(VerdictGrid.Slot slot : row.slots()) @if(slot.isCrowded())$unsafe{slot.mark().sign()} $unsafe{slot.words()}@else@for(int i = 0; i < slot.chips().size(); i++)@if(i > 0)<br>@endif$unsafe{slot.chips().get(i).mark().sign()} ${slot.chips().get(i).text()}@endfor@endif |@endfor
-@endfor
-
-
-The numbers are msgs-per-op, the messages between servers for each client operation. $unsafe{page.legend()}
+For a spreadsheet: [grades.csv](grades.csv). [report.html](report.html) can sort the table, and links to a page for the author of each node.
 
 @elseif(!page.cases().isEmpty())
-## ${page.variation().named() ? "Cases" : "Verdicts"}
+## Cases
 
 | case | workload | status | expectations |
 | --- | --- | --- | --- |
@@ -157,15 +143,6 @@ The numbers are msgs-per-op, the messages between servers for each client operat
 
 $unsafe{page.legend()}
 
-@endif
-@if(!page.repeats().isEmpty())
-## Pass rates
-
-$unsafe{page.repeats()}
-
-Each row is a group of cells that differ only in their seed. A cell passes if it meets all of its expectations. The interval is Wilson's, for the true pass rate. Metrics are medians, with the first and the third quartile in brackets. [groups.csv](groups.csv) also has the extremes.
-
-@endif
 @endif
 @if(!page.comparisons().isEmpty())
 ## Compared with published results
@@ -198,27 +175,23 @@ Each row is a group of cells that differ only in their seed. A cell passes if it
 ${picture.caption()}
 
 @endfor
-@if(page.nodes() == null || page.run().cells().size() <= 60)
-@if(!page.troubles().isEmpty())
-## What went wrong
+@if(!warnings.all().isEmpty())
+## ${warnings.heading()}
 
-@for(Page.Trouble trouble : page.troubles())
-- **$unsafe{page.linked(trouble.cell())}** $unsafe{trouble.kind()}: ${trouble.text()}
+@for(RunWarnings.Warning warning : warnings.all().stream().limit(3).toList())
+- **$unsafe{page.linked(warning.cells().get(0))}**$unsafe{warning.others()}: ${warning.text()}
 @endfor
 
 
 @endif
-## Cells
+## Data
 
-$unsafe{MarkdownTables.cells(page)}
-
-A cell is one test: a combination of the experiment's parameters, with one seed. Exact values: [cells.csv](cells.csv). To sort and filter them, and for charts: [report.html](report.html).
-
+- [cells.csv](cells.csv) has each test with its verdict, metrics and warnings.
+@if(page.isRepeated())
+- [groups.csv](groups.csv) has the pass rate and the spread of each setting.
 @endif
-## Provenance
-
-| what | value |
-| --- | --- |
-@for(var fact : ProvenanceLines.forPage(manifest).entrySet())
-| ${fact.getKey()} | $unsafe{Markdown.code(fact.getValue())} |
-@endfor
+@if(!page.effects().isEmpty())
+- [effects.csv](effects.csv) has each effect with its interval.
+@endif
+- [report.html](report.html) has all tables, and the versions and the machine of this run.
+- The command was $unsafe{Markdown.code(ProvenanceLines.command(manifest))}, and the seed was ${manifest.seed()}.

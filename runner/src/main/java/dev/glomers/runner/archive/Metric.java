@@ -141,7 +141,7 @@ public enum Metric {
         return Arrays.stream(values()).filter(metric -> metric.use == Use.KEY).toList();
     }
 
-    /** The metrics in the table of cells in report.md. */
+    /** The metrics that report.html explains. */
     public static List<Metric> reported() {
         return Arrays.stream(values()).filter(metric -> metric.use != Use.DATA).toList();
     }

@@ -2,10 +2,8 @@ package dev.glomers.runner.report;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
-import dev.glomers.runner.archive.FileToRead;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.analysis.ScalingSeries;
@@ -20,13 +18,10 @@ import dev.glomers.runner.report.effects.EffectTable;
 import dev.glomers.runner.report.format.Markdown;
 import dev.glomers.runner.report.format.SafeText;
 import dev.glomers.runner.report.format.StatusMark;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -159,40 +154,13 @@ public record Page(
                 .collect(joining(", ", "", "."));
     }
 
-    private boolean isRepeated() {
+    public boolean isRepeated() {
         return CellGroup.areRepeated(variation.groups());
     }
 
-    /** The pass rates of the groups of repeats. */
-    public String repeats() {
-        return isRepeated() ? MarkdownTables.groups(variation) : "";
-    }
-
-    /** The cells to list with their expectations, because no other table has their verdicts. */
+    /** The cells to list with their expectations: those of a run in which each case is a single test. */
     public List<CellRecord> cases() {
-        if (!isRepeated()) {
-            return grid == null ? run().cells() : List.of();
-        }
-        Stream<CellGroup> once = variation.groups().stream().filter(group -> !group.isRepeated());
-        return variation.named() ? once.map(CellGroup::first).toList() : List.of();
-    }
-
-    /** @param kind the status, or {@code warning} */
-    public record Trouble(CellRecord cell, String kind, String text) {}
-
-    public List<Trouble> troubles() {
-        List<Trouble> troubles = new ArrayList<>();
-        for (CellRecord cell : run().cells()) {
-            Path directory = Archive.cellFolder(Path.of(""), cell.id());
-            if (!cell.explanation().isEmpty()) {
-                String text = FileToRead.withPaths(directory, cell.explanation());
-                troubles.add(new Trouble(cell, cell.status().label(), text));
-            }
-            cell.otherWarnings().stream()
-                    .limit(3)
-                    .map(warning -> new Trouble(cell, "warning", FileToRead.withPaths(directory, warning.text())))
-                    .forEach(troubles::add);
-        }
-        return troubles;
+        List<CellRecord> cells = run().cells();
+        return CellGroup.by(cells, CellRecord::name).size() == cells.size() ? cells : List.of();
     }
 }

@@ -91,7 +91,11 @@ public final class ProvenanceLines {
         return facts;
     }
 
-    /** Facts by name, the most important first. */
+    public static String command(RunManifest manifest) {
+return "glomers " + ShellWords.join(manifest.argv());
+}
+
+/** Facts by name, the most important first. */
     public static Map<String, String> of(RunManifest manifest) {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("harness", manifest.harness());
@@ -102,7 +106,7 @@ public final class ProvenanceLines {
             facts.put("took", Numbers.duration(Duration.between(manifest.start(), manifest.end())));
         }
         facts.put("run", manifest.experiment() + "/" + manifest.runId());
-        facts.put("command", "glomers " + ShellWords.join(manifest.argv()));
+        facts.put("command", command(manifest));
         facts.putAll(manifest.provenance());
         // Only this machine has these paths, and the commands on the pages of cells contain them.
         facts.keySet().removeIf(fact -> fact.equals(RunManifest.FOLDER) || RunInputs.isFact(fact));
