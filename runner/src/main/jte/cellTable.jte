@@ -2,4 +2,4 @@
 <div class="scroll" tabindex="0" role="region" aria-label="table of cells">
 <table class="cells" id="table"><thead></thead><tbody></tbody></table>
 </div>
-<noscript><p>This table and the charts are drawn by a script. Without one, read report.md and cells.csv beside this file.</p></noscript>
+<noscript><p>A script draws this table. Without one, read cells.csv beside this file.</p></noscript>

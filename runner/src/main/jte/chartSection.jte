@@ -33,9 +33,8 @@ $unsafe{entry.chart().panelsHtml()}
 </div>
 </div>
 @if(section.designs() != null && section.designs().comparison().settingCount() > 1)
-!{int settings = section.designs().comparison().settingCount();}
-<details class="settings" open="${settings <= 6}">
-<summary>The designs in each of the ${settings} settings</summary>
+<details class="settings" open="${section.designs().comparison().hasFewSettings()}">
+<summary>The designs in each of the ${section.designs().comparison().settingCount()} settings</summary>
 @for(SideBySide table : section.designs().comparison().tablesOfSettings())
 @template.sideBySide(table = table)
 @endfor

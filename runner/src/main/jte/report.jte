@@ -37,7 +37,7 @@ $unsafe{Chart.shapes()}
 <p class="headline"><b class="sign ${page.answer().mark().label()}">${page.answer().mark().sign()}</b> ${page.answer().headline()}</p>
 <nav aria-label="parts of the report">@if(!page.faults().notes().isEmpty())<a href="#faults">Faults</a> @endif@if(!page.scaled().isEmpty())<a href="#reaches">Scaling limits</a> @endif<a href="#cells">All cells</a> <a href="cells.csv">cells.csv</a>@if(!page.effects().isEmpty()) <a href="effects.csv">effects.csv</a>@endif</nav>
 </div>
-<p class="setup quiet">${page.setup()} ${page.faults().schedules().sentence()}</p>
+<p class="setup quiet">${page.setup()}. ${page.faults().schedules().sentence()}</p>
 @for(String sentence : page.answer().sentences())
 <p>${sentence}</p>
 @endfor

@@ -15,7 +15,7 @@
 @for(SideBySide.Row row : table.rows())
 <tr><th scope="row">@template.sideBySideHeading(heading = row.heading())</th>
 @for(Entry entry : row.entries())
-<td><b>${entry.value()}</b>@if(entry.change().isPresent()) <span class="${entry.style()}"><i>${entry.ratio()}</i> ${entry.judgement()}</span> <small>${entry.interval()}</small>@endif</td>
+<td><b>${entry.value()}</b>@if(!entry.comparison().isEmpty()) <span class="${entry.style()}">${entry.comparison()}</span>@endif@if(!entry.interval().isEmpty()) <small>${entry.interval()}</small>@endif</td>
 @endfor
 </tr>
 @endfor

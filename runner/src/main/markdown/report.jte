@@ -18,6 +18,7 @@
 @import dev.glomers.runner.report.RunConclusion.MissedExpectation
 @import dev.glomers.runner.report.analysis.ScalingSeries
 @import dev.glomers.runner.report.format.StatusMark
+@import dev.glomers.runner.report.sidebyside.SideBySide
 @import java.util.List
 @param Page page
 !{RunManifest manifest = page.run().manifest();}
@@ -27,7 +28,7 @@
 
 **${page.answer().mark().sign()} ${page.answer().headline()}**@for(String sentence : page.answer().sentences()) ${sentence}@endfor
 
-${(page.setup() + " " + page.faults().schedules().sentence()).strip()}
+${(page.setup() + ". " + page.faults().schedules().sentence()).strip()}
 
 @for(FailedTests failed : page.answer().firstFailures())
 ${failed.mark().sign()} **${failed.label()}**: ${failed.words()}
@@ -91,6 +92,12 @@ ${picture.caption()}
 @endfor
 @endfor
 @endfor
+@if(section.designs() != null && section.designs().comparison().hasFewSettings())
+@for(SideBySide table : section.designs().comparison().tablesOfSettings())
+$unsafe{table.markdown()}
+
+@endfor
+@endif
 @if(section.listsSetups())
 | case | set-up |
 | --- | --- |

@@ -157,13 +157,13 @@ final class KeyboardIT {
         browser.focused().sendKeys(Keys.ESCAPE);
         assertFalse(browser.the(".tip").isDisplayed());
         browser.focused().sendKeys(Keys.HOME, Keys.ENTER);
-        browser.await("the cell at a glance", () -> browser.the("#detail").isDisplayed());
+browser.await("the cell's page", () -> browser.address().endsWith("/cell.html"));
     }
 
     @Test
     void aDotIsReadAndOpenedByKeysAlone() throws InterruptedException {
         browser.open(report, 1280);
-        tabTo("#overview .panels");
+        tabTo(".tests .panels");
         assertTrue(browser.the(".tip").getText().contains("flood"), browser.the(".tip")::getText);
         browser.focused().sendKeys(Keys.ENTER);
         browser.await("the cell's page", () -> browser.address().endsWith("flood/cell.html"));

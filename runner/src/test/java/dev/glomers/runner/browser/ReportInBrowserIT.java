@@ -207,10 +207,10 @@ final class ReportInBrowserIT {
         assertEquals(Boolean.TRUE, browser.script(FRAMED_ARE_LEAST));
     }
 
-    /** How many marks of a figure can be seen, and are not faint. */
+    /** How many marks of a figure can be seen. */
     private static long marks(String figure) {
         return (Long) browser.script("return [...document.querySelectorAll('" + figure
-                + " .plot use:not(.faint)')].filter(mark => mark.getClientRects().length).length");
+                + " .plot use')].filter(mark => mark.getClientRects().length).length");
     }
 
     private static void choose(String select, String option) {
@@ -220,28 +220,30 @@ final class ReportInBrowserIT {
     }
 
     @Test
-    void theChartsShowWhatTheTableShowsAndTheSettingThatIsChosen() {
+    void theTradeOffShowsTheMetricThatIsChosen() {
         report(broadcast, 1280);
         assertEquals(4, marks("#tradeoff"), "a mark for each strategy");
-        browser.the("#table-controls input[type=search]").sendKeys("-star");
-        assertEquals(3, marks("#tradeoff"));
-        browser.the("#table-controls input[type=search]").clear();
-        browser.script("const input = document.querySelector('#table-controls input'); input.value = '';"
-                + "input.dispatchEvent(new Event('input')); return true;");
-        choose("#focus select", "any");
-        assertEquals(7, marks("#tradeoff"), "with and without latency, but for a cell without figures");
+        
         choose("#tradeoff select", "maximum stable latency");
         assertTrue(marks("#tradeoff") > 0, "the other drawing");
         assertEquals(1, browser.all("#tradeoff .chart:not([hidden])").size(), "one at a time");
     }
 
     @Test
-    void aClickOnAMarkOpensItsCell() throws InterruptedException {
+    void theTradeOffStandsBesideTheTableOfDesigns() {
+        report(broadcast, 1280);
+        var table = browser.the(".designs table").getRect();
+        var chart = browser.the("#tradeoff").getRect();
+        assertTrue(chart.getX() >= table.getX() + table.getWidth());
+        assertTrue(chart.getY() < table.getY() + table.getHeight());
+        assertTrue(chart.getWidth() > 450, () -> chart.getWidth() + " px");
+    }
+
+    @Test void aClickOnAMarkOpensItsCell() throws InterruptedException {
         report(broadcast, 1280);
         browser.script("document.querySelector('#tradeoff').scrollIntoView(); return true;");
-        browser.the("#tradeoff .plot use:not(.faint)").click();
-        browser.await("the cell at a glance", () -> browser.the("#detail").isDisplayed());
-        assertTrue(browser.the("#detail-title").getText().contains("flood"), browser.the("#detail-title")::getText);
+        browser.the("#tradeoff .plot use").click();
+browser.await("the cell's page", () -> browser.address().endsWith("flood/cell.html"));
     }
 
     @ParameterizedTest

@@ -57,7 +57,7 @@ final class FirstScreenIT {
         for (String text : List.of(printed.out(), markdown.substring(0, markdown.indexOf("![")), read("report.html"))) {
             assertFinds("once\\S*: 2 of 2 tests are invalid, as expected\\..* (lost|never)", text);
         }
-        assertFinds("\\| \\*\\*once\\*\\* \\| ⊗ 2/2 invalid, as expected \\| – \\|", markdown);
+        assertFinds("2/2 +invalid, as expected", printed.out());
         assertFinds(
                 "<use href=\"#" + MarkStyle.Shape.RED_CROSS.id() + "\" x=\"[\\d.]+%", read("report-1-lost-count.svg"));
         assertFinds("2 are invalid, as expected", Files.readString(results.resolve(ArchiveReport.FILE)));

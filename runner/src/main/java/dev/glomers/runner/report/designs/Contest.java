@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param designs all designs of the case, in their order. One that did not run in this setting has no cells
  */
 record Contest(Map<String, String> setting, List<Alternative> designs) {
-    /** {@code no faults, 25 nodes}. */
+    /** {@code 25 nodes, no faults}. */
     String label() {
         return setting.entrySet().stream()
                 .map(value -> SettingWords.label(value.getKey(), value.getValue()))

@@ -1,5 +1,6 @@
 package dev.glomers.runner.report.designs;
 
+import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingInt;
 
 import dev.glomers.checkers.drawing.MarkStyle;
@@ -28,6 +29,8 @@ import java.util.stream.Stream;
 public final class DesignComparison {
     /** With more designs, each has a row instead of a column. */
     private static final int MAX_COLUMNS = 3;
+
+private static final int FEW_SETTINGS = 6;
 
     private final CaseSummary summary;
     private final Colouring colouring;
@@ -81,6 +84,8 @@ public final class DesignComparison {
         List<String> designAxes = Axes.ofDesigns(cells);
         List<String> conditions = new ArrayList<>(Axes.of(cells));
         conditions.removeAll(designAxes);
+// A setting reads best with its faults at the end.
+conditions.sort(comparing("nemesis"::equals));
         List<String> names = names(cells);
         List<Contest> contests = new ArrayList<>();
         for (List<CellRecord> alike : Axes.split(cells, conditions)) {
@@ -137,6 +142,11 @@ public final class DesignComparison {
         return contests.size();
     }
 
+    /** Whether the {@link #tablesOfSettings} are short enough to show them unasked. */
+    public boolean hasFewSettings() {
+        return contests.size() <= FEW_SETTINGS;
+    }
+
     /** The metrics of the leading setting. */
     public SideBySide table() {
         List<SideBySide.Row> rows = leadingMetrics().stream()
@@ -183,8 +193,11 @@ public final class DesignComparison {
             sentences.add("A design is not ranked in a setting in which it failed a test. This applies to "
                     + SettingWords.list(failed) + ".");
         }
-        summary.metrics()
-                .forEach(metric -> new Ranking(metric, contests).words().ifPresent(sentences::add));
+        List<Ranking> rankings = summary.metrics().stream().map(metric -> new Ranking(metric, contests)).toList();
+        rankings.forEach(ranking -> ranking.words().ifPresent(sentences::add));
+        if (rankings.stream().anyMatch(Ranking::isOpen)) {
+            sentences.add("Where no design is clearly ahead, more repeats may tell.");
+        }
         return sentences;
     }
 

@@ -26,7 +26,7 @@ final class Ranking {
     Ranking(Metric metric, List<Contest> all) {
         this.metric = metric;
         this.contests = all.stream()
-                .filter(contest -> contest.measured(metric).size() > 1 && contest.shows(metric))
+                .filter(contest -> contest.measured(metric).size() > 1 )
                 .toList();
         this.scope = new SettingScope(all);
     }
@@ -42,13 +42,24 @@ final class Ranking {
                 .noneMatch(change -> change.isClear() || change.outcome() == MetricChange.Outcome.UNDECIDED)) {
             return Optional.of(scoped("The designs have about the same " + metric.words(), contests) + ".");
         }
-        boolean lacksRepeats = changes.stream().allMatch(change -> change.repeats() < ChangeRule.FEWEST_REPEATS);
-        return Optional.of(lacksRepeats ? observed() : judged());
+        return Optional.of(lacksRepeats() ? observed() : judged());
+    }
+
+    private boolean lacksRepeats() {
+        return contests.stream().flatMap(contest -> contest.changes(metric)).allMatch(change -> change.repeats() < ChangeRule.FEWEST_REPEATS);
+    }
+
+    /** Whether a setting has no leader, and a difference that more repeats could decide. */
+    boolean isOpen() {
+        return !lacksRepeats() && contests.stream()
+                .filter(contest -> contest.leader(metric).isEmpty())
+                .flatMap(contest -> contest.changes(metric))
+                .anyMatch(change -> change.outcome() == MetricChange.Outcome.UNDECIDED);
     }
 
     /** Without intervals, this only says what the tests have measured. */
     private String observed() {
-        Map<String, List<Contest>> wins = wins(contest -> contest.best(metric));
+        Map<String, List<Contest>> wins = wins(contest -> contest.best(metric).filter(best -> contest.shows(metric)));
         return wins.isEmpty() ? noLeader() : "In these tests, " + leaders(wins, "had");
     }
 
@@ -59,9 +70,7 @@ final class Ranking {
                 reversals.stream().anyMatch(pair -> wins.containsKey(pair.one()) && wins.containsKey(pair.other()));
         List<String> sentences = new ArrayList<>();
         sentences.add(wins.isEmpty() ? noLeader() : (leadersSwap ? "The order changes: " : "") + leaders(wins, "has"));
-        if (!wins.isEmpty() && wins.values().stream().mapToInt(List::size).sum() < contests.size()) {
-            sentences.add("Elsewhere, no design is clearly ahead.");
-        }
+        
         if (!leadersSwap && !reversals.isEmpty()) {
             Reversal first = reversals.get(0);
             sentences.add("The order changes%s: %s is ahead of %s %s, but behind it %s."

@@ -1,5 +1,7 @@
 package dev.glomers.runner.report.sidebyside;
 
+import java.util.stream.Stream;
+import static java.util.stream.Collectors.joining;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.effects.MetricChange;
 import dev.glomers.runner.report.format.Numbers;
@@ -43,7 +45,7 @@ public record Entry(String value, Optional<MetricChange> change, String judgemen
     }
 
     /** {@code 0.68 ×}; empty without a comparison, and if the reference is 0. */
-    public String ratio() {
+    private String ratio() {
         return change.map(MetricChange::ratio)
                 .filter(Double::isFinite)
                 .map(Numbers::factor)
@@ -55,8 +57,8 @@ public record Entry(String value, Optional<MetricChange> change, String judgemen
         return change.map(MetricChange::intervalText).orElse("");
     }
 
-    /** The ratio and the judgement: {@code 0.68 × better}. */
-    String comparison() {
-        return (ratio() + " " + judgement).strip();
+    /** The ratio and the judgement: {@code 0.68 ×, better}. */
+    public String comparison() {
+        return Stream.of(ratio(), judgement).filter(words -> !words.isEmpty()).collect(joining(", "));
     }
 }
