@@ -13,11 +13,11 @@ import java.util.Optional;
 
 /** One of the things that are compared, with its repeats of one setting. */
 public record Alternative(String name, List<CellRecord> cells) {
-    /** How many tests the alternative has failed. A failure of the engine is not its fault. */
+    /** How many tests the alternative has failed. An unknown verdict or a failure of the engine shows no fault. */
     public long failures() {
         return cells.stream()
                 .filter(cell -> CellGroup.wasTried(cell) && !cell.hasEngineFailed())
-                .filter(cell -> cell.status() != CellStatus.VALID)
+                .filter(cell -> cell.status() != CellStatus.VALID && cell.status() != CellStatus.UNKNOWN)
                 .count();
     }
 

@@ -73,7 +73,7 @@ public record SideBySide(String title, List<Heading> columns, List<Row> rows) {
     }
 
     private static String note(MetricChange change) {
-        String values = change.repeats() == 1 ? "Single tests" : "Means of " + change.repeats() + " repeats";
+        String values = change.repeats() == 1 ? "Single tests" : "Means of the valid repeats";
         return change.repeats() < ChangeRule.FEWEST_REPEATS
                 ? values + ", with ratios to the first. It takes " + ChangeRule.FEWEST_REPEATS
                         + " repeats to measure an interval."

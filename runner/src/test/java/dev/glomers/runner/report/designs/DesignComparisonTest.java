@@ -121,7 +121,14 @@ final class DesignComparisonTest {
     }
 
     @Test
-    void whereOneConditionVariesAtATimeTheTableHasTheSettingThatTheCurvesShare() {
+    void aTestWithAnUnknownVerdictIsOnlyLeftOut() {
+        add("tree", "nemesis=kill", 100, 4, 4, 4);
+        cells.get(0).ended(CellStatus.UNKNOWN, 2, "No cas succeeded.");
+        add("star", "nemesis=kill", 2, 2, 2, 2);
+        assertEquals(List.of("4", "2"), entries().stream().map(Entry::value).toList());
+    }
+
+    @Test void whereOneConditionVariesAtATimeTheTableHasTheSettingThatTheCurvesShare() {
         for (String design : List.of("star", "tree")) {
             List.of(0, 100, 200).forEach(latency -> add(design, "node-count=25 latency=" + latency, 1));
             List.of(5, 50).forEach(nodes -> add(design, "latency=100 node-count=" + nodes, 1));
