@@ -25,6 +25,12 @@ $unsafe{Chart.shapes()}
 </ul>
 @endif
 </div>
+<div class="tables">
+@for(var table : run.tables().summary())
+@template.sideBySide(table = table)
+@endfor
+</div>
+<p class="quiet">${ComparisonReport.EXPLANATION}</p>
 @if(picture != null)
 @template.figure(figure = picture)
 @endif
@@ -34,25 +40,14 @@ $unsafe{Chart.shapes()}
 @if(!conclusion.command().isEmpty())
 <pre><code>${conclusion.shellCommandFromAnywhere()}</code></pre>
 @endif
-@if(!run.changedVerdicts().isEmpty())
-<h2>Verdicts that changed</h2>
-@template.compareTable(page = page, run = run, rows = run.changedVerdicts())
-@endif
-@if(!run.overallFigures().isEmpty())
-<h2>Over all settings</h2>
-@template.compareTable(page = page, run = run, rows = run.overallFigures())
-@endif
-@if(!run.changedFigures().isEmpty())
-<h2>Single settings</h2>
-@template.compareTable(page = page, run = run, rows = run.changedFigures())
-@endif
-<p class="quiet">${report.explanation(run)}</p>
-@if(!run.allFigures().isEmpty())
 <details>
-<summary>All metrics of each setting</summary>
-@template.compareTable(page = page, run = run, rows = run.allFigures())
+<summary>All metrics of each setting, with links to its tests</summary>
+<div class="tables">
+@for(var table : run.tables().details(page.links()))
+@template.sideBySide(table = table)
+@endfor
+</div>
 </details>
-@endif
 <h2>What was compared</h2>
 <ul class="quiet">
 <li><b>${report.baseName()}</b> ${report.base()}</li>

@@ -24,16 +24,11 @@ ${conclusion.advice()}
 $unsafe{Markdown.block("sh", conclusion.shellCommand())}
 
 @endif
-@if(!run.changedVerdicts().isEmpty())
-@template.changes(title = "Verdicts that changed", run = run, rows = run.changedVerdicts())
-@endif
-@if(!run.overallFigures().isEmpty())
-@template.changes(title = "Over all settings", run = run, rows = run.overallFigures())
-@endif
-@if(!run.changedFigures().isEmpty())
-@template.changes(title = "Single settings", run = run, rows = run.changedFigures())
-@endif
-$unsafe{page.explanation(run)}
+@for(var table : run.tables().summary())
+$unsafe{table.markdown()}
+
+@endfor
+$unsafe{ComparisonReport.EXPLANATION}
 
 ## What was compared
 

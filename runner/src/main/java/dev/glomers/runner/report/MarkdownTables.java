@@ -34,8 +34,6 @@ public final class MarkdownTables {
                 .collect(joining("\n"));
     }
 
-    
-
     /** The cells for a comment on a pull request: all, or those that failed if the run compares nodes. */
     public static List<CellRecord> summarized(Page page) {
         return page.run().cells().stream()

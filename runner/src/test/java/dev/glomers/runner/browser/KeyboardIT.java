@@ -157,7 +157,7 @@ final class KeyboardIT {
         browser.focused().sendKeys(Keys.ESCAPE);
         assertFalse(browser.the(".tip").isDisplayed());
         browser.focused().sendKeys(Keys.HOME, Keys.ENTER);
-browser.await("the cell's page", () -> browser.address().endsWith("/cell.html"));
+        browser.await("the cell's page", () -> browser.address().endsWith("/cell.html"));
     }
 
     @Test

@@ -223,7 +223,7 @@ final class ReportInBrowserIT {
     void theTradeOffShowsTheMetricThatIsChosen() {
         report(broadcast, 1280);
         assertEquals(4, marks("#tradeoff"), "a mark for each strategy");
-        
+
         choose("#tradeoff select", "maximum stable latency");
         assertTrue(marks("#tradeoff") > 0, "the other drawing");
         assertEquals(1, browser.all("#tradeoff .chart:not([hidden])").size(), "one at a time");
@@ -239,11 +239,12 @@ final class ReportInBrowserIT {
         assertTrue(chart.getWidth() > 450, () -> chart.getWidth() + " px");
     }
 
-    @Test void aClickOnAMarkOpensItsCell() throws InterruptedException {
+    @Test
+    void aClickOnAMarkOpensItsCell() throws InterruptedException {
         report(broadcast, 1280);
         browser.script("document.querySelector('#tradeoff').scrollIntoView(); return true;");
         browser.the("#tradeoff .plot use").click();
-browser.await("the cell's page", () -> browser.address().endsWith("flood/cell.html"));
+        browser.await("the cell's page", () -> browser.address().endsWith("flood/cell.html"));
     }
 
     @ParameterizedTest

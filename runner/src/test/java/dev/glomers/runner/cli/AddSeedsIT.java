@@ -139,6 +139,25 @@ final class AddSeedsIT {
     }
 
     @Test
+    @Tag("long")
+    void twelvePercentMoreMessagesFailTheGateWithFourSettingsAndThreeRepeats() throws IOException {
+        Path files = Path.of("src/test/resources/verdicts/plain-regression-passes");
+        String experiment = Files.readString(files.resolve("mine.yaml"));
+        Path node = Files.copy(files.resolve("node.py"), folder.resolve("node.py"));
+        Files.setPosixFilePermissions(node, PosixFilePermissions.fromString("rwxr-xr-x"));
+        String file = Files.writeString(folder.resolve("mine.yaml"), experiment).toString();
+        glomers("run", file, "--label=before");
+        Files.writeString(node, Files.readString(node).replace("INTERVAL = 0.30", "INTERVAL = 0.26"));
+        glomers("run", file, "--label=after");
+
+        Printed printed = glomers("compare", "before", "after", "--threshold", "5%");
+
+        assertEquals(1, printed.exitCode(), printed::toString);
+        assertTrue(printed.out().contains("Worse: messages per operation in the matrix"), printed.out());
+        assertTrue(printed.out().contains("The messages per operation in single settings"), printed.out());
+    }
+
+    @Test
     void theOptionRepeatsGivesTheCellsOfTheKeyRepeats() throws IOException {
         String echo =
                 "question: Same?\nworkload: echo\nnode: {program: echo}\nmatrix: {latency: [1], time-limit: [1]}\n";

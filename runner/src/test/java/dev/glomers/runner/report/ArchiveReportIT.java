@@ -128,8 +128,8 @@ final class ArchiveReportIT {
         String page = page();
 
         for (String step : List.of(
-                "<span class=\"step\">undecided: a, messages per operation 24 → 31.5</span>",
-                "<span class=\"step\">better: b, messages per operation 31.5 → 12</span>",
+                "<span class=\"step\">undecided: a, messages per operation 24 → 31.5 (assumed interval −6.3 to +83.7 %)</span>",
+                "<span class=\"step\">better: b, messages per operation 31.5 → 12 (assumed interval −72.8 to −46.7 %)</span>",
                 "<span class=\"step worse\">worse: a fails since here</span>")) {
             assertEquals(page.indexOf(step), page.lastIndexOf(step), page);
             assertTrue(page.contains(step), page);

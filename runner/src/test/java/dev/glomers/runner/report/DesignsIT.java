@@ -1,17 +1,19 @@
 package dev.glomers.runner.report;
 
-import org.junit.jupiter.api.io.TempDir;
-import java.util.List;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.cli.Printed;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
-import dev.glomers.runner.archive.Archive;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** The reports of real runs with several nodes. */
 final class DesignsIT {
     @TempDir
@@ -29,7 +31,8 @@ final class DesignsIT {
     void aTreeAndGossipAreComparedAndNotGraded() throws IOException {
         Printed printed = run("src/test/resources/verdicts/designs-not-compared/designs.yaml");
         assertEquals(0, printed.exitCode(), printed::toString);
-        Pattern table = Pattern.compile("(?s)25 nodes, no faults.*?tree.*?gossip.*?maximum stable latency.*?1\\.\\d+ ×, worse");
+        Pattern table =
+                Pattern.compile("(?s)25 nodes, no faults.*?tree.*?gossip.*?maximum stable latency.*?1\\.\\d+ ×, worse");
         for (String text : List.of(printed.out(), read("report.md"), read("report.html"))) {
             assertTrue(table.matcher(text).find(), text);
             assertTrue(text.contains("gossip has the fewest messages per operation with 5 nodes"), text);

@@ -58,8 +58,6 @@ final class ReportsIT {
         return JsonMapper.builder().build().readTree(data.group(1));
     }
 
-    
-
     @ParameterizedTest
     @ValueSource(strings = {"en-US", "tr-TR", "de-DE", "ar-EG"})
     void theReportsAreTheSameUnderEveryLocaleAndTimeZone(String tag) throws IOException {

@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
                 Compare runs with the first one, or with a baseline.
 
                 The command begins with its conclusion, and judges each difference as a regression, an improvement,
-                negligible, or undecided. It marks a change only if chance does not explain it. The runs may have
+                negligible, or undecided. It marks a change only if its interval excludes zero. The runs may have
                 used different engines. See docs/guides/experiment.md.
 
                 With --threshold, the exit code is 1 if a verdict got worse, or if a metric is shown to be worse by
@@ -174,10 +174,9 @@ public final class CompareCommand extends ArchiveCommand {
     private void write(Path file, String comparison) {
         OutputFile.write(file, comparison);
         if (file.toAbsolutePath()
-                .resolveSibling("")
                 .normalize()
-                .equals(archive.folder().toAbsolutePath().normalize())) {
-            // The index links to the comparisons beside it.
+                .startsWith(archive.folder().toAbsolutePath().normalize())) {
+            // The index links to the comparisons in its archive.
             ArchiveReport.write(archive.open());
         }
         out().println("Comparison: " + file);
@@ -284,7 +283,7 @@ public final class CompareCommand extends ArchiveCommand {
                 report.as(Format.TEXT).lines().map(Terminal::printable).toList()) {
             Style style = headlines.get(line);
             for (Map.Entry<Judgement, Style> marked : STYLES.entrySet()) {
-                style = line.startsWith("  " + marked.getKey().sign()) ? marked.getValue() : style;
+                style = line.endsWith(marked.getKey().marked()) ? marked.getValue() : style;
             }
             terminal.println(style == null ? line : terminal.styled(line, style));
         }

@@ -5,7 +5,6 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
-import dev.glomers.runner.report.effects.Condition;
 import dev.glomers.runner.report.effects.VariantEffects;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,12 +70,11 @@ public record CaseSummary(String name, List<CellRecord> cells, List<Metric> metr
                 .map(parameter -> Parameter.over(cells, parameter.name()))
                 .filter(parameter -> parameter.varies() && parameter.isRanked())
                 .toList();
-        List<CellGroup> groups = CellGroup.of(cells);
-        List<Condition> conditions = Condition.varyingIn(cells);
+
         List<Finding> first = new ArrayList<>();
         List<Finding> further = new ArrayList<>();
         for (Metric metric : metrics) {
-            List<Finding> ofMetric = new FindingSearch(metric, groups, programs, conditions).findings();
+            List<Finding> ofMetric = new FindingSearch(metric, cells, programs).findings();
             ofMetric.stream().limit(1).forEach(first::add);
             ofMetric.stream().skip(1).forEach(further::add);
         }

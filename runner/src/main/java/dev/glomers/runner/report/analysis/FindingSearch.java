@@ -3,100 +3,107 @@ package dev.glomers.runner.report.analysis;
 import static java.util.Comparator.comparingDouble;
 
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.report.effects.ChangeRule;
 import dev.glomers.runner.report.effects.Condition;
-import dev.glomers.runner.report.effects.Setting;
-import dev.glomers.runner.report.effects.SettingChange;
-import dev.glomers.runner.support.statistics.Estimate;
-import java.util.ArrayList;
-import java.util.Collection;
+import dev.glomers.runner.report.effects.Effect;
+import dev.glomers.runner.report.effects.Effect.SettingPair;
+import dev.glomers.runner.report.effects.MetricChange;
+import dev.glomers.runner.report.effects.Variant;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
-import java.util.function.Function;
+import java.util.function.BinaryOperator;
 
-/**
- * Finds what clearly changes one metric of a case. It compares only settings that differ in one condition, or in their
- * program, and never averages over settings.
- */
+/** Chooses the clear effects on one metric of a case that are worth a sentence, and a setting as the example of each. */
 final class FindingSearch {
-    static final Comparator<Finding> LARGEST_FIRST =
-            comparingDouble(finding -> -finding.example().factor());
+    static final Comparator<Finding> LARGEST_FIRST = comparingDouble(finding -> -factor(finding.example()));
+
+    /** A smaller change is not worth one of the few sentences. */
+    private static final double MIN_FACTOR = 1.2;
 
     private final Metric metric;
-    private final List<Setting> settings;
-    private final List<Condition> conditions;
-    private final FindingWords words;
+    private final List<Variant> variants;
+    private final List<Parameter> programs;
     private final boolean hasSettingWithoutFaults;
 
-    /** What is clear in one place of the matrix: one change, or a winner's lead over each rival, the closest first. */
-    private record Observation(List<SettingChange> changes) {
-        SettingChange first() {
-            return changes.get(0);
-        }
-    }
+    private record Example(SettingPair pair, MetricChange change) {}
 
-    FindingSearch(Metric metric, List<CellGroup> groups, List<Parameter> programs, List<Condition> conditions) {
+    /** @param programs the parameters that tell the programs of the case apart */
+    FindingSearch(Metric metric, List<CellRecord> cells, List<Parameter> programs) {
         this.metric = metric;
-        this.settings = groups.stream().map(group -> new Setting(group, metric)).toList();
-        this.hasSettingWithoutFaults = !settings.stream().allMatch(Setting::hasFaults);
-        this.conditions = conditions;
-        this.words = new FindingWords(programs, conditions);
+        this.variants = Variant.of(cells);
+        this.programs = programs;
+        this.hasSettingWithoutFaults =
+                !cells.stream().map(CellRecord::parameters).allMatch(Condition::hasFaults);
     }
 
-    /** At most one finding for each condition and one about the programs, the largest first. */
+    /** At most one finding for each condition, the largest first. */
     List<Finding> findings() {
-        List<Finding> findings = new ArrayList<>();
-        conditions.forEach(condition -> effectOf(condition).ifPresent(findings::add));
-        winner().ifPresent(findings::add);
-        findings.sort(LARGEST_FIRST);
-        return findings;
-    }
-
-    private Optional<Finding> effectOf(Condition condition) {
-        TestOption option = condition.option();
-        Function<SettingChange, Object> step = change ->
-                List.of(change.before().valueOf(option), change.after().valueOf(option), nemesis(change.after()));
-        List<Finding> findings = new ArrayList<>();
-        for (List<SettingChange> alike :
-                CellGroup.by(changesOf(condition), step).values()) {
-            List<Observation> clear = alike.stream()
-                    .filter(change -> !isCausedByTheTest(option, change.after()) && isClear(change))
-                    .map(change -> new Observation(List.of(change)))
-                    .toList();
-            for (List<Observation> agreeing :
-                    CellGroup.by(clear, it -> it.first().isRise()).values()) {
-                findings.add(
-                        finding(agreeing, alike.size(), (example, count) -> words.effect(condition, example, count)));
+        Map<TestOption, Finding> largest = new LinkedHashMap<>();
+        for (Variant variant : variants) {
+            for (Condition condition : variant.conditions()) {
+                FindingWords words = new FindingWords(programs, condition, variant.conditionsBesides(condition));
+                Effect.of(variant, condition, metric).stream()
+                        .filter(effect -> effect.change().isClear())
+                        .flatMap(effect -> finding(effect, words).stream())
+                        .forEach(it -> largest.merge(condition.option(), it, BinaryOperator.minBy(LARGEST_FIRST)));
             }
         }
-        return findings.stream().min(LARGEST_FIRST);
+        return largest.values().stream().sorted(LARGEST_FIRST).toList();
     }
 
-    /** The changes from the condition's first value to each other one, with everything else held equal. */
-    private List<SettingChange> changesOf(Condition condition) {
-        List<Condition> others = new ArrayList<>(conditions);
-        others.remove(condition);
-        List<SettingChange> changes = new ArrayList<>();
-        for (List<Setting> line : CellGroup.by(settings, it -> List.of(words.program(it), values(it, others)))
-                .values()) {
-            List<Setting> sorted = new ArrayList<>(line);
-            sorted.sort(Comparator.comparingInt(it -> condition.values().indexOf(it.valueOf(condition.option()))));
-            sorted.stream().skip(1).forEach(later -> changes.add(new SettingChange(sorted.get(0), later)));
+    /**
+     * Speaks of all settings if the effect is clear in each, and otherwise only of one. The example is the one in the
+     * middle, since chance has helped the largest.
+     */
+    private Optional<Finding> finding(Effect effect, FindingWords words) {
+        List<Example> clear = effect.pairs().stream()
+                .filter(pair -> !pair.hasFailure()
+                        && !isCausedByTheTest(
+                                words.changed().option(), pair.after().get(0)))
+                .flatMap(pair -> pair.samples(metric).stream()
+                        .map(it -> new Example(pair, ChangeRule.USUAL.judge(metric, List.of(it)))))
+                .filter(it -> it.change().outcome() == effect.change().outcome() && isWorthSaying(it))
+                .sorted(comparingDouble(it -> factor(it.change())))
+                .toList();
+        if (clear.isEmpty()) {
+            return Optional.empty();
         }
-        return changes;
+        Example example = clear.get(clear.size() / 2);
+        List<SettingPair> claimed = clear.size() == effect.pairs().size() ? effect.pairs() : List.of(example.pair());
+        String text =
+                words.sentence(effect, example.change(), example.pair().after().get(0), claimed.size());
+        return Optional.of(new Finding(text, example.change(), claimed));
+    }
+
+    private boolean isWorthSaying(Example example) {
+        List<CellRecord> higher = example.change().isRise()
+                ? example.pair().after()
+                : example.pair().before();
+        return factor(example.change()) >= MIN_FACTOR
+                && higher.stream().anyMatch(cell -> CaseMetrics.isTelling(metric, cell));
+    }
+
+    /** The higher mean as a multiple of the lower. Next to nothing counts as a small value, so a rise from 0 has one. */
+    private static double factor(MetricChange change) {
+        double smallMs = change.metric().isUsuallyZero() ? 500 : 20;
+        double small = change.metric().unit() == Metric.Unit.MILLIS ? smallMs : 0.1;
+        double ratio = Math.max(change.after(), small) / Math.max(change.before(), small);
+        return Math.max(ratio, 1 / ratio);
     }
 
     /** Whether the option changes the metric through the requests or the faults, whatever the system does. */
-    private boolean isCausedByTheTest(TestOption option, Setting setting) {
+    private boolean isCausedByTheTest(TestOption option, CellRecord cell) {
         boolean isThroughput = metric == Metric.THROUGHPUT;
         // The reads of the clients sample these times.
         boolean isSampled = metric == Metric.STABLE_P50 || metric == Metric.STABLE_MAX || metric == Metric.REALTIME_LAG;
         // Faults change messages least, so those count if the matrix has no better settings to show them.
-        boolean followsFaults = setting.hasFaults() && (metric != Metric.MSGS_PER_OP || hasSettingWithoutFaults);
+        boolean followsFaults =
+                Condition.hasFaults(cell.parameters()) && (metric != Metric.MSGS_PER_OP || hasSettingWithoutFaults);
         return switch (option) {
             case RATE, CONCURRENCY -> isThroughput || isSampled;
             case TIME_LIMIT, NEMESIS_INTERVAL, NEMESIS_WARMUP -> followsFaults;
@@ -104,77 +111,9 @@ final class FindingSearch {
             case NODE_COUNT ->
                 followsFaults
                         || isThroughput
-                                && setting.valueOf(TestOption.CONCURRENCY).endsWith("n");
+                                && Condition.valueOf(cell, TestOption.CONCURRENCY)
+                                        .endsWith("n");
             default -> false;
         };
-    }
-
-    private Optional<Finding> winner() {
-        List<Finding> findings = new ArrayList<>();
-        for (List<Setting> ofNemesis :
-                CellGroup.by(settings, FindingSearch::nemesis).values()) {
-            Collection<List<Setting>> contests =
-                    CellGroup.by(ofNemesis, it -> values(it, conditions)).values();
-            List<Observation> wins =
-                    contests.stream().flatMap(rivals -> win(rivals).stream()).toList();
-            Map<List<String>, List<Observation>> byWinner =
-                    CellGroup.by(wins, win -> words.program(win.first().after()));
-            byWinner.values().forEach(own -> findings.add(finding(own, contests.size(), words::winner)));
-        }
-        return findings.stream().min(LARGEST_FIRST);
-    }
-
-    /** Empty unless one program is clearly ahead of all others. A program that has failed is no winner and no second. */
-    private Optional<Observation> win(List<Setting> rivals) {
-        double sign = metric.lessIsBetter() ? 1 : -1;
-        List<Setting> ranking = rivals.stream()
-                .filter(it -> !it.group().figures(metric).isEmpty())
-                .sorted(comparingDouble(it -> sign
-                        * (it.isUsable() ? it.mean() : Estimate.mean(it.group().figures(metric)))))
-                .toList();
-        if (ranking.size() < 2 || !ranking.get(1).isUsable()) {
-            return Optional.empty();
-        }
-        List<SettingChange> leads = ranking.stream()
-                .skip(1)
-                .filter(Setting::isUsable)
-                .map(rival -> new SettingChange(rival, ranking.get(0)))
-                .toList();
-        return leads.stream().allMatch(this::isClear) ? Optional.of(new Observation(leads)) : Optional.empty();
-    }
-
-    private boolean isClear(SettingChange change) {
-        // Each setting ends at most one change for each condition, and has one best rival.
-        if (!change.isClear(settings.size() * (conditions.size() + 1))) {
-            return false;
-        }
-        Setting higher = change.isRise() ? change.after() : change.before();
-        return higher.measured().stream().anyMatch(cell -> CaseMetrics.isTelling(metric, cell));
-    }
-
-    /**
-     * Speaks of all places if they all agree, and otherwise only of one. The example is the one in the middle, since chance
-     * has helped the largest.
-     */
-    private static Finding finding(
-            List<Observation> agreeing, int places, BiFunction<SettingChange, Integer, String> sentence) {
-        Observation example = agreeing.stream()
-                .sorted(comparingDouble(it -> it.first().factor()))
-                .toList()
-                .get(agreeing.size() / 2);
-        List<Observation> named = agreeing.size() == places ? agreeing : List.of(example);
-        List<SettingChange> claimed =
-                named.stream().flatMap(it -> it.changes().stream()).toList();
-        return new Finding(sentence.apply(example.first(), named.size()), example.first(), claimed);
-    }
-
-    private static String nemesis(Setting setting) {
-        return setting.valueOf(TestOption.NEMESIS);
-    }
-
-    private static List<String> values(Setting setting, List<Condition> some) {
-        return some.stream()
-                .map(condition -> setting.valueOf(condition.option()))
-                .toList();
     }
 }

@@ -8,23 +8,26 @@ import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.RunTable;
-import dev.glomers.runner.report.effects.Difference;
-import dev.glomers.runner.report.effects.Repeats;
+import dev.glomers.runner.report.effects.ChangeRule;
+import dev.glomers.runner.report.effects.Condition;
+import dev.glomers.runner.report.effects.MetricChange;
+import dev.glomers.runner.report.effects.MetricChange.Outcome;
+import dev.glomers.runner.report.effects.Sample;
+import dev.glomers.runner.report.effects.SamplePair;
 import dev.glomers.runner.report.format.Numbers;
-import dev.glomers.runner.support.statistics.Spread;
+import dev.glomers.runner.support.statistics.Estimate;
 import dev.glomers.runner.support.statistics.Steps;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
- * Finds the runs since which a cell passes, fails, or has other metrics, among the newest runs of an experiment. A
- * metric counts as worse or better only if the tests before and after the step show that as in a comparison: runs with
+ * Finds the runs since which a cell passes, fails, or has other metrics, among the newest runs of an experiment.
+ * {@link Steps} only finds where the level moves. {@link ChangeRule} judges the tests before and after, since runs with
  * the same seeds have no noise, so any change of a node would otherwise look like a certain step.
  */
 public final class RunSteps {
@@ -36,11 +39,6 @@ public final class RunSteps {
     private static final List<Metric> METRICS =
             List.of(Metric.MSGS_PER_OP, Metric.STABLE_P50, Metric.OP_P95, Metric.OK_FRACTION);
 
-    /** With those that tell a plain change of these metrics from chance. */
-    private static final List<Metric> EVIDENCE = Stream.concat(
-                    METRICS.stream(), Stream.of(Metric.OPS, Metric.OP_P50, Metric.STABLE_P95))
-            .toList();
-
     private static final String GRADE = "grade";
 
     /** The metrics of the oldest run come first. */
@@ -49,12 +47,12 @@ public final class RunSteps {
     private int runs;
 
     /** What is comparable from run to run: the same engine, parameters and metric, or {@code grade}, the pass rate. */
-    private record Series(String test, String cell, String metric) {}
+    private record Series(String test, String cell, boolean hasFaults, String metric) {}
 
     /** @param run counted from the newest */
-    private record Point(int run, double figure, Repeats repeats) {}
+    private record Point(int run, double figure, List<Sample.Observation> tests) {}
 
-    /** {@code worse: 3d msgs-per-op 0.9 → 1.4}, with the size of the step relative to the larger level. */
+    /** {@code worse: 3d msgs-per-op 0.9 → 1.4}, with a size that orders the steps. */
     public record Shown(int run, String text, boolean isWorse, double size) {}
 
     /** Adds the next older run. */
@@ -62,8 +60,8 @@ public final class RunSteps {
         if (runs == MAX_RUNS) {
             return;
         }
-        Map<Series, List<Double>> measurements = new LinkedHashMap<>();
-        Map<String, Repeats> repeats = new LinkedHashMap<>();
+        Map<Series, List<Sample.Observation>> measurements = new LinkedHashMap<>();
+
         SortedMap<String, Integer> places = run.parameters();
         for (String[] row : run.rows()) {
             SortedMap<String, String> parameters = new TreeMap<>();
@@ -81,50 +79,27 @@ public final class RunSteps {
                 METRICS.forEach(it -> own.put(it.label(), RunTable.figure(row[run.place(it.label())])));
             }
             own.values().removeIf(measurement -> measurement.isNaN());
-            boolean hasFaults = Repeats.hasFaults(parameters);
-            repeats.computeIfAbsent(test + cell, key -> new Repeats(new ArrayList<>(), hasFaults, true))
-                    .all()
-                    .add(repeat(run, row));
+            boolean hasFaults = Condition.hasFaults(parameters);
+            String seed =
+                    row[run.place("seed")].isEmpty() ? runs + "/" + row[run.place("cell")] : row[run.place("seed")];
+            double ops = RunTable.figure(row[run.place(Metric.OPS.label())]);
             own.forEach((metric, measurement) -> measurements
-                    .computeIfAbsent(new Series(test, cell, metric), key -> new ArrayList<>())
-                    .add(measurement));
+                    .computeIfAbsent(new Series(test, cell, hasFaults, metric), key -> new ArrayList<>())
+                    .add(new Sample.Observation(seed, measurement, Double.isNaN(ops) ? null : ops)));
         }
         measurements.forEach((key, all) -> {
-            double mean = all.stream().mapToDouble(it -> it).average().orElseThrow();
-            double level = key.metric().equals(GRADE)
-                    ? mean
-                    : Spread.of(all).orElseThrow().median();
-            Point point = new Point(runs, level, Objects.requireNonNull(repeats.get(key.test() + key.cell())));
+            Point point = new Point(
+                    runs,
+                    Estimate.mean(all.stream().map(Sample.Observation::value).toList()),
+                    all);
             series.computeIfAbsent(key, any -> new ArrayList<>()).add(0, point);
         });
         runs++;
     }
 
-    private static Repeats.Repeat repeat(RunTable run, String[] row) {
-        Map<String, Double> metrics = new LinkedHashMap<>();
-        if (row[run.place("status")].equals(CellStatus.VALID.label())) {
-            EVIDENCE.forEach(it -> metrics.put(it.label(), RunTable.figure(row[run.place(it.label())])));
-        }
-        metrics.values().removeIf(measurement -> measurement.isNaN());
-        return new Repeats.Repeat(row[run.place("seed")], metrics);
-    }
-
-    private static Repeats joined(List<Point> points) {
-        List<Repeats.Repeat> all =
-                points.stream().flatMap(point -> point.repeats().all().stream()).toList();
-        return new Repeats(all, points.get(0).repeats().hasFaults(), true);
-    }
-
-    /** Whether the tests of two periods differ by more than chance. A verdict is a fact, which needs no such evidence. */
-    private boolean isShown(Series key, List<Point> before, List<Point> after) {
-        return Metric.of(key.metric())
-                .flatMap(metric -> Difference.of(joined(before), joined(after), metric))
-                .map(difference -> difference.isBeyondChance(series.size()))
-                .orElse(true);
-    }
-
     /** The steps at each run, the largest first. Runs are counted from the newest. */
     public Map<Integer, List<Shown>> find() {
+        ChangeRule rule = ChangeRule.USUAL.among(series.size());
         List<Shown> all = new ArrayList<>();
         series.forEach((key, points) -> {
             double[] measurements = points.stream().mapToDouble(Point::figure).toArray();
@@ -134,8 +109,12 @@ public final class RunSteps {
                 int from = i == 0 ? 0 : steps.get(i - 1).at();
                 int to =
                         i + 1 == steps.size() ? points.size() : steps.get(i + 1).at();
-                boolean isShown = isShown(key, points.subList(from, step.at()), points.subList(step.at(), to));
-                all.add(shown(key, points.get(step.at()).run(), step.before(), step.after(), isShown));
+                if (key.metric().equals(GRADE)) {
+                    all.add(ofGrade(key, points.get(step.at()).run(), step));
+                } else {
+                    ofMetric(key, points.subList(from, step.at()), points.subList(step.at(), to), rule)
+                            .ifPresent(all::add);
+                }
             }
         });
         all.sort(comparing(Shown::size).reversed());
@@ -150,24 +129,40 @@ public final class RunSteps {
         return byRun;
     }
 
-    private static Shown shown(Series series, int run, double before, double after, boolean isShown) {
-        boolean isGrade = series.metric().equals(GRADE);
-        Metric metric =
-                isGrade ? Metric.OK_FRACTION : Metric.of(series.metric()).orElseThrow();
-        String change = isGrade
-                ? " passes " + Rounding.percent(before) + " → " + Numbers.percent(after)
-                : ", " + metric.words() + " " + Numbers.figure(metric, before) + " → "
-                        + Numbers.withUnit(metric, after);
-        if (isGrade && Math.abs(after - before) == 1) {
-            change = after == 0 ? " fails since here" : " passes since here";
+    /** A verdict is a fact, which needs no interval, and it matters more than any metric. */
+    private static Shown ofGrade(Series key, int run, Steps.Step step) {
+        String change = " passes " + Rounding.percent(step.before()) + " → " + Numbers.percent(step.after());
+        if (Math.abs(step.after() - step.before()) == 1) {
+            change = step.after() == 0 ? " fails since here" : " passes since here";
         }
-        boolean isWorse = after > before == metric.lessIsBetter();
-        // A verdict matters more than any metric.
-        double size = isGrade ? 2 : Math.abs(after - before) / Math.max(Math.abs(before), Math.abs(after));
-        if (!isShown) {
-            // Below the steps that are shown, which have at least the size 0.1.
-            return new Shown(run, "undecided: " + series.cell() + change, false, size / 10);
+        boolean isWorse = step.after() < step.before();
+        return new Shown(run, (isWorse ? "worse: " : "better: ") + key.cell() + change, isWorse, 2);
+    }
+
+    /** Empty if the step is too small to matter. */
+    private static Optional<Shown> ofMetric(Series key, List<Point> before, List<Point> after, ChangeRule rule) {
+        Metric metric = Metric.of(key.metric()).orElseThrow();
+        SamplePair periods =
+                SamplePair.of(joined(key, before), joined(key, after)).orElseThrow();
+        MetricChange change = rule.judge(metric, List.of(periods));
+        if (!change.exceedsThreshold()) {
+            return Optional.empty();
         }
-        return new Shown(run, (isWorse ? "worse: " : "better: ") + series.cell() + change, isWorse, size);
+        boolean isWorse = change.outcome() == Outcome.WORSE;
+        String text = "%s: %s, %s %s → %s%s"
+                .formatted(
+                        !change.isClear() ? "undecided" : isWorse ? "worse" : "better",
+                        key.cell(),
+                        metric.words(),
+                        Numbers.figure(metric, change.before()),
+                        Numbers.withUnit(metric, change.after()),
+                        change.interval().isEmpty() ? "" : " (" + change.evidenceText() + ")");
+        // Undecided steps come after the clear ones.
+        return Optional.of(new Shown(after.get(0).run(), text, isWorse, change.size() - (change.isClear() ? 0 : 1)));
+    }
+
+    private static Sample joined(Series key, List<Point> points) {
+        return Sample.of(
+                points.stream().flatMap(point -> point.tests().stream()).toList(), key.hasFaults());
     }
 }

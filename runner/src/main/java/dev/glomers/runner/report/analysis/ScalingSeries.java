@@ -1,18 +1,22 @@
 package dev.glomers.runner.report.analysis;
 
 import static java.util.Comparator.comparing;
+import static java.util.stream.Collectors.joining;
 
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.report.effects.ChangeRule;
 import dev.glomers.runner.report.format.Numbers;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The cells of a case in which only one number varies, in its order. A group of repeats is one step, with medians. */
 public record ScalingSeries(String name, Parameter over, List<CellGroup> steps) {
@@ -20,10 +24,8 @@ public record ScalingSeries(String name, Parameter over, List<CellGroup> steps) 
     /** The pauses of clients are random, so slightly fewer ops than the rate are normal. */
     private static final double MIN_OPS_MADE = 0.8;
 
-    private static final double SLOW = 3;
-
-    /** The first value with which the case no longer works well, with a word for charts. */
-    public record BreakingPoint(CellGroup step, String word, String cause) {}
+    /** The first value with which the case fails, misses an expectation, or falls behind the rate. */
+    public record BreakingPoint(CellGroup step, String cause) {}
 
     public static List<ScalingSeries> of(Variation variation) {
         List<ScalingSeries> all = new ArrayList<>();
@@ -68,7 +70,7 @@ public record ScalingSeries(String name, Parameter over, List<CellGroup> steps) 
     }
 
     public String why() {
-        return limit().map(BreakingPoint::cause).orElseGet(() -> "No limit reached" + costs() + ".");
+        return limit().map(BreakingPoint::cause).orElseGet(() -> "No limit reached." + costs());
     }
 
     /** The first cell beyond the limit, or else one with the last value. */
@@ -80,14 +82,18 @@ public record ScalingSeries(String name, Parameter over, List<CellGroup> steps) 
         return steps.get(steps.size() - 1);
     }
 
+    /** A rising cost is no limit, so it is only named. */
     private String costs() {
-        Metric messages = Metric.MSGS_PER_OP;
-        Optional<Double> first = steps.get(0).median(messages);
-        Optional<Double> last = last().median(messages);
-        return first.isEmpty() || last.isEmpty()
-                ? ""
-                : ": msgs-per-op goes from %s to %s"
-                        .formatted(Numbers.figure(messages, first.get()), Numbers.figure(messages, last.get()));
+        return Stream.of(Metric.MSGS_PER_OP, Metric.OP_P50)
+                .filter(metric -> steps.stream().anyMatch(step -> CaseMetrics.isTelling(metric, step.first())))
+                .flatMap(metric -> ChangeRule.USUAL.judge(metric, steps.get(0).cells(), last().cells()).stream())
+                .map(it -> " The %s went from %s to %s (%s)."
+                        .formatted(
+                                it.metric().words(),
+                                Numbers.withUnit(it.metric(), it.before()),
+                                Numbers.withUnit(it.metric(), it.after()),
+                                it.evidenceText()))
+                .collect(joining());
     }
 
     public Optional<BreakingPoint> limit() {
@@ -98,12 +104,19 @@ public record ScalingSeries(String name, Parameter over, List<CellGroup> steps) 
         for (CellRecord cell : step.cells()) {
             if (cell.status() != CellStatus.VALID) {
                 String cause = Sentences.firstSentence(cell.explanation());
-                return Optional.of(new BreakingPoint(step, cell.status().label(), cause));
+                return Optional.of(new BreakingPoint(step, cause));
+            }
+            if (cell.grade() == Grade.MISSED) {
+                String missed = cell.expectations().stream()
+                        .filter(it -> !it.met())
+                        .map(it -> it.metric() + " " + it.expected())
+                        .collect(joining(", "));
+                return Optional.of(new BreakingPoint(step, "A test missed its expectations: " + missed + "."));
             }
         }
         // Measurements that the cells don't have are NaN, which is no limit.
         double latency = median(step, Metric.OP_P50);
-        double first = median(steps.get(0), Metric.OP_P50);
+
         double rate = number(step, "rate");
         double made = median(step, Metric.OPS) / number(step, "time-limit");
         // A client waits for each response, so slow responses reduce the number of ops. If the number of clients
@@ -111,13 +124,7 @@ public record ScalingSeries(String name, Parameter over, List<CellGroup> steps) 
         if (made < MIN_OPS_MADE * rate && latency >= 0 && !parameter().equals("concurrency")) {
             String cause = "Replies take %s, so all clients wait: %s ops a second instead of %s."
                     .formatted(millis(latency), UnitFormat.count(Math.round(made)), UnitFormat.count(Math.round(rate)));
-            return Optional.of(new BreakingPoint(step, "clients wait", cause));
-        }
-        // With a higher network latency, each response takes longer. That is not a limit.
-        if (latency >= SLOW * first && !parameter().equals("latency")) {
-            String start = over.describe(over.of(steps.get(0).first()));
-            String cause = "Replies take %s, compared with %s at %s.".formatted(millis(latency), millis(first), start);
-            return Optional.of(new BreakingPoint(step, "slow", cause));
+            return Optional.of(new BreakingPoint(step, cause));
         }
         return Optional.empty();
     }

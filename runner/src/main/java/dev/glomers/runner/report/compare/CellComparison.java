@@ -5,23 +5,17 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.EvidenceExpectation;
 import dev.glomers.runner.archive.Grade;
-import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.ReplayRecord;
-import dev.glomers.runner.report.effects.Difference;
-import dev.glomers.runner.report.effects.Repeats;
+import dev.glomers.runner.report.effects.Condition;
+import dev.glomers.runner.report.effects.MetricChange.Outcome;
 import dev.glomers.runner.support.statistics.PassRate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
-/** A cell of two runs, with its repetitions, and the metrics that both runs have. */
-record CellComparison(CellGroup base, CellGroup other, List<Delta> deltas) {
-    static CellComparison of(CellGroup base, CellGroup other, List<Metric> metrics, Comparability runs) {
-        Stream<Delta> deltas = metrics.stream().flatMap(metric -> Delta.of(base, other, metric, runs).stream());
-        return new CellComparison(base, other, deltas.toList());
-    }
+/** A cell of two runs, with its repetitions. */
+record CellComparison(CellGroup base, CellGroup other) {
 
     String cell() {
         return other.id();
@@ -70,7 +64,7 @@ record CellComparison(CellGroup base, CellGroup other, List<Delta> deltas) {
     }
 
     boolean hasFaults() {
-        return Repeats.hasFaults(base.parameters()) || Repeats.hasFaults(other.parameters());
+        return Condition.hasFaults(base.parameters()) || Condition.hasFaults(other.parameters());
     }
 
     boolean isDisturbed() {
@@ -86,13 +80,12 @@ record CellComparison(CellGroup base, CellGroup other, List<Delta> deltas) {
                 && base.passRate().fraction() == other.passRate().fraction();
     }
 
-    /** How many of its verdict and its metrics differ, so that chance could make each look like a regression. */
-    long differenceCount() {
-        return (isJudgedInBoth() && !hasSameVerdict() ? 1 : 0)
-                + deltas.stream().filter(Delta::needsEvidence).count();
+    boolean hasOtherVerdict() {
+        return isJudgedInBoth() && !hasSameVerdict();
     }
 
-    Judgement judgement(Criteria criteria) {
+    /** @param among how many verdicts differ between the runs */
+    Judgement judgement(Criteria criteria, long among) {
         if (!isJudgedInBoth()) {
             return Judgement.NOT_JUDGED;
         }
@@ -103,8 +96,8 @@ record CellComparison(CellGroup base, CellGroup other, List<Delta> deltas) {
         PassRate after = other.passRate();
         if (isPlainFlip(base, other)
                 || isPlainFlip(other, base)
-                || before.pValue(after) <= Difference.RISK / criteria.differences()) {
-            return criteria.ofShownChange(after.fraction() < before.fraction());
+                || before.pValue(after) <= criteria.among(among).errorRate()) {
+            return criteria.judgement(after.fraction() < before.fraction() ? Outcome.WORSE : Outcome.BETTER);
         }
         return before.hasFailures() || criteria.comparesEngines() ? Judgement.UNDECIDED : Judgement.NEW_FAILURE;
     }

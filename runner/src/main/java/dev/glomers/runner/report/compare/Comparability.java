@@ -5,8 +5,8 @@ import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.PlayedFaults;
 import dev.glomers.runner.archive.RunClock;
 import dev.glomers.runner.archive.RunManifest;
-import dev.glomers.runner.report.effects.Difference;
-import dev.glomers.runner.report.effects.MeaningfulChange;
+import dev.glomers.runner.report.effects.ChangeRule;
+import dev.glomers.runner.report.effects.SamplePair;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -47,12 +47,13 @@ record Comparability(RunManifest base, RunManifest other) {
         return RunClock.of(base) == RunClock.VIRTUAL && RunClock.of(other) == RunClock.VIRTUAL;
     }
 
-    Obstacle obstacle(Metric metric, Difference difference) {
+    Obstacle obstacle(Metric metric, SamplePair samples) {
         // A lost or duplicated value is a fault of the node on every harness.
         if (!harnessesDiffer() && !clocksDiffer() || metric == Metric.LOST_COUNT || metric == Metric.DUPLICATED_COUNT) {
             return Obstacle.NONE;
         }
-        if (MeaningfulChange.isLatency(metric) && isShort(difference)) {
+        if (ChangeRule.isLatency(metric)
+                && isShort(samples.before().mean(), samples.after().mean())) {
             return Obstacle.SHORT_LATENCY;
         }
         if ((metric.unit() == Metric.Unit.COUNT || metric == Metric.THROUGHPUT) && !areVirtual()) {
@@ -62,9 +63,8 @@ record Comparability(RunManifest base, RunManifest other) {
     }
 
     /** A short latency stands for any value up to the limit, so only one far above the limit differs from it. */
-    private boolean isShort(Difference latencies) {
-        return Math.min(latencies.before(), latencies.after()) < shortLatencyMs()
-                && Math.max(latencies.before(), latencies.after()) < clearlyLongerMs();
+    private boolean isShort(double beforeMs, double afterMs) {
+        return Math.min(beforeMs, afterMs) < shortLatencyMs() && Math.max(beforeMs, afterMs) < clearlyLongerMs();
     }
 
     private int clearlyLongerMs() {

@@ -1,11 +1,12 @@
 package dev.glomers.runner.report.compare;
 
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.report.Assets;
 import dev.glomers.runner.report.chart.Figure;
 import dev.glomers.runner.report.format.Markdown;
-import dev.glomers.runner.support.TextTable;
+import dev.glomers.runner.report.sidebyside.SideBySide;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,18 +20,11 @@ public record ComparisonReport(
     /** The metrics that are compared if the user names none. */
     public static final List<Metric> USUAL_METRICS = Metric.key();
 
-    private static final String OF_VERSIONS =
-            "A group's value is the mean of its repeats, and a case's is the geometric mean over its settings (the"
-                    + " arithmetic one for a metric that can be 0). A change is marked only if it is large enough to"
-                    + " matter, and if chance does not explain it. It is negligible if its whole confidence interval is"
-                    + " too small to matter (under 5 % or the threshold, 1 ms of latency, or 100 ms of an outage), and"
-                    + " undecided if the repeats show neither.";
-
-    private static final String OF_ENGINES =
-            "The columns \"two engines\" and \"two seeds\" have the median difference between two tests of one setting:"
-                    + " one from each engine, or both from the same. The engines are close if the first is at most twice"
-                    + " the second, or too small to matter (about 5 %). Pairs in which both values are 0 do not count,"
-                    + " and neither do metrics that are equal in all pairs.";
+    /** How to read the tables. */
+    public static final String EXPLANATION =
+            "A value is the mean of the repeats, over all settings that its table names. A metric has changed"
+                    + " if its interval excludes 0 and the change exceeds the threshold, which is usually 5 %."
+                    + " The change is negligible if its whole interval is within the threshold, and otherwise undecided.";
 
     private static final int MAX_TEXT_ROWS = 40;
 
@@ -47,16 +41,9 @@ public record ComparisonReport(
     /** @param threshold the share by which a metric may get worse, 0.05 for 5 %; empty if nothing is to fail */
     public static ComparisonReport of(
             Run base, String baseName, List<Run> others, List<Metric> metrics, OptionalDouble threshold) {
-        List<RunComparison> alone = others.stream()
-                .map(run -> RunComparison.of(base, run, metrics, threshold))
+        List<RunComparison> runs = others.stream()
+                .map(run -> RunComparison.of(base, run, metrics, threshold, others.size()))
                 .toList();
-        int differences =
-                alone.stream().mapToInt(RunComparison::differenceCount).sum();
-        List<RunComparison> runs = alone.size() == 1
-                ? alone
-                : alone.stream()
-                        .map(run -> run.among(differences, alone.size(), metrics))
-                        .toList();
         return new ComparisonReport(base, baseName, runs, metrics, threshold);
     }
 
@@ -70,13 +57,8 @@ public record ComparisonReport(
     public Conclusion conclusion(RunComparison run) {
         Omissions omissions = Omissions.of(run, metrics);
         return run.criteria().comparesEngines()
-                ? EngineAgreement.of(run, omissions)
+                ? Conclusion.ofEngines(run, omissions)
                 : Conclusion.of(run, metrics, omissions);
-    }
-
-    /** How to read a run's tables. */
-    public String explanation(RunComparison run) {
-        return run.criteria().comparesEngines() ? OF_ENGINES : OF_VERSIONS;
     }
 
     /** Whether every test that the runs have planned, and every metric that the user has named, could be compared. */
@@ -150,9 +132,7 @@ public record ComparisonReport(
                 lines.add("    " + conclusion.shellCommand());
             }
             lines.add("");
-            addTable(lines, run, run.changedVerdicts());
-            addTable(lines, run, run.overallFigures());
-            addTable(lines, run, run.changedFigures());
+            addTables(lines, run.tables().summary());
             lines.add(baseName + ": " + base());
             lines.add("run: " + run.describe());
             lines.addAll(run.notes());
@@ -161,19 +141,21 @@ public record ComparisonReport(
         return String.join("\n", lines) + "\n";
     }
 
-    private static void addTable(List<String> lines, RunComparison run, List<ChangedMetric> rows) {
-        if (rows.isEmpty()) {
-            return;
+    private static void addTables(List<String> lines, List<SideBySide> tables) {
+        int room = MAX_TEXT_ROWS;
+        for (SideBySide table : tables) {
+            if (room > 0) {
+                lines.addAll(new SideBySide(
+                                table.title(),
+                                table.columns(),
+                                table.rows().stream().limit(room).toList())
+                        .lines(Integer.MAX_VALUE));
+                lines.add("");
+            }
+            room -= table.rows().size();
         }
-        List<ChangedMetric> shown = rows.stream().limit(MAX_TEXT_ROWS).toList();
-        List<TextTable.Column<ChangedMetric>> columns = new ArrayList<>();
-        for (ChangeColumn column : ChangeColumn.of(shown)) {
-            columns.add(new TextTable.Column<>(column.title(run, rows), column.isNumber(), column::text));
+        if (room < 0) {
+            lines.add("... and " + Plural.of(-room, "more row") + "; the other formats have all of them");
         }
-        lines.addAll(new TextTable<>(columns).lines(shown));
-        if (rows.size() > MAX_TEXT_ROWS) {
-            lines.add("  ... and " + (rows.size() - MAX_TEXT_ROWS) + " more; --format csv has all of them");
-        }
-        lines.add("");
     }
 }

@@ -1,11 +1,12 @@
 package dev.glomers.runner.report.compare;
 
-import static java.util.Comparator.comparing;
-
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.report.effects.ChangeRule;
+import dev.glomers.runner.report.effects.MetricChange;
+import dev.glomers.runner.report.format.SettingWords;
 import dev.glomers.runner.support.statistics.PassRate;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,11 +27,12 @@ public record Conclusion(
     private static final int MAX_NAMED = 3;
 
     static Conclusion of(RunComparison run, List<Metric> metrics, Omissions omissions) {
-        List<String> findings = new ArrayList<>(named(run, Judgement.REGRESSION));
-        findings.addAll(named(run, Judgement.NEW_FAILURE));
-        findings.addAll(named(run, Judgement.IMPROVEMENT));
+        List<String> findings = new ArrayList<>(named(run, Judgement.REGRESSION, "Worse: "));
+        findings.addAll(named(run, Judgement.NEW_FAILURE, ""));
+        findings.addAll(named(run, Judgement.IMPROVEMENT, "Better: "));
         if (run.count(Judgement.REGRESSION) == 0) {
             undecided(run).ifPresent(findings::add);
+            tooFewRepeats(run).ifPresent(findings::add);
         }
         findings.addAll(omissions.sentences());
         Judgement overall = Stream.of(
@@ -79,10 +81,10 @@ public record Conclusion(
         if (run.count(Judgement.UNDECIDED) > 0 && overall != Judgement.REGRESSION) {
             parts.add(Plural.of(run.count(Judgement.UNDECIDED), "undecided difference"));
         }
-        String counts = listed(parts) + ".";
+        String counts = (parts.isEmpty() ? "" : SettingWords.list(parts)) + ".";
         return switch (overall) {
             case REGRESSION, NEW_FAILURE -> counts;
-            case UNDECIDED -> "No regression" + beyond + " is shown, but the repeats do not rule one out: " + counts;
+            case UNDECIDED -> "No regression" + beyond + " is shown, with " + counts;
             case IMPROVEMENT -> "No regression" + beyond + ", and " + counts;
             case NEGLIGIBLE -> "No regression" + beyond + ": the differences are negligible.";
             case SAME -> "No regression" + beyond + ": what could be compared is the same.";
@@ -90,47 +92,19 @@ public record Conclusion(
         };
     }
 
-    /** {@code a, b and c}. */
-    static String listed(List<String> parts) {
-        int last = parts.size() - 1;
-        return last < 1
-                ? String.join("", parts)
-                : String.join(", ", parts.subList(0, last)) + " and " + parts.get(last);
-    }
-
-    /** The verdicts with this judgement, then the metrics of cases, and then those of other groups. */
-    private static List<String> named(RunComparison run, Judgement judgement) {
+    /** The first verdicts and metrics with this judgement, and a sentence that counts the others. */
+    private static List<String> named(RunComparison run, Judgement judgement, String beginning) {
         Stream<String> verdicts = run.cells().stream()
                 .filter(cell -> run.judgement(cell) == judgement)
                 .map(cell -> sentence(cell, judgement));
-        List<Aggregate> cases = ofCases(run, judgement).toList();
-        Stream<Delta> groups = largestFirst(run, judgement)
-                .filter(delta ->
-                        cases.stream().noneMatch(values -> values.deltas().contains(delta)));
-        Stream<String> metrics = Stream.concat(cases.stream().map(Conclusion::change), groups.map(Conclusion::change))
-                .map(change -> (judgement == Judgement.REGRESSION ? "Worse: " : "Better: ") + change + ".");
-        return firstFew(Stream.concat(verdicts, metrics).toList(), judgement.words());
-    }
-
-    private static Stream<Aggregate> ofCases(RunComparison run, Judgement judgement) {
-        return run.overSettings()
-                .filter(change -> change.judgement() == judgement)
-                .map(OverallChange::values);
-    }
-
-    /** The first sentences, and one that counts the others by this noun. */
-    static List<String> firstFew(List<String> all, String noun) {
-        List<String> shown = new ArrayList<>(all.subList(0, Math.min(MAX_NAMED, all.size())));
-        if (all.size() > shown.size()) {
-            shown.add("The tables have " + Plural.of(all.size() - shown.size(), "more " + noun) + ".");
+        Stream<String> metrics =
+                run.findings().filter(it -> it.judgement() == judgement).map(it -> it.inWords() + ".");
+        List<String> named = new ArrayList<>();
+        Stream.concat(verdicts, metrics).limit(MAX_NAMED).forEach(sentence -> named.add(beginning + sentence));
+        if (run.count(judgement) > MAX_NAMED) {
+            named.add("The tables have " + (run.count(judgement) - MAX_NAMED) + " more.");
         }
-        return shown;
-    }
-
-    private static Stream<Delta> largestFirst(RunComparison run, Judgement judgement) {
-        return run.deltas()
-                .filter(delta -> run.judgement(delta) == judgement)
-                .sorted(comparing(delta -> -Math.abs(delta.difference().change())));
+        return named;
     }
 
     private static String sentence(CellComparison cell, Judgement judgement) {
@@ -143,49 +117,52 @@ public record Conclusion(
                         Plural.of(after.total(), "test"),
                         before.total() - before.passes(),
                         before.total());
-        return switch (judgement) {
-            case REGRESSION -> "Worse: " + failures;
-            case IMPROVEMENT -> "Better: " + failures;
-            default -> failures + " That is a real failure, but the base may have passed by chance.";
-        };
+        return judgement == Judgement.NEW_FAILURE
+                ? failures + " That is a real failure, but the base may have passed by chance."
+                : failures;
     }
 
-    private static String change(Delta delta) {
-        return change(
-                delta.metric(),
-                delta.cell(),
-                delta.difference().before(),
-                delta.difference().after());
-    }
-
-    private static String change(Aggregate values) {
-        return "%s, %s in %s of %s tests"
-                .formatted(
-                        change(values.metric(), values.scope().label(), values.before(), values.after()),
-                        values.difference() > 0 ? "higher" : "lower",
-                        values.agreeing().size(),
-                        values.pairs().size());
-    }
-
-    /** {@code messages per operation in 3c, from 2.04 to 2.54 (+24.6 %)}. */
-    private static String change(Metric metric, String where, double before, double after) {
-        return "%s in %s, from %s to %s%s"
-                .formatted(
-                        metric.words(),
-                        where,
-                        ChangeText.mean(metric, before),
-                        ChangeText.withUnit(metric, after),
-                        before == 0 ? "" : " (" + ChangeText.change((after - before) / Math.abs(before)) + ")");
-    }
-
-    /** What the reader should least overlook: the largest undecided change for the worse, of a case or else of a group. */
+    /** What the reader should least overlook: the largest undecided change for the worse. */
     private static Optional<String> undecided(RunComparison run) {
-        Stream<String> cases = ofCases(run, Judgement.UNDECIDED)
-                .filter(values -> values.isTowardWorse() && values.matters(run.criteria()))
-                .map(Conclusion::change);
-        Stream<String> groups = largestFirst(run, Judgement.UNDECIDED)
-                .filter(delta -> delta.isTowardWorse() && delta.matters(run.criteria()))
-                .map(Conclusion::change);
-        return Stream.concat(cases, groups).findFirst().map(change -> "Worse, but perhaps by chance: " + change + ".");
+        return run.findings()
+                .filter(it ->
+                        it.judgement() == Judgement.UNDECIDED && it.change().exceedsThreshold())
+                .filter(it -> it.change().isRise() == it.metric().lessIsBetter())
+                .findFirst()
+                .map(it -> "The largest undecided change for the worse: " + it.inWords() + ".");
+    }
+
+    /** Where the simulator and Maelstrom agree, and where they differ. */
+    static Conclusion ofEngines(RunComparison run, Omissions omissions) {
+        long same = run.cells().stream().filter(CellComparison::hasSameVerdict).count();
+        String headline = "The simulator and Maelstrom give the same verdict in %s of %s."
+                .formatted(same, run.counted(run.cells().size()));
+        List<String> findings = new ArrayList<>();
+        // Equal constants, such as a success rate of 1, show no agreement.
+        List<MetricChange> means = run.overall()
+                .filter(it -> it.deltas().stream().anyMatch(Delta::differs))
+                .map(JudgedMetric::change)
+                .toList();
+        if (!means.isEmpty()) {
+            findings.add("Their means are at most about 5 %% apart in %s of %s."
+                    .formatted(
+                            means.stream().filter(it -> !it.exceedsThreshold()).count(),
+                            Plural.of(means.size(), "measurement")));
+        }
+        findings.addAll(
+                named(run, Judgement.DIFFERENT, "Different, %s to %s: ".formatted(run.baseTitle(), run.runTitle())));
+        tooFewRepeats(run).ifPresent(findings::add);
+        findings.addAll(omissions.sentences());
+        return new Conclusion(
+                run.otherVerdicts() > 0 ? Judgement.DIFFERENT : Judgement.UNDECIDED, headline, findings, "", List.of());
+    }
+
+    private static Optional<String> tooFewRepeats(RunComparison run) {
+        return run.findings()
+                .filter(it ->
+                        it.judgement() == Judgement.UNDECIDED && it.change().repeats() < ChangeRule.FEWEST_REPEATS)
+                .findFirst()
+                .map(any -> "Most metrics can be judged only with at least " + ChangeRule.FEWEST_REPEATS
+                        + " repeats in both runs.");
     }
 }

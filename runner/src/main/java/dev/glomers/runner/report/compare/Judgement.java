@@ -12,7 +12,7 @@ public enum Judgement implements Labeled {
     DIFFERENT("≠", "different"),
     IMPROVEMENT("✓", "improvement"),
     UNDECIDED("?", "undecided"),
-    /** Two engines differ about as little as two seeds, or by too little to matter. */
+    /** Negligible, between two engines. */
     CLOSE(" ", "close"),
     NEGLIGIBLE(" ", "negligible"),
     /** The harness or the clock explains the difference. */
@@ -47,8 +47,9 @@ public enum Judgement implements Labeled {
         };
     }
 
-    boolean isShownChange() {
-        return this == REGRESSION || this == IMPROVEMENT || this == DIFFERENT;
+    /** {@code ✗ regression}. */
+    public String marked() {
+        return (sign + " " + words).strip();
     }
 
     boolean needsMoreSeeds() {

@@ -4,7 +4,8 @@ import static java.util.stream.Collectors.joining;
 
 import dev.glomers.bench.support.Seed;
 import dev.glomers.runner.archive.CsvText;
-import dev.glomers.runner.report.effects.Difference;
+import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.report.effects.MetricChange;
 import dev.glomers.runner.support.statistics.Interval;
 import dev.glomers.runner.support.statistics.MedianDifference;
 import dev.glomers.runner.support.statistics.PassRate;
@@ -54,11 +55,16 @@ final class MetricTable {
     private static List<Map<String, @Nullable Object>> rows(List<RunComparison> runs) {
         List<Map<String, @Nullable Object>> rows = new ArrayList<>();
         for (RunComparison run : runs) {
+            Map<String, List<JudgedMetric>> bySetting = run.bySetting();
             for (CellComparison cell : run.cells()) {
                 rows.add(verdictRow(run, cell));
-                cell.deltas().forEach(delta -> rows.add(metricRow(run, cell, delta)));
+                bySetting.getOrDefault(cell.cell(), List.of()).forEach(it -> rows.add(metricRow(run, it)));
             }
-            run.overSettings().forEach(change -> rows.add(overallRow(run, change)));
+            for (ScopeChange change : run.changes()) {
+                change.overall()
+                        .filter(it -> change.scope().hasSeveralSettings() && it.judgement() != Judgement.SAME)
+                        .ifPresent(it -> rows.add(overallRow(run, change.scope(), it)));
+            }
         }
         for (Map<String, @Nullable Object> row : rows) {
             row.replaceAll((name, value) -> value instanceof Double number && !Double.isFinite(number) ? null : value);
@@ -94,32 +100,45 @@ final class MetricTable {
         };
     }
 
-    private static Map<String, @Nullable Object> metricRow(RunComparison run, CellComparison cell, Delta delta) {
-        Spread base = delta.base();
-        Spread other = delta.other();
-        Judgement judgement = run.judgement(delta);
+    private static Map<String, @Nullable Object> metricRow(RunComparison run, JudgedMetric judged) {
+        CellComparison cell = judged.cell();
+        Metric metric = judged.metric();
+        List<Double> before = Delta.judged(cell.base()).figures(metric);
+        List<Double> after = Delta.judged(cell.other()).figures(metric);
+        double base = Spread.of(before).orElseThrow().median();
+        double value = Spread.of(after).orElseThrow().median();
+        Seed seed = BOOTSTRAP.fork(cell.base().id()).fork(metric.label());
+        Optional<Interval> ofMedians = Math.min(before.size(), after.size()) < MedianDifference.FEWEST
+                ? Optional.empty()
+                : Optional.of(MedianDifference.interval(before, after, seed));
         Map<String, @Nullable Object> row =
-                row(run, cell.cell(), cell.other().name(), delta.metric().label(), base.count(), other.count());
-        putMeasurements(row, base.median(), other.median(), delta.changeOfMedians(), intervalOfMedians(cell, delta));
-        row.put("judgement", key(judgement));
-        row.put("regression", run.failsGate(judgement));
-        Difference means = delta.difference();
-        putMeans(row, means.before(), means.after(), means.interval());
+                row(run, cell.cell(), cell.other().name(), metric.label(), before.size(), after.size());
+        putMeasurements(row, base, value, value == base ? 0 : (value - base) / Math.abs(base), ofMedians);
+        putJudgement(row, run, judged);
         return row;
     }
 
     /** Such a row has no medians, so it has its means in their columns, too. */
-    private static Map<String, @Nullable Object> overallRow(RunComparison run, OverallChange change) {
-        Aggregate values = change.values();
-        Scope scope = values.scope();
-        int pairs = values.pairs().size();
+    private static Map<String, @Nullable Object> overallRow(RunComparison run, Scope scope, JudgedMetric judged) {
+        MetricChange change = judged.change();
+        int before = judged.deltas().stream()
+                .mapToInt(it -> it.samples().before().size())
+                .sum();
+        int after = judged.deltas().stream()
+                .mapToInt(it -> it.samples().after().size())
+                .sum();
         Map<String, @Nullable Object> row =
-                row(run, scope.id(), scope.name(), values.metric().label(), pairs, pairs);
-        putMeasurements(row, values.before(), values.after(), values.change(), Optional.empty());
-        row.put("judgement", key(change.judgement()));
-        row.put("regression", run.failsGate(change.judgement()));
-        putMeans(row, values.before(), values.after(), values.interval());
+                row(run, scope.id(), scope.name(), change.metric().label(), before, after);
+        putMeasurements(row, change.before(), change.after(), change.share(), Optional.empty());
+        putJudgement(row, run, judged);
         return row;
+    }
+
+    private static void putJudgement(Map<String, @Nullable Object> row, RunComparison run, JudgedMetric judged) {
+        MetricChange change = judged.change();
+        row.put("judgement", key(judged.judgement()));
+        row.put("regression", run.failsGate(judged.judgement()));
+        putMeans(row, change.before(), change.after(), change.interval());
     }
 
     /** Scripts depend on these words. */
@@ -130,16 +149,6 @@ final class MetricTable {
             case UNDECIDED -> "not sure";
             default -> judgement.words();
         };
-    }
-
-    private static Optional<Interval> intervalOfMedians(CellComparison cell, Delta delta) {
-        if (Math.min(delta.base().count(), delta.other().count()) < MedianDifference.FEWEST) {
-            return Optional.empty();
-        }
-        List<Double> before = Delta.judged(cell.base()).figures(delta.metric());
-        List<Double> after = Delta.judged(cell.other()).figures(delta.metric());
-        Seed seed = BOOTSTRAP.fork(cell.base().id()).fork(delta.metric().label());
-        return Optional.of(MedianDifference.interval(before, after, seed));
     }
 
     private static void putMeans(

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * Adds repeats to the undecided groups of a comparison. It judges again only when their number has doubled, because each
- * look is another chance to be wrong: {@link dev.glomers.runner.report.effects.Difference#RISK} allows for ten.
+ * look is another chance to be wrong.
  */
 public final class MoreSeeds {
     /** The limit of a group's repeats, unless the user names another. */

@@ -16,9 +16,7 @@ import dev.glomers.runner.archive.RunClock;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.report.format.ProvenanceLines;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,13 +28,18 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A run compared with a base run, by the cells that both have, in the order of the base. */
+/**
+ * A run compared with a base run, by the cells that both have, in the order of the base.
+ *
+ * @param otherVerdicts in how many of these the pass rates differ
+ */
 public record RunComparison(
         Run base,
         Run run,
         Criteria criteria,
         List<CellComparison> cells,
-        List<OverallChange> overall,
+        long otherVerdicts,
+        List<ScopeChange> changes,
         List<String> onlyInBase,
         List<String> onlyInRun) {
     private static final int MAX_IDS = 5;
@@ -70,7 +73,7 @@ public record RunComparison(
     }
 
     /** Pairs cells with the same name and parameters, then those with the same id: {@link #notes} has their options. */
-    static RunComparison of(Run base, Run run, List<Metric> metrics, OptionalDouble threshold) {
+    static RunComparison of(Run base, Run run, List<Metric> metrics, OptionalDouble threshold, int runCount) {
         List<CellGroup> before = CellGroup.of(base.cells());
         List<CellGroup> after = CellGroup.of(run.cells());
         List<Function<CellGroup, Object>> keys =
@@ -84,7 +87,7 @@ public record RunComparison(
             if (paired == null) {
                 onlyInBase.add(group.id());
             } else {
-                cells.add(CellComparison.of(group, paired, metrics, comparability));
+                cells.add(new CellComparison(group, paired));
             }
         }
         Set<CellGroup> partners = new HashSet<>(pairs.values());
@@ -93,47 +96,44 @@ public record RunComparison(
                 .map(CellGroup::id)
                 .toList();
         // With a threshold, the user asks whether the run is worse, wherever it ran.
-        Criteria criteria = new Criteria(threshold, 1, 1, comparability.harnessesDiffer() && threshold.isEmpty());
-        RunComparison alone = new RunComparison(base, run, criteria, cells, List.of(), onlyInBase, onlyInRun);
-        return alone.among(alone.differenceCount(), 1, metrics);
+        Criteria criteria = new Criteria(threshold, runCount, comparability.harnessesDiffer() && threshold.isEmpty());
+        long otherVerdicts =
+                cells.stream().filter(CellComparison::hasOtherVerdict).count();
+        List<ScopeChange> changes = ScopeChange.of(cells, metrics, comparability, criteria);
+        return new RunComparison(base, run, criteria, cells, otherVerdicts, changes, onlyInBase, onlyInRun);
     }
 
-    int differenceCount() {
-        return (int) cells.stream().mapToLong(CellComparison::differenceCount).sum();
+    /** Each metric over each scope. */
+    Stream<JudgedMetric> overall() {
+        return changes.stream().flatMap(change -> change.overall().stream());
     }
 
-    /** The same runs, in a comparison that has this many differences and runs in all. */
-    RunComparison among(int differences, int runs, List<Metric> metrics) {
-        Criteria shared =
-                new Criteria(criteria.threshold(), Math.max(1, differences), runs, criteria.comparesEngines());
-        return new RunComparison(
-                base, run, shared, cells, OverallChange.of(cells, metrics, shared), onlyInBase, onlyInRun);
+    /** Each metric in each setting. */
+    Stream<JudgedMetric> settings() {
+        return changes.stream().flatMap(change -> change.settings().stream());
+    }
+
+    /** The same by the id of the setting. */
+    Map<String, List<JudgedMetric>> bySetting() {
+        return CellGroup.by(settings().toList(), JudgedMetric::where);
+    }
+
+    /** The metrics that the conclusion counts, the most important first. */
+    Stream<JudgedMetric> findings() {
+        return changes.stream().flatMap(ScopeChange::findings).sorted(JudgedMetric.BY_IMPORTANCE);
     }
 
     Stream<Delta> deltas() {
-        return cells.stream().flatMap(cell -> cell.deltas().stream());
-    }
-
-    Judgement judgement(Delta delta) {
-        return delta.judgement(criteria);
+        return settings().flatMap(setting -> setting.deltas().stream());
     }
 
     /** That of the cell's verdict. */
     Judgement judgement(CellComparison cell) {
-        return cell.judgement(criteria);
+        return cell.judgement(criteria, otherVerdicts);
     }
 
-    private Stream<Judgement> judgements(CellComparison cell) {
-        return Stream.concat(Stream.of(judgement(cell)), cell.deltas().stream().map(this::judgement));
-    }
-
-    /** Those of all groups, and the changes that only their settings together may show. */
     private Stream<Judgement> judgements() {
-        Stream<Judgement> overSettings = overall.stream()
-                .filter(change -> change.values().hasSeveralSettings())
-                .map(OverallChange::judgement)
-                .filter(Judgement::isShownChange);
-        return Stream.concat(cells.stream().flatMap(this::judgements), overSettings);
+        return Stream.concat(cells.stream().map(this::judgement), findings().map(JudgedMetric::judgement));
     }
 
     /** How many verdicts and metrics have this judgement. */
@@ -143,8 +143,12 @@ public record RunComparison(
 
     /** The cells in which more seeds could decide something. */
     List<CellComparison> undecidedCells() {
-        return cells.stream()
-                .filter(cell -> judgements(cell).anyMatch(Judgement::needsMoreSeeds))
+        Stream<CellComparison> ofMetrics = findings()
+                .filter(it -> it.judgement().needsMoreSeeds())
+                .flatMap(it -> it.deltas().stream())
+                .map(Delta::cell);
+        return Stream.concat(cells.stream().filter(cell -> judgement(cell).needsMoreSeeds()), ofMetrics)
+                .distinct()
                 .toList();
     }
 
@@ -174,79 +178,28 @@ public record RunComparison(
         return RunClock.isOfBench(run.manifest()) ? "simulator" : "Maelstrom";
     }
 
+    public ComparisonTables tables() {
+        return new ComparisonTables(this);
+    }
+
     public String describe() {
         return describe(run);
     }
 
     /** Verdicts that changed, worse ones first. */
-    public List<ChangedMetric> changedVerdicts() {
+    List<CellComparison> changedVerdicts() {
         return cells.stream()
                 .filter(cell -> !cell.verdictBefore().equals(cell.verdict()))
                 // valid and 3/3 are the same verdict.
                 .filter(cell -> !cell.base().passRate().isPerfect()
                         || !cell.other().passRate().isPerfect())
-                .map(cell -> ChangedMetric.of(cell, judgement(cell)))
-                .sorted(comparing(ChangedMetric::judgement))
+                .sorted(comparing(this::judgement))
                 .toList();
-    }
-
-    /** In the order of their judgements, and then from the largest change down. Findings come before other doubts. */
-    Stream<OverallChange> overallByImportance() {
-        return overall.stream()
-                .sorted(comparing(OverallChange::judgement)
-                        .thenComparing(change -> !change.isFinding(criteria))
-                        .thenComparing(change -> -Math.abs(change.values().change())));
-    }
-
-    /** The same without those that only repeat the judgement of one group. */
-    Stream<OverallChange> overSettings() {
-        return overallByImportance().filter(change -> change.values().hasSeveralSettings());
-    }
-
-    /** The metrics that changed over the settings of each case. Between engines, a single setting has a row too. */
-    public List<ChangedMetric> overallFigures() {
-        return (criteria.comparesEngines() ? overallByImportance() : overSettings())
-                .map(ChangedMetric::of)
-                .toList();
-    }
-
-    /** A metric with the cell that it belongs to. */
-    private record OfCell(CellComparison cell, Delta delta, Judgement judgement) {
-        ChangedMetric row() {
-            return ChangedMetric.of(cell, delta, judgement);
-        }
-    }
-
-    private Stream<OfCell> measurements() {
-        return cells.stream()
-                .flatMap(cell -> cell.deltas().stream().map(delta -> new OfCell(cell, delta, judgement(delta))));
-    }
-
-    /**
-     * The metrics of groups that changed, in the order of their judgements, and then from the largest change down. Where
-     * {@link #overallFigures} sum up a group, it is listed only for a change that it shows by itself.
-     */
-    public List<ChangedMetric> changedFigures() {
-        Set<Delta> summed = Collections.newSetFromMap(new IdentityHashMap<>());
-        overSettings().forEach(change -> summed.addAll(change.values().deltas()));
-        return measurements()
-                .filter(it ->
-                        it.judgement().isShownChange() || !criteria.comparesEngines() && !summed.contains(it.delta()))
-                .filter(it -> !it.delta().difference().isIdentical())
-                .sorted(comparing(OfCell::judgement)
-                        .thenComparing(it -> -Math.abs(it.delta().difference().change())))
-                .map(OfCell::row)
-                .toList();
-    }
-
-    public List<ChangedMetric> allFigures() {
-        return measurements().map(OfCell::row).toList();
     }
 
     /** {@code 12 cells in both. Verdicts: 1 worse, 11 the same. Metrics: 3 undecided, 40 the same.} */
     public String summary() {
-        // Between engines, "the same" would mostly count 0 against 0.
-        String measurements = criteria.comparesEngines() ? "" : counts(deltas().map(this::judgement));
+        String measurements = counts(findings().map(JudgedMetric::judgement));
         return counted(cells.size()) + " in both. Verdicts: "
                 + counts(cells.stream().map(this::judgement)) + "."
                 + (measurements.isEmpty() ? "" : " Metrics: " + measurements + ".");
@@ -254,14 +207,10 @@ public record RunComparison(
 
     /** {@code 3 cells}, or {@code 3 groups} if the runs have repeats. */
     String counted(int count) {
-        return Plural.of(count, cellOrGroup());
+        return Plural.of(count, hasRepeats() ? "group" : "cell");
     }
 
-    String cellOrGroup() {
-        return hasRepeats() ? "group" : "cell";
-    }
-
-    boolean hasRepeats() {
+    private boolean hasRepeats() {
         return cells.stream()
                 .anyMatch(it -> it.base().isRepeated() || it.other().isRepeated());
     }
@@ -274,7 +223,8 @@ public record RunComparison(
 
     /** Differences between the runs that limit what the metrics mean. */
     public List<String> notes() {
-        List<Comparability.Obstacle> obstacles = deltas().filter(it -> judgement(it) == Judgement.NOT_COMPARABLE)
+        List<Comparability.Obstacle> obstacles = deltas().filter(
+                        it -> !it.samples().isIdentical())
                 .map(Delta::obstacle)
                 .toList();
         List<String> notes =

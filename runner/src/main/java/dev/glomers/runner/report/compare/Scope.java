@@ -3,66 +3,57 @@ package dev.glomers.runner.report.compare;
 import static java.util.stream.Collectors.joining;
 
 import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.report.effects.Variant;
+import dev.glomers.runner.report.format.SettingWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Settings of one case that are judged together.
+ * The settings that are judged together: those of one program in one case, either with faults or without.
  *
  * @param name that of the case; may be empty
- * @param condition what these settings have, such as {@code latency=10} or {@code faults}; empty for all of the case
+ * @param traits what distinguishes them within the case, such as {@code strategy=tree} and {@code no faults}
  */
-record Scope(String name, String condition, List<CellComparison> cells) {
-    static List<Scope> ofCases(List<CellComparison> cells) {
-        return CellGroup.by(cells, cell -> cell.other().name()).entrySet().stream()
-                .map(each -> new Scope(each.getKey(), "", each.getValue()))
-                .toList();
-    }
-
-    /** The settings with faults and those without. Only this scope if it has one kind. */
-    List<Scope> byFaults() {
-        return split(cell -> cell.hasFaults() ? "faults" : "no faults");
-    }
-
-    /** This scope, and one for each value of a parameter that several of its settings share. */
-    List<Scope> withParts() {
-        SortedSet<String> parameters = new TreeSet<>();
-        cells.forEach(
-                cell -> parameters.addAll(cell.other().first().parameters().keySet()));
-        parameters.removeAll(CellGroup.REPETITION);
-        List<Scope> parts = new ArrayList<>(List.of(this));
-        for (String parameter : parameters) {
-            split(cell -> parameter + "=" + cell.other().first().parameters().getOrDefault(parameter, "none")).stream()
-                    .filter(part -> part.cells.size() > 1 && part.cells.size() < cells.size())
-                    .forEach(parts::add);
-        }
-        return parts;
-    }
-
-    private List<Scope> split(Function<CellComparison, String> by) {
-        Map<String, List<CellComparison>> parts = CellGroup.by(cells, by);
-        return parts.size() == 1
-                ? List.of(this)
-                : parts.entrySet().stream()
-                        .map(part -> new Scope(name, part.getKey(), part.getValue()))
+record Scope(String name, List<String> traits, List<CellComparison> cells) {
+    static List<Scope> of(List<CellComparison> cells) {
+        List<Scope> scopes = new ArrayList<>();
+        CellGroup.by(cells, cell -> cell.other().name()).forEach((name, ofCase) -> {
+            Map<List<String>, List<CellComparison>> byTraits = CellGroup.by(ofCase, Scope::traitsOf);
+            byTraits.forEach((traits, own) -> {
+                List<String> telling = traits.stream()
+                        .filter(trait -> !byTraits.keySet().stream().allMatch(others -> others.contains(trait)))
                         .toList();
+                scopes.add(new Scope(name, telling, own));
+            });
+        });
+        return scopes;
     }
 
-    /** For people: {@code lin-kv with latency=10}, {@code the matrix}, or the id of the only setting. */
+    private static List<String> traitsOf(CellComparison cell) {
+        List<String> traits = new ArrayList<>();
+        Variant.identity(cell.other().first()).forEach((parameter, value) -> traits.add(parameter + "=" + value));
+        traits.add(cell.hasFaults() ? "faults" : "no faults");
+        return traits;
+    }
+
+    boolean hasSeveralSettings() {
+        return cells.size() > 1;
+    }
+
+    /** For people: {@code lin-kv with faults}, {@code the matrix}, or the id of the only setting. */
     String label() {
-        if (cells.size() == 1) {
+        if (!hasSeveralSettings()) {
             return cells.get(0).cell();
         }
-        return (name.isEmpty() ? "the matrix" : name) + (condition.isEmpty() ? "" : " with " + condition);
+        return (name.isEmpty() ? "the matrix" : name) + (traits.isEmpty() ? "" : " with " + SettingWords.list(traits));
     }
 
-    /** For programs: {@code lin-kv,latency=10,*}. */
+    /** For programs: {@code lin-kv,faults,*}. */
     String id() {
-        return Stream.of(name, condition, "*").filter(part -> !part.isEmpty()).collect(joining(","));
+        return Stream.of(name, String.join(",", traits), "*")
+                .filter(part -> !part.isEmpty())
+                .collect(joining(","));
     }
 }

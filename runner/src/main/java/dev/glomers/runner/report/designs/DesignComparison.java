@@ -30,7 +30,7 @@ public final class DesignComparison {
     /** With more designs, each has a row instead of a column. */
     private static final int MAX_COLUMNS = 3;
 
-private static final int FEW_SETTINGS = 6;
+    private static final int FEW_SETTINGS = 6;
 
     private final CaseSummary summary;
     private final Colouring colouring;
@@ -84,8 +84,8 @@ private static final int FEW_SETTINGS = 6;
         List<String> designAxes = Axes.ofDesigns(cells);
         List<String> conditions = new ArrayList<>(Axes.of(cells));
         conditions.removeAll(designAxes);
-// A setting reads best with its faults at the end.
-conditions.sort(comparing("nemesis"::equals));
+        // A setting reads best with its faults at the end.
+        conditions.sort(comparing("nemesis"::equals));
         List<String> names = names(cells);
         List<Contest> contests = new ArrayList<>();
         for (List<CellRecord> alike : Axes.split(cells, conditions)) {
@@ -193,7 +193,9 @@ conditions.sort(comparing("nemesis"::equals));
             sentences.add("A design is not ranked in a setting in which it failed a test. This applies to "
                     + SettingWords.list(failed) + ".");
         }
-        List<Ranking> rankings = summary.metrics().stream().map(metric -> new Ranking(metric, contests)).toList();
+        List<Ranking> rankings = summary.metrics().stream()
+                .map(metric -> new Ranking(metric, contests))
+                .toList();
         rankings.forEach(ranking -> ranking.words().ifPresent(sentences::add));
         if (rankings.stream().anyMatch(Ranking::isOpen)) {
             sentences.add("Where no design is clearly ahead, more repeats may tell.");

@@ -26,7 +26,7 @@ final class Ranking {
     Ranking(Metric metric, List<Contest> all) {
         this.metric = metric;
         this.contests = all.stream()
-                .filter(contest -> contest.measured(metric).size() > 1 )
+                .filter(contest -> contest.measured(metric).size() > 1)
                 .toList();
         this.scope = new SettingScope(all);
     }
@@ -46,15 +46,18 @@ final class Ranking {
     }
 
     private boolean lacksRepeats() {
-        return contests.stream().flatMap(contest -> contest.changes(metric)).allMatch(change -> change.repeats() < ChangeRule.FEWEST_REPEATS);
+        return contests.stream()
+                .flatMap(contest -> contest.changes(metric))
+                .allMatch(change -> change.repeats() < ChangeRule.FEWEST_REPEATS);
     }
 
     /** Whether a setting has no leader, and a difference that more repeats could decide. */
     boolean isOpen() {
-        return !lacksRepeats() && contests.stream()
-                .filter(contest -> contest.leader(metric).isEmpty())
-                .flatMap(contest -> contest.changes(metric))
-                .anyMatch(change -> change.outcome() == MetricChange.Outcome.UNDECIDED);
+        return !lacksRepeats()
+                && contests.stream()
+                        .filter(contest -> contest.leader(metric).isEmpty())
+                        .flatMap(contest -> contest.changes(metric))
+                        .anyMatch(change -> change.outcome() == MetricChange.Outcome.UNDECIDED);
     }
 
     /** Without intervals, this only says what the tests have measured. */
@@ -70,7 +73,7 @@ final class Ranking {
                 reversals.stream().anyMatch(pair -> wins.containsKey(pair.one()) && wins.containsKey(pair.other()));
         List<String> sentences = new ArrayList<>();
         sentences.add(wins.isEmpty() ? noLeader() : (leadersSwap ? "The order changes: " : "") + leaders(wins, "has"));
-        
+
         if (!leadersSwap && !reversals.isEmpty()) {
             Reversal first = reversals.get(0);
             sentences.add("The order changes%s: %s is ahead of %s %s, but behind it %s."

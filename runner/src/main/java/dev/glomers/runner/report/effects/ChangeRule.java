@@ -70,15 +70,16 @@ public record ChangeRule(OptionalDouble threshold, double errorRate) {
         boolean isGeometric = !metric.isUsuallyZero() && samples.stream().allMatch(sample -> sample.min() > 0);
         double before = mean(settings.stream().map(SamplePair::before).toList(), isGeometric);
         double after = mean(settings.stream().map(SamplePair::after).toList(), isGeometric);
-        int repeats = samples.stream().mapToInt(Sample::size).min().orElseThrow();
+        int repeats = settings.stream().mapToInt(SamplePair::repeats).min().orElseThrow();
         if (settings.stream().allMatch(SamplePair::isIdentical)) {
             return new MetricChange(metric, this, before, before, repeats, Optional.empty(), Outcome.SAME);
         }
         if (settings.stream().noneMatch(setting -> setting.isMeasurable(metric))) {
             return new MetricChange(metric, this, before, after, repeats, Optional.empty(), Outcome.NEGLIGIBLE);
         }
-        Optional<Uncertainty> measured =
-                repeats < FEWEST_REPEATS ? Optional.empty() : Optional.of(measured(settings, before, isGeometric));
+        Optional<Uncertainty> measured = repeats < FEWEST_REPEATS
+                ? Optional.empty()
+                : Optional.of(measured(metric, settings, before, isGeometric));
         Optional<Uncertainty> assumed = isGeometric ? assumed(metric, samples, before, after) : Optional.empty();
         Optional<Uncertainty> narrower = Stream.concat(measured.stream(), assumed.stream())
                 .min(comparingDouble(it -> it.interval().high() - it.interval().low()));
@@ -103,7 +104,7 @@ public record ChangeRule(OptionalDouble threshold, double errorRate) {
                 : Estimate.mean(means);
     }
 
-    private Uncertainty measured(List<SamplePair> settings, double base, boolean isGeometric) {
+    private Uncertainty measured(Metric metric, List<SamplePair> settings, double base, boolean isGeometric) {
         List<Jackknife.Term> terms = new ArrayList<>();
         for (SamplePair setting : settings) {
             terms.add(
@@ -115,7 +116,9 @@ public record ChangeRule(OptionalDouble threshold, double errorRate) {
         if (isGeometric) {
             interval = new Interval(base * StrictMath.expm1(interval.low()), base * StrictMath.expm1(interval.high()));
         }
-        return new Uncertainty(interval, Optional.of(estimate));
+        // Only this metric can fall by more than all of it.
+        double low = metric == Metric.STABLE_OVER_CUT ? interval.low() : Math.max(-Math.abs(base), interval.low());
+        return new Uncertainty(new Interval(low, interval.high()), Optional.of(estimate));
     }
 
     /**

@@ -67,6 +67,10 @@ public record Condition(TestOption option, List<String> values) {
         return NUMBER.matcher(value).matches();
     }
 
+    public boolean setsFaults() {
+        return option == TestOption.NEMESIS || option == TestOption.STALL;
+    }
+
     public String name() {
         return option.label();
     }

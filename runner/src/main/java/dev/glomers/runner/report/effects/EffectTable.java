@@ -28,34 +28,37 @@ public final class EffectTable {
     public static String csv(RunManifest manifest, List<VariantEffects> all) {
         List<Map<String, @Nullable Object>> rows = new ArrayList<>();
         for (VariantEffects ofVariant : all) {
-            Variant variant = ofVariant.variant();
+
             for (Effect effect : ofVariant.effects()) {
-                rows.add(row(manifest, variant, effect));
+                rows.add(row(manifest, ofVariant.label(), effect));
             }
         }
         return CsvText.table(rows);
     }
 
-    private static Map<String, @Nullable Object> row(RunManifest manifest, Variant variant, Effect effect) {
-        Change change = effect.change();
+    private static Map<String, @Nullable Object> row(RunManifest manifest, String variant, Effect effect) {
+        MetricChange change = effect.change();
+        Optional<Estimate> estimate = change.uncertainty().flatMap(MetricChange.Uncertainty::estimate);
         Map<String, @Nullable Object> row = new LinkedHashMap<>();
         row.put("experiment", manifest.experiment());
         row.put("run-id", manifest.runId());
-        row.put("variant", variant.label());
-        row.put("metric", effect.metric().label());
-        row.put("condition", effect.condition().name());
+        row.put("variant", variant);
+        row.put("metric", change.metric().label());
+        row.put("condition", effect.condition());
         row.put("from", effect.from());
         row.put("to", effect.to());
         row.put("where", effect.where());
-        row.put("settings", change.settings());
+        row.put("settings", effect.settings());
         row.put("before", rounded(change.before()));
         row.put("after", rounded(change.after()));
         row.put("ratio", rounded(change.ratio()));
         Optional<Interval> interval = change.ratioInterval();
         row.put("ratio:low", rounded(interval.map(Interval::low).orElse(Double.NaN)));
         row.put("ratio:high", rounded(interval.map(Interval::high).orElse(Double.NaN)));
-        row.put("p-value", rounded(change.estimate().map(EffectTable::pValue).orElse(Double.NaN)));
-        row.put("evidence", effect.evidence().label());
+        row.put("p-value", rounded(estimate.map(EffectTable::pValue).orElse(Double.NaN)));
+        row.put("evidence", !change.isClear() ? "none" : estimate.isPresent() ? "clear" : "consistent");
+        row.put("difference:low", rounded(change.interval().map(Interval::low).orElse(Double.NaN)));
+        row.put("difference:high", rounded(change.interval().map(Interval::high).orElse(Double.NaN)));
         return row;
     }
 

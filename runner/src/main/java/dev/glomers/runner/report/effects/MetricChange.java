@@ -46,6 +46,18 @@ public record MetricChange(
         return uncertainty.map(Uncertainty::interval);
     }
 
+    /** The same interval for the {@link #ratio}; empty unless the base is above 0. */
+    public Optional<Interval> ratioInterval() {
+        return interval()
+                .filter(any -> before > 0)
+                .map(it -> new Interval(1 + it.low() / before, 1 + it.high() / before));
+    }
+
+    /** Only the two means, for a difference that says nothing about the node. */
+    public MetricChange withoutEvidence() {
+        return new MetricChange(metric, rule, before, after, repeats, Optional.empty(), Outcome.UNDECIDED);
+    }
+
     /** Whether the metric is worse or better. */
     public boolean isClear() {
         return outcome == Outcome.WORSE || outcome == Outcome.BETTER;

@@ -67,6 +67,8 @@ public record Sample(SortedMap<String, Double> bySeed, boolean hasFaults, double
     Sample pairedWith(Sample other) {
         SortedMap<String, Double> shared = new TreeMap<>(bySeed);
         shared.keySet().retainAll(other.bySeed.keySet());
-        return 2 * shared.size() > Math.min(size(), other.size()) ? new Sample(shared, hasFaults, fewestOps) : this;
+        int fewer = Math.min(size(), other.size());
+        boolean areEnough = 2 * shared.size() > fewer && shared.size() >= Math.min(fewer, ChangeRule.FEWEST_REPEATS);
+        return areEnough ? new Sample(shared, hasFaults, fewestOps) : this;
     }
 }

@@ -23,6 +23,10 @@ public record SamplePair(Sample before, Sample after) {
         return Stream.of(before, after);
     }
 
+    public int repeats() {
+        return Math.min(before.size(), after.size());
+    }
+
     public boolean isIdentical() {
         return before.bySeed().equals(after.bySeed()) || before.min() == after.max() && before.max() == after.min();
     }

@@ -17,7 +17,8 @@ import java.util.TreeMap;
  *     only variant of a run without cases
  */
 public record Variant(String label, List<CellRecord> cells, List<Condition> conditions) {
-    static List<Variant> of(List<CellRecord> cells) {
+
+    public static List<Variant> of(List<CellRecord> cells) {
         List<Variant> variants = new ArrayList<>();
         CellGroup.by(cells, CellRecord::name).forEach((name, ofCase) -> {
             Map<SortedMap<String, String>, List<CellRecord>> byIdentity = CellGroup.by(ofCase, Variant::identity);
@@ -36,7 +37,8 @@ public record Variant(String label, List<CellRecord> cells, List<Condition> cond
         return variants;
     }
 
-    private static SortedMap<String, String> identity(CellRecord cell) {
+    /** The parameters that all cells of a variant share. */
+    public static SortedMap<String, String> identity(CellRecord cell) {
         SortedMap<String, String> parameters = new TreeMap<>(cell.parameters());
         parameters.keySet().removeIf(name -> Condition.isOption(name) || CellGroup.REPETITION.contains(name));
         return parameters;
@@ -47,7 +49,7 @@ public record Variant(String label, List<CellRecord> cells, List<Condition> cond
         return cell.status() == CellStatus.VALID && cell.grade() != Grade.DISTURBED;
     }
 
-    public List<CellRecord> measured() {
-        return cells.stream().filter(Variant::isMeasured).toList();
+    public List<Condition> conditionsBesides(Condition changed) {
+        return conditions.stream().filter(it -> !it.equals(changed)).toList();
     }
 }

@@ -1,54 +1,62 @@
 package dev.glomers.runner.report.effects;
 
+import static java.util.Comparator.comparing;
+import static java.util.stream.Collectors.joining;
+
+import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
-import dev.glomers.runner.support.statistics.Estimate;
-import dev.glomers.runner.support.statistics.FalseDiscoveryRate;
+import dev.glomers.runner.report.format.Axes;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
- * What each condition does to each key metric of one variant.
+ * What each condition does to each key metric of one variant, or what the choice of the design does in one case.
  *
- * @param effects all that could be measured, found or not, the largest first
+ * @param label that of the variant, or the name of the case
+ * @param effects all that could be measured, clear or not, the largest first
  */
-public record VariantEffects(Variant variant, List<Effect> effects) {
-    /** The share of a run's effects that may be chance. */
-    private static final double FALSE_EFFECTS = 0.05;
-
-    /**
-     * Analyzes the cells of a run. Variants about which there is nothing to say, because no condition varies, are left
-     * out.
-     */
+public record VariantEffects(String label, List<Effect> effects) {
+    /** Leaves out the variants and cases in which nothing varies. */
     public static List<VariantEffects> of(List<CellRecord> cells) {
-        List<Variant> variants = Variant.of(cells);
-        List<List<Candidate>> candidates =
-                variants.stream().map(VariantEffects::candidates).toList();
-        List<Estimate> changes = candidates.stream()
-                .flatMap(List::stream)
-                .flatMap(candidate -> candidate.change().estimate().stream())
-                .toList();
-        double cutoff = FalseDiscoveryRate.cutoff(changes, FALSE_EFFECTS);
         List<VariantEffects> all = new ArrayList<>();
-        for (int i = 0; i < variants.size(); i++) {
-            List<Effect> effects = candidates.get(i).stream()
-                    .map(candidate -> candidate.judge(cutoff))
-                    .sorted(Comparator.comparingDouble(
-                            effect -> -effect.change().size()))
-                    .toList();
-            if (!effects.isEmpty()) {
-                all.add(new VariantEffects(variants.get(i), effects));
-            }
+        for (Variant variant : Variant.of(cells)) {
+            all.add(ofKeyMetrics(
+                    variant.label(),
+                    metric -> variant.conditions().stream()
+                            .flatMap(condition -> Effect.of(variant, condition, metric).stream())));
         }
+        CellGroup.by(cells, CellRecord::name).forEach((name, ofCase) -> {
+            CellGroup.by(ofCase, cell -> values(cell, Axes.TASKS)).forEach((task, own) -> {
+                all.add(ofDesigns(own.size() == ofCase.size() ? name : (name + " " + task).strip(), own));
+            });
+        });
+        all.removeIf(it -> it.effects().isEmpty());
         return all;
     }
 
-    private static List<Candidate> candidates(Variant variant) {
-        List<Candidate> candidates = new ArrayList<>();
-        for (Metric metric : Metric.key()) {
-            variant.conditions().forEach(condition -> candidates.addAll(Candidate.of(variant, metric, condition)));
-        }
-        return candidates;
+    private static VariantEffects ofDesigns(String label, List<CellRecord> cells) {
+        List<String> varying = Axes.ofDesigns(cells);
+        String name = String.join(",", varying);
+        List<Condition> conditions = Condition.varyingIn(cells);
+        return ofKeyMetrics(
+                label, metric -> Effect.along(name, cell -> values(cell, varying), cells, conditions, metric).stream());
+    }
+
+    private static String values(CellRecord cell, List<String> parameters) {
+        return parameters.stream()
+                .map(name -> cell.parameters().getOrDefault(name, Condition.NONE))
+                .collect(joining(","));
+    }
+
+    private static VariantEffects ofKeyMetrics(String label, Function<Metric, Stream<Effect>> effects) {
+        return new VariantEffects(
+                label,
+                Metric.key().stream()
+                        .flatMap(effects)
+                        .sorted(comparing(effect -> -effect.change().size()))
+                        .toList());
     }
 }

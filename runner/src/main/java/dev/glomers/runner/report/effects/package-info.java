@@ -1,6 +1,6 @@
 /**
- * Estimates how each condition of an experiment's matrix changes each metric, and separates these effects from the
- * noise between seeds.
+ * The rule that tells a change of a metric from the noise between seeds, and the effects that it finds in an
+ * experiment's matrix.
  */
 @NullMarked
 package dev.glomers.runner.report.effects;

@@ -92,10 +92,10 @@ public final class ProvenanceLines {
     }
 
     public static String command(RunManifest manifest) {
-return "glomers " + ShellWords.join(manifest.argv());
-}
+        return "glomers " + ShellWords.join(manifest.argv());
+    }
 
-/** Facts by name, the most important first. */
+    /** Facts by name, the most important first. */
     public static Map<String, String> of(RunManifest manifest) {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("harness", manifest.harness());

@@ -1,11 +1,12 @@
 package dev.glomers.runner.report.sidebyside;
 
-import java.util.stream.Stream;
 import static java.util.stream.Collectors.joining;
+
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.effects.MetricChange;
 import dev.glomers.runner.report.format.Numbers;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a table says about one metric of one alternative.

@@ -6,7 +6,6 @@ import static dev.glomers.runner.archive.Metric.OP_P50;
 import static dev.glomers.runner.archive.Metric.STABLE_MAX;
 import static dev.glomers.runner.archive.Metric.THROUGHPUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Metric;
@@ -36,13 +35,14 @@ final class CaseSummaryTest {
         }
     }
 
+    /** Without their intervals. */
     private List<String> sentences() {
         Run run = new Run(
                 Path.of("trial"),
                 SampleRuns.manifest("trial", "What matters?", List.of()),
                 cells.stream().map(SampleCells::record).toList());
         return CaseSummary.of(Variation.of(run)).get(0).findings().stream()
-                .map(Finding::text)
+                .map(it -> it.text().replace(" (" + it.example().evidenceText() + ")", ""))
                 .toList();
     }
 
@@ -74,25 +74,22 @@ final class CaseSummaryTest {
     }
 
     @Test
-    void aWinnerIsNamedOnlyWhereItWins() {
-        add("strategy=gossip node-count=4", STABLE_MAX, 100, 100);
-        add("strategy=tree node-count=4", STABLE_MAX, 200, 200);
-        add("strategy=gossip node-count=9", STABLE_MAX, 150, 150);
-        add("strategy=tree node-count=9", STABLE_MAX, 140, 140);
-
+    void aSentenceNamesTheProgramForWhichItHolds() {
+        add("strategy=gossip node-count=4", STABLE_MAX, 100, 100, 100);
+        add("strategy=tree node-count=4", STABLE_MAX, 200, 200, 200);
+        add("strategy=gossip node-count=9", STABLE_MAX, 149, 150, 151);
+        add("strategy=tree node-count=9", STABLE_MAX, 200, 200, 200);
         assertEquals(
                 List.of(
-                        "With 4 nodes, strategy gossip has the lowest maximum stable latency at 100 ms (next is strategy tree at 200 ms)."),
+                        "With strategy gossip, going from 4 to 9 nodes raises the maximum stable latency from 100 ms to 150 ms."),
                 sentences());
     }
 
     @Test
-    void aProgramWithAFailedRepeatDoesNotWin() {
-        add("strategy=gossip", MSGS_PER_OP, 1, 1, 1);
-        add("strategy=tree", MSGS_PER_OP, 5, 5, 5);
-        add("strategy=flood", MSGS_PER_OP, 20, 20, 20);
-        assertTrue(sentences().get(0).startsWith("Strategy gossip has the fewest"));
-
+    void aSettingWithAFailedRepeatGetsNoSentence() {
+        add("node-count=3", MSGS_PER_OP, 1, 1, 1, 1);
+        add("node-count=5", MSGS_PER_OP, 5, 5, 5, 5);
+        assertEquals(1, sentences().size());
         cells.get(0).ended(CellStatus.INVALID, 1, "Lost 17");
         assertEquals(List.of(), sentences());
     }
@@ -125,8 +122,8 @@ final class CaseSummaryTest {
 
     @Test
     void aWaitBelowARoundTripIsThatOfTheHarness() {
-        add("workload=g-counter latency=10", OP_P50, 1, 1);
-        add("workload=g-counter latency=100", OP_P50, 80, 80);
+        add("workload=g-counter latency=10", OP_P50, 1, 1, 1);
+        add("workload=g-counter latency=100", OP_P50, 80, 80, 80);
         assertEquals(List.of(), sentences());
 
         cells.forEach(cell -> cell.with(Map.of("overtaking", "true")));
@@ -135,14 +132,14 @@ final class CaseSummaryTest {
 
     @Test
     void aSingleRepeatCarriesOnlyALargeChangeWithoutFaults() {
-        add("latency=10 nemesis=none", STABLE_MAX, 50);
-        add("latency=100 nemesis=none", STABLE_MAX, 400);
-        add("latency=10 nemesis=kill", STABLE_MAX, 9000);
-        add("latency=100 nemesis=kill", STABLE_MAX, 400);
+        add("latency=10 nemesis=none", MSGS_PER_OP, 50);
+        add("latency=100 nemesis=none", MSGS_PER_OP, 400);
+        add("latency=10 nemesis=kill", MSGS_PER_OP, 9000);
+        add("latency=100 nemesis=kill", MSGS_PER_OP, 400);
 
         assertEquals(
                 List.of(
-                        "With no faults, going from 10 to 100 ms of latency raises the maximum stable latency from 50 ms to 400 ms, in a single repeat."),
+                        "With no faults, going from 10 to 100 ms of latency raises the messages per operation from 50 to 400, in a single repeat."),
                 sentences());
     }
 

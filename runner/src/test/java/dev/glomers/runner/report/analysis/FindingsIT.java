@@ -10,10 +10,10 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.cli.Printed;
-import dev.glomers.runner.report.effects.Setting;
-import dev.glomers.runner.report.effects.SettingChange;
+import dev.glomers.runner.report.effects.Effect;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,8 +35,16 @@ final class FindingsIT {
         return CaseSummary.of(Variation.of(run)).get(0);
     }
 
-    private static double median(Setting setting) {
-        return setting.group().median(setting.metric()).orElseThrow();
+    private static double median(List<CellRecord> tests, Finding finding) {
+        return new CellGroup(tests).median(finding.metric()).orElseThrow();
+    }
+
+    @Test
+    void aHealthyRaftHasNoLimitAlthoughReplicationTakesTime() {
+        ScalingSeries series = ScalingSeries.of(Variation.of(run("report-invents-a-limit/raft.yaml", 1)))
+                .get(0);
+        assertEquals(Optional.empty(), series.limit());
+        assertEquals("5", series.worksUpTo());
     }
 
     @Test
@@ -52,10 +60,10 @@ final class FindingsIT {
             String largest = summary(run).findings(Metric.STABLE_MAX).get(0).text();
             assertTrue(largest.matches("(?i).*partitions raise the maximum stable latency.*"), largest);
             for (Finding finding : findings) {
-                for (SettingChange change : finding.claimed()) {
+                for (Effect.SettingPair pair : finding.claimed()) {
                     assertEquals(
                             finding.example().isRise(),
-                            median(change.after()) > median(change.before()),
+                            median(pair.after(), finding) > median(pair.before(), finding),
                             finding.text());
                 }
             }

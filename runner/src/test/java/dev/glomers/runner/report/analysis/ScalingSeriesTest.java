@@ -58,14 +58,14 @@ final class ScalingSeriesTest {
     }
 
     @Test
-    void aCaseEndsWhereAnswersTakeThreeTimesAsLong() {
+    void aCaseEndsWhereItMissesAnExpectation() {
         assertReach(
                 "100",
                 "200",
-                "Replies take 31 ms, compared with 10 ms at rate 10.",
+                "A test missed its expectations: op-latency.p50 < 30 ms.",
                 cell(10, 100, 10),
                 cell(100, 1000, 29),
-                cell(200, 2000, 31));
+                cell(200, 2000, 31).expectBelow(Metric.OP_P50, 30, "< 30 ms"));
     }
 
     @Test
@@ -86,18 +86,9 @@ final class ScalingSeriesTest {
                     int rate = List.of(10, 100, 200).get(i / 3);
                     Map<String, String> parameters = Map.of(
                             "rate", Integer.toString(rate), "time-limit", "10", "repeat", Integer.toString(i % 3 + 1));
-                    return cell(parameters, rate, 10 * rate, medianMillis[i]);
+                    return cell(parameters, rate, 10 * rate, medianMillis[i]).seeded(i % 3);
                 })
                 .toArray(SampleCells[]::new);
-    }
-
-    @Test
-    void ofRepeatedCellsTheMediansDecide() {
-        assertReach(
-                "100",
-                "200",
-                "Replies take 40 ms, compared with 10 ms at rate 10.",
-                repeated(10, 10, 10, 9, 12, 50, 9, 40, 50));
     }
 
     @Test
@@ -108,14 +99,13 @@ final class ScalingSeriesTest {
     }
 
     @Test
-    void whereAllGoesWellThereAreTheCosts() {
+    void risingCostsAreNamedButAreNoLimit() {
         assertReach(
                 "200",
                 "–",
-                "No limit reached: msgs-per-op goes from 10 to 200.",
-                cell(10, 100, 10),
-                cell(100, 1000, 10),
-                cell(200, 2000, 10));
+                "No limit reached. The messages per operation went from 10 to 200 (99 % interval +1,900 to +1,900 %)."
+                        + " The median operation latency went from 10 ms to 40 ms (99 % interval +247 to +362 %).",
+                repeated(10, 10, 10, 20, 20, 20, 39, 40, 41));
     }
 
     @Test

@@ -2,11 +2,12 @@ package dev.glomers.runner.report.analysis;
 
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.cli.Main;
 import dev.glomers.runner.experiment.ExperimentFiles;
-import dev.glomers.runner.report.effects.Setting;
-import dev.glomers.runner.report.effects.SettingChange;
+import dev.glomers.runner.report.effects.ChangeRule;
+import dev.glomers.runner.report.effects.Effect;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -21,13 +22,10 @@ public final class SentenceCalibration {
     private static final int RUN_SEEDS = 10;
     private static final int SEED_OF_LARGE_RUN = 1000;
     private static final int REPEATS_OF_LARGE_RUN = 50;
-    private static final double LEAST_CHANGE = 1.05;
-    private static final double MAX_ERROR_OF_FACTOR = 2;
 
     private enum Judgement {
         CONFIRMED,
-        /** The direction is right, but the quoted means differ by more than twice or less than half the true factor. */
-        IMPRECISE,
+
         /** In some setting of which the sentence speaks, the change has the other direction or is below 5 %. */
         CONTRADICTED
     }
@@ -65,27 +63,22 @@ public final class SentenceCalibration {
     }
 
     private static Judgement judge(Finding finding, List<CellGroup> truth) {
-        for (SettingChange claimed : finding.claimed()) {
-            SettingChange actual = within(truth, claimed);
-            if (actual.repeats() == 0 || actual.isRise() != claimed.isRise() || actual.factor() < LEAST_CHANGE) {
-                return Judgement.CONTRADICTED;
-            }
-        }
-        double error =
-                finding.example().factor() / within(truth, finding.example()).factor();
-        return Math.max(error, 1 / error) > MAX_ERROR_OF_FACTOR ? Judgement.IMPRECISE : Judgement.CONFIRMED;
+        boolean isConfirmed = finding.claimed().stream()
+                .map(pair -> new Effect.SettingPair(within(truth, pair.before()), within(truth, pair.after())))
+                .map(pair -> ChangeRule.USUAL.judge(
+                        finding.metric(), List.of(pair.samples(finding.metric()).orElseThrow())))
+                .allMatch(actual -> actual.exceedsThreshold()
+                        && actual.isRise() == finding.example().isRise());
+        return isConfirmed ? Judgement.CONFIRMED : Judgement.CONTRADICTED;
     }
 
-    private static SettingChange within(List<CellGroup> truth, SettingChange change) {
-        return new SettingChange(within(truth, change.before()), within(truth, change.after()));
-    }
-
-    private static Setting within(List<CellGroup> truth, Setting setting) {
-        CellGroup same = truth.stream()
-                .filter(group -> group.id().equals(setting.group().id()))
+    private static List<CellRecord> within(List<CellGroup> truth, List<CellRecord> setting) {
+        String id = new CellGroup(setting).id();
+        return truth.stream()
+                .filter(group -> group.id().equals(id))
                 .findFirst()
-                .orElseThrow();
-        return new Setting(same, setting.metric());
+                .orElseThrow()
+                .cells();
     }
 
     private Run run(Path matrix, int seed, int leastRepeats) {
@@ -114,11 +107,7 @@ public final class SentenceCalibration {
     }
 
     private void printCounts(String name, List<Judgement> judgements) {
-        out.println("%s: %s sentences, %s contradicted, %s with a factor that is off by more than 2"
-                .formatted(
-                        name,
-                        judgements.size(),
-                        Collections.frequency(judgements, Judgement.CONTRADICTED),
-                        Collections.frequency(judgements, Judgement.IMPRECISE)));
+        out.println("%s: %s sentences, %s contradicted"
+                .formatted(name, judgements.size(), Collections.frequency(judgements, Judgement.CONTRADICTED)));
     }
 }

@@ -81,11 +81,13 @@ final class ComparabilityTest {
     void incomparableFiguresComeLastAndHideNoRegression() {
         Run maelstrom = run(MAELSTROM, VIRTUAL, "none", Map.of(Metric.OP_P50, 0.064, Metric.MSGS_PER_OP, 1.0));
         Run bench = run(BENCH, VIRTUAL, "none", Map.of(Metric.OP_P50, 0.389, Metric.MSGS_PER_OP, 2.0));
-        List<String> rows = compare(maelstrom, bench, OptionalDouble.of(0.05)).runs().get(0).changedFigures().stream()
-                .map(row -> row.figure() + ": " + row.judgement())
+        List<String> rows = compare(maelstrom, bench, OptionalDouble.of(0.05))
+                .runs()
+                .get(0)
+                .findings()
+                .map(row -> row.metric().words() + ": " + row.judgement())
                 .toList();
-        assertEquals(
-                List.of("messages per operation: REGRESSION", "median operation latency (ms): NOT_COMPARABLE"), rows);
+        assertEquals(List.of("messages per operation: REGRESSION", "median operation latency: NOT_COMPARABLE"), rows);
     }
 
     @Test
@@ -98,13 +100,10 @@ final class ComparabilityTest {
         Run bench = run(
                 BENCH, VIRTUAL, "none", Map.of(Metric.OK_FRACTION, 1.0, Metric.MSGS_PER_OP, 2.0, Metric.OP_P95, 66.0));
         ComparisonReport report = compare(maelstrom, bench, OptionalDouble.empty());
-        String headline = "The simulator and Maelstrom give the same verdict in 1 of 1 cell, and are close in 0 of 2"
-                + " measurements.";
+        String headline = "The simulator and Maelstrom give the same verdict in 1 of 1 cell.";
         assertEquals(
-                List.of(Judgement.DIFFERENT, Judgement.UNDECIDED),
-                report.runs().get(0).overallFigures().stream()
-                        .map(ChangedMetric::judgement)
-                        .toList());
+                List.of(Judgement.DIFFERENT, Judgement.UNDECIDED, Judgement.SAME),
+                report.runs().get(0).findings().map(JudgedMetric::judgement).toList());
         for (Format format : List.of(Format.TEXT, Format.MARKDOWN, Format.HTML)) {
             String text = report.as(format);
             assertTrue(text.contains(headline) && text.indexOf(headline) < text.indexOf("trial/2026"), text);
@@ -130,19 +129,17 @@ final class ComparabilityTest {
                 run(BENCH, reason, "partition", Map.of(metric, before)),
                 run(BENCH, reason, "partition", Map.of(metric, after)),
                 OptionalDouble.empty());
-        assertEquals(judgement, report.runs().get(0).changedFigures().get(0).judgement());
-        assertFalse(report.as(Format.TEXT).contains("interval"), "an empty column is left out");
+        assertEquals(judgement, report.runs().get(0).findings().toList().get(0).judgement());
+        assertFalse(report.as(Format.TEXT).contains("% interval"), "one test has none");
     }
 
     @ParameterizedTest
     @CsvSource({"0.763, 5.83, false", "5.83, 0.763, false", "0.763, 58, true", "5, 9.9, true"})
-    void aShortLatencyDiffersOnlyFromOneFarAboveTheLimit(double onMaelstrom, double onBench, boolean differs) {
+    void aShortLatencyIsComparedOnlyWithOneFarAboveTheLimit(double onMaelstrom, double onBench, boolean isComparable) {
         ComparisonReport report = compare(
                 run(MAELSTROM, VIRTUAL, "none", Map.of(Metric.OP_P50, onMaelstrom, Metric.OP_P95, onMaelstrom)),
                 run(BENCH, VIRTUAL, "none", Map.of(Metric.OP_P50, onBench, Metric.OP_P95, onBench)),
                 OptionalDouble.empty());
-        assertEquals(
-                differs,
-                report.runs().get(0).overallFigures().stream().anyMatch(row -> row.judgement() == Judgement.DIFFERENT));
+        assertEquals(isComparable, report.runs().get(0).deltas().allMatch(Delta::isComparable));
     }
 }

@@ -41,6 +41,11 @@ final class ComparisonReportTest {
         return ComparisonReport.of(base, "base", List.of(other), ComparisonReport.USUAL_METRICS, FIVE_PERCENT);
     }
 
+    private static Judgement ofVerdict(ComparisonReport report) {
+        RunComparison run = report.runs().get(0);
+        return run.judgement(run.changedVerdicts().get(0));
+    }
+
     private static SampleCells once(double messages) {
         return SampleCells.cell("3d").named("3d").expectValid().with(Metric.MSGS_PER_OP, messages);
     }
@@ -104,8 +109,8 @@ final class ComparisonReportTest {
         Run old = run(SampleCells.at(Map.of("jitter", "5")).expectValid().with(Metric.MSGS_PER_OP, 1));
         Run now = run(SampleCells.at(Map.of("args.jitter", "5")).expectValid().with(Metric.MSGS_PER_OP, 2));
         for (List<Run> runs : List.of(List.of(old, now), List.of(now, old))) {
-            RunComparison compared =
-                    RunComparison.of(runs.get(0), runs.get(1), ComparisonReport.USUAL_METRICS, OptionalDouble.empty());
+            RunComparison compared = RunComparison.of(
+                    runs.get(0), runs.get(1), ComparisonReport.USUAL_METRICS, OptionalDouble.empty(), 1);
             assertEquals(1, compared.cells().size());
             assertEquals(List.of(), compared.notes());
         }
@@ -126,7 +131,7 @@ final class ComparisonReportTest {
                 Path file = Files.writeString(folder.resolve(name), report.as(format));
                 Golden.check(name, file);
             }
-            assertEquals(3, report.regressions(), "a verdict, messages of 3c, lost values of 4");
+            assertEquals(2, report.regressions(), "the verdict and the messages of 3c");
         } finally {
             Locale.setDefault(before);
         }
@@ -161,7 +166,7 @@ final class ComparisonReportTest {
     void theGateSaysThatOneTestCannotDecideASmallChange() {
         ComparisonReport report = compare(run(once(1.0)), run(once(1.2)));
         String text = report.as(Format.TEXT);
-        assertTrue(text.startsWith("No regression beyond 5 % is shown, but the repeats do not rule one out"), text);
+        assertTrue(text.startsWith("No regression beyond 5 % is shown, with 1 undecided difference"), text);
         assertTrue(text.contains("+20 %"), text);
         assertFalse(report.as(Format.CSV).contains("worse"), report.as(Format.CSV));
         assertEquals(0, report.regressions());
@@ -179,12 +184,8 @@ final class ComparisonReportTest {
         Run fails = run(once(1).with(faults).ended(CellStatus.INVALID, 1, "Lost 17"));
         ComparisonReport report = compare(passes, fails);
         assertEquals(1, report.regressions());
-        assertEquals(
-                Judgement.NEW_FAILURE,
-                report.runs().get(0).changedVerdicts().get(0).judgement());
-        assertEquals(
-                Judgement.UNDECIDED,
-                compare(fails, passes).runs().get(0).changedVerdicts().get(0).judgement());
+        assertEquals(Judgement.NEW_FAILURE, ofVerdict(report));
+        assertEquals(Judgement.UNDECIDED, ofVerdict(compare(fails, passes)));
     }
 
     @Test
@@ -195,14 +196,7 @@ final class ComparisonReportTest {
             before[i].with(Map.of("nemesis", "kill"));
             after[i].with(Map.of("nemesis", "kill")).ended(CellStatus.INVALID, 1, "Lost 17");
         }
-        assertEquals(
-                Judgement.REGRESSION,
-                compare(run(before), run(after))
-                        .runs()
-                        .get(0)
-                        .changedVerdicts()
-                        .get(0)
-                        .judgement());
+        assertEquals(Judgement.REGRESSION, ofVerdict(compare(run(before), run(after))));
     }
 
     @Test
@@ -213,7 +207,8 @@ final class ComparisonReportTest {
                 compare(base, run(seeds(1.01, 2.02, 3.01, 4.01)))
                         .runs()
                         .get(0)
-                        .changedFigures()
+                        .findings()
+                        .toList()
                         .get(0)
                         .judgement());
         assertEquals(
@@ -221,7 +216,8 @@ final class ComparisonReportTest {
                 compare(base, run(seeds(2, 1, 4, 3.05)))
                         .runs()
                         .get(0)
-                        .changedFigures()
+                        .findings()
+                        .toList()
                         .get(0)
                         .judgement());
     }
@@ -234,7 +230,7 @@ final class ComparisonReportTest {
     @Test
     void aChangeForTheBetterIsNoRegression() {
         assertEquals(0, compare(run(once(1.0)), run(once(0.5))).regressions());
-        SampleCells less = SampleCells.cell("a").expectValid().with(Metric.OK_FRACTION, 0.9);
+        SampleCells less = SampleCells.cell("a").expectValid().with(Metric.OK_FRACTION, 0.6);
         SampleCells more = SampleCells.cell("a").expectValid().with(Metric.OK_FRACTION, 1);
         assertEquals(0, compare(run(less), run(more)).regressions(), "of what succeeded, more is better");
         assertEquals(1, compare(run(more), run(less)).regressions());
@@ -257,9 +253,7 @@ final class ComparisonReportTest {
 
     @Test
     void whatRoseFromNothingIsBeyondEveryThreshold() {
-        SampleCells none = SampleCells.cell("a").expectValid().with(Metric.LOST_COUNT, 0);
-        SampleCells some = SampleCells.cell("a").expectValid().with(Metric.LOST_COUNT, 12);
-        ComparisonReport report = compare(run(none), run(some));
+        ComparisonReport report = compare(run(seeds(0, 0, 0)), run(seeds(11, 12, 13)));
         assertEquals(1, report.regressions());
         assertTrue(report.as(Format.TEXT).contains("from 0"), report.as(Format.TEXT));
     }
@@ -287,7 +281,7 @@ final class ComparisonReportTest {
     void aRepeatedCellIsComparedWithOneThatWasRunOnce() {
         ComparisonReport report = compare(run(once(1.0)), run(seeds(1.5, 1.5, 1.5, 1.5, 1.5)));
         assertEquals(1, report.cellsInCommon());
-        assertTrue(report.as(Format.TEXT).contains("1, 5"), report.as(Format.TEXT));
+        assertTrue(report.as(Format.TEXT).contains("(1 repeat)"), report.as(Format.TEXT));
     }
 
     @Test
@@ -327,18 +321,15 @@ final class ComparisonReportTest {
         assertTrue(compare(run(once(2)), run(once(1))).as(Format.HTML).contains(heading));
         assertFalse(compare(run(once(2)), run(once(2))).as(Format.HTML).contains(heading));
 
-        String page = compare(run(once(0)), run(once(1))).as(Format.HTML);
-        assertTrue(page.contains("that are usually 0: messages per operation."), page);
-        assertFalse(page.contains("only zeros"), page);
+        assertFalse(compare(run(once(0)), run(once(1))).as(Format.HTML).contains(heading));
     }
 
     @Test
     void thePageHasEveryFigureOfEveryCell() {
         List<Run> runs = everything();
         String page = compare(runs.get(0), runs.get(1)).as(Format.HTML);
-        assertTrue(page.contains("<h1>2 regressions beyond 5 %, 1 new failure"), page);
+        assertTrue(page.contains("<h1>1 regression beyond 5 %, 1 new failure"), page);
         assertTrue(page.contains("All metrics"), page);
-        assertEquals(
-                6, page.split("<th scope=\"row\">3c</th>", -1).length - 1, "a verdict, 2 figures that changed, all 3");
+        assertTrue(page.indexOf(Metric.OK_FRACTION.words()) > page.indexOf("All metrics"), "it has not changed");
     }
 }

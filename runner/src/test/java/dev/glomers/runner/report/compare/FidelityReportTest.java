@@ -12,10 +12,8 @@ import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleRuns;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,7 +54,7 @@ final class FidelityReportTest {
 
     /** The line of the report on this metric. */
     private static String line(String markdown, Metric metric) {
-        return markdown.substring(markdown.indexOf("### " + metric.label()))
+        return markdown.substring(markdown.indexOf("| " + metric.words()))
                 .lines()
                 .filter(line -> line.startsWith("| 3d"))
                 .findFirst()
@@ -65,20 +63,19 @@ final class FidelityReportTest {
 
     @ParameterizedTest
     @CsvSource({
-        "none, SERVER_MESSAGES, 1000, 1040, +4 %, ''",
-        "none, SERVER_MESSAGES, 1000, 1200, +20 %, may be chance: too few runs",
-        "partition, SERVER_MESSAGES, 1000, 1200, +20 %, different faults: Maelstrom has no seed on the real clock",
-        "none, OPS, 1900, 2050, +7.9 %, 'the machine: on the real clock, nodes and clients wait for a processor'",
-        "none, OPS, 59, 44, −25.4 %, chance: the pauses between ops are random",
-        "none, OP_P50, 4, 0.9, −77.5 %, 'the machine: on the real clock, nodes and clients wait for a processor'"
+        "none, MSGS_PER_OP, 1000, 1200, undecided (",
+        "none, MSGS_PER_OP, 1000, 2000, different (",
+        "partition, SERVER_MESSAGES, 1000, 1200, different faults: Maelstrom has no seed on the real clock",
+        "none, OPS, 1900, 2050, nodes and clients wait for a processor",
+        "none, OP_P50, 4, 0.9, nodes and clients wait for a processor"
     })
-    void whatIsMoreThanFivePercentApartHasItsReason(
-            String nemesis, Metric metric, double maelstrom, double bench, String difference, String why) {
+    void aDifferenceHasItsJudgementAndWhatMayExplainIt(
+            String nemesis, Metric metric, double maelstrom, double bench, String why) {
         String report = FidelityReport.of(
                         run("maelstrom 0.2.4", cell(nemesis, Map.of(metric, maelstrom))),
                         run("bench 1.0.0", cell(nemesis, Map.of(metric, bench))))
                 .markdown();
-        assertTrue(line(report, metric).endsWith("| " + difference + " | " + why + " |"), report);
+        assertTrue(line(report, metric).contains(why), report);
         assertTrue(report.contains("the same in 1 of 1 cell."), report);
     }
 
@@ -95,23 +92,6 @@ final class FidelityReportTest {
         assertTrue(
                 line(report, Metric.MSGS_PER_OP).contains("the same number of messages for a different number of ops"),
                 report);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"104, within the range of the simulator's seeds", "300, outside the range of the simulator's seeds"})
-    void manySeedsShowWhetherMaelstromsFigureIsAmongTheirs(double maelstrom, String why) {
-        List<SampleCells> seeds = new ArrayList<>();
-        IntStream.rangeClosed(1, 10)
-                .forEach(seed -> seeds.add(SampleCells.cell("3d,seed=" + seed)
-                        .named("3d")
-                        .with(Map.of("nemesis", "none", "seed", Integer.toString(seed)))
-                        .with(Metric.STABLE_P50, 100 + 10 * seed - 6)));
-        String report = FidelityReport.of(
-                        run("maelstrom 0.2.4", cell("none", Map.of(Metric.STABLE_P50, maelstrom))),
-                        run("bench 1.0.0", seeds.toArray(new SampleCells[0])))
-                .markdown();
-        assertTrue(line(report, Metric.STABLE_P50).contains("149 (104–194)"), report);
-        assertTrue(line(report, Metric.STABLE_P50).contains(why), report);
     }
 
     @Test

@@ -1,30 +1,32 @@
 package dev.glomers.runner.report.designs;
 
-import dev.glomers.runner.archive.SampleRuns;
-import java.util.stream.Stream;
-import java.util.List;
-import dev.glomers.runner.archive.Run;
-import dev.glomers.runner.report.Reports;
-import java.util.TreeMap;
-import dev.glomers.runner.archive.CellStatus;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.glomers.runner.archive.Archive;
-import dev.glomers.runner.report.analysis.Variation;
-import java.util.Collections;
-import dev.glomers.runner.archive.SampleCells;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.Run;
+import dev.glomers.runner.archive.SampleCells;
+import dev.glomers.runner.archive.SampleRuns;
+import dev.glomers.runner.report.Reports;
+import dev.glomers.runner.report.analysis.Variation;
+import dev.glomers.runner.report.sidebyside.Entry;
 import java.io.IOException;
 import java.nio.file.Files;
-import dev.glomers.runner.report.sidebyside.Entry;
-import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import org.junit.jupiter.api.io.TempDir;
+
 final class DesignComparisonTest {
     private final List<SampleCells> cells = new ArrayList<>();
 
@@ -35,8 +37,13 @@ final class DesignComparisonTest {
     private void add(String design, String setting, double... messages) {
         for (int seed = 0; seed < messages.length; seed++) {
             Map<String, String> parameters = new TreeMap<>(Map.of("node", design, "seed", Integer.toString(seed)));
-            Stream.of(setting.split(" ", -1)).map(pair -> pair.split("=", 2)).forEach(pair -> parameters.put(pair[0], pair[1]));
-            cells.add(SampleCells.cell("c" + cells.size()).with(parameters).seeded(seed).with(Metric.MSGS_PER_OP, messages[seed]));
+            Stream.of(setting.split(" ", -1))
+                    .map(pair -> pair.split("=", 2))
+                    .forEach(pair -> parameters.put(pair[0], pair[1]));
+            cells.add(SampleCells.cell("c" + cells.size())
+                    .with(parameters)
+                    .seeded(seed)
+                    .with(Metric.MSGS_PER_OP, messages[seed]));
         }
     }
 
@@ -46,7 +53,8 @@ final class DesignComparisonTest {
 
     private List<DesignComparison> comparisons() {
         List<CellRecord> records = cells.stream().map(SampleCells::record).toList();
-        return DesignComparison.of(Variation.of(new Run(folder, SampleRuns.manifest("trial", "Which?", List.of()), records)));
+        return DesignComparison.of(
+                Variation.of(new Run(folder, SampleRuns.manifest("trial", "Which?", List.of()), records)));
     }
 
     private DesignComparison compared() {
@@ -65,9 +73,12 @@ final class DesignComparisonTest {
         addSteady("star", "node-count=25", 30);
         assertEquals("25 nodes", compared().table().title());
         assertEquals(List.of("10", "30"), entries().stream().map(Entry::value).toList());
-        assertEquals(List.of("", "3 ×, worse"), entries().stream().map(Entry::comparison).toList());
         assertEquals(
-                List.of("The order changes: star has the fewest messages per operation with 5 nodes; tree with 25 nodes."),
+                List.of("", "3 ×, worse"),
+                entries().stream().map(Entry::comparison).toList());
+        assertEquals(
+                List.of(
+                        "The order changes: star has the fewest messages per operation with 5 nodes; tree with 25 nodes."),
                 compared().sentences());
     }
 
@@ -95,7 +106,8 @@ final class DesignComparisonTest {
         add("star", "node-count=25", 4, 9, 5);
         assertEquals("undecided", entries().get(1).judgement());
         assertEquals(
-                List.of("No single design clearly has the fewest messages per operation.",
+                List.of(
+                        "No single design clearly has the fewest messages per operation.",
                         "Where no design is clearly ahead, more repeats may tell."),
                 compared().sentences());
     }
@@ -105,7 +117,9 @@ final class DesignComparisonTest {
         add("tree", "nemesis=partition", 4);
         add("star", "nemesis=partition", 2);
         assertEquals("0.5 ×", entries().get(1).comparison());
-        assertEquals(List.of("In these tests, star had the fewest messages per operation."), compared().sentences());
+        assertEquals(
+                List.of("In these tests, star had the fewest messages per operation."),
+                compared().sentences());
     }
 
     @Test
@@ -117,7 +131,9 @@ final class DesignComparisonTest {
         assertEquals("1 of 3 not valid", entries().get(0).value());
         assertEquals("0.5 ×, better", entries().get(2).comparison());
         assertTrue(compared().sentences().get(0).contains("lossy"));
-        assertEquals("star has the fewest messages per operation.", compared().sentences().get(1));
+        assertEquals(
+                "star has the fewest messages per operation.",
+                compared().sentences().get(1));
     }
 
     @Test
@@ -128,7 +144,8 @@ final class DesignComparisonTest {
         assertEquals(List.of("4", "2"), entries().stream().map(Entry::value).toList());
     }
 
-    @Test void whereOneConditionVariesAtATimeTheTableHasTheSettingThatTheCurvesShare() {
+    @Test
+    void whereOneConditionVariesAtATimeTheTableHasTheSettingThatTheCurvesShare() {
         for (String design : List.of("star", "tree")) {
             List.of(0, 100, 200).forEach(latency -> add(design, "node-count=25 latency=" + latency, 1));
             List.of(5, 50).forEach(nodes -> add(design, "latency=100 node-count=" + nodes, 1));
@@ -154,7 +171,8 @@ final class DesignComparisonTest {
 
     private Path report() {
         cells.forEach(cell -> cell.with(Metric.STABLE_P50, 100));
-        return Reports.write(Archive.read(SampleRuns.write(Archive.open(folder), "trial", "Which?", cells, cells.size())));
+        return Reports.write(
+                Archive.read(SampleRuns.write(Archive.open(folder), "trial", "Which?", cells, cells.size())));
     }
 
     @Test
@@ -170,7 +188,11 @@ final class DesignComparisonTest {
     }
 
     private static List<String> colours(String regex, String page) {
-        return Pattern.compile(regex).matcher(page).results().map(match -> match.group(1)).toList();
+        return Pattern.compile(regex)
+                .matcher(page)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
     }
 
     @Test
@@ -180,7 +202,8 @@ final class DesignComparisonTest {
         Path page = report();
         Pattern markup = Pattern.compile("(?<!\\\\)<(script>alert|img)");
         assertFalse(markup.matcher(Files.readString(page)).find());
-        assertFalse(markup.matcher(Files.readString(page.resolveSibling("report.md"))).find());
+        assertFalse(markup.matcher(Files.readString(page.resolveSibling("report.md")))
+                .find());
         assertFalse(compared().table().lines(80).toString().contains("\u001b"));
     }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.plan.TestOption;
+import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;
@@ -16,7 +17,7 @@ import dev.glomers.runner.report.effects.SyntheticMatrix.Setting;
 import dev.glomers.runner.support.statistics.Interval;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,27 +33,41 @@ final class VariantEffectsTest {
 
     private static List<Effect> found(Run run) {
         return VariantEffects.of(run.cells()).get(0).effects().stream()
-                .filter(effect -> effect.evidence() != Effect.Evidence.NONE)
+                .filter(effect -> effect.change().isClear())
                 .toList();
     }
 
     @ParameterizedTest
-    @CsvSource({"repeat, 4", "seed, 4", "repeat, 1"})
-    @Tag("long")
-    void noiseIsRarelyTakenForAnEffectWithOtherNumbersOfSeeds(String repetition, int repetitions) {
-        noiseAloneIsRarelyTakenForAnEffect(repetition, repetitions);
+    @CsvSource({"repeat, 3", "seed, 3", "repeat, 1"})
+    void aboutOneRowInAHundredTakesNoiseForAnEffect(String repetition, int repetitions) {
+        List<Effect> effects = IntStream.rangeClosed(1, TRIALS)
+                .mapToObj(
+                        seed -> SyntheticMatrix.run(seed, repetition, repetitions, VariantEffectsTest::withoutEffects))
+                .flatMap(run -> VariantEffects.of(run.cells()).get(0).effects().stream())
+                .toList();
+        long alarms =
+                effects.stream().filter(effect -> effect.change().isClear()).count();
+        assertTrue(alarms <= 0.015 * effects.size(), alarms + " of " + effects.size());
     }
 
-    /** The expected rate is at most 5 %. */
-    @ParameterizedTest
-    @CsvSource({"repeat, 2", "seed, 2"})
-    void noiseAloneIsRarelyTakenForAnEffect(String repetition, int repetitions) {
-        int alarms = 0;
-        for (int seed = 1; seed <= TRIALS; seed++) {
-            Run run = SyntheticMatrix.run(seed, repetition, repetitions, VariantEffectsTest::withoutEffects);
-            alarms += found(run).isEmpty() ? 0 : 1;
-        }
-        assertTrue(alarms <= 0.09 * TRIALS, alarms + " of " + TRIALS + " runs had a false alarm");
+    @Test
+    void eachDesignIsComparedWithTheFirst() {
+        List<String> designs = List.of("gossip", "tree", "epoch");
+        List<CellRecord> cells = designs.stream()
+                .map(design -> SampleCells.at(Map.of("strategy", design))
+                        .with(MSGS_PER_OP, 1 + designs.indexOf(design))
+                        .record())
+                .toList();
+        assertEquals(
+                List.of("strategy gossip epoch 3.0", "strategy gossip tree 2.0"),
+                VariantEffects.of(cells).get(0).effects().stream()
+                        .map(it -> "%s %s %s %s"
+                                .formatted(
+                                        it.condition(),
+                                        it.from(),
+                                        it.to(),
+                                        it.change().ratio()))
+                        .toList());
     }
 
     @Test
@@ -69,7 +84,7 @@ final class VariantEffectsTest {
         int found = 0;
         int covered = 0;
         for (int seed = 1; seed <= TRIALS; seed++) {
-            Run run = SyntheticMatrix.run(seed, "repeat", 2, (at, cell) -> {
+            Run run = SyntheticMatrix.run(seed, "repeat", 3, (at, cell) -> {
                 withoutEffects(at, cell);
                 cell.with(MSGS_PER_OP, at.noisy(MSGS_PER_OP, at.nodes() == 5 ? 5 : 2));
             });
@@ -79,13 +94,13 @@ final class VariantEffectsTest {
                     .orElseThrow();
             assertEquals(
                     "node-count msgs-per-op",
-                    largest.condition().name() + " " + largest.metric().label());
+                    largest.condition() + " " + largest.change().metric().label());
             Interval interval = largest.change().ratioInterval().orElseThrow();
-            found += largest.evidence() == Effect.Evidence.CLEAR ? 1 : 0;
+            found += largest.change().isClear() ? 1 : 0;
             covered += interval.low() <= 2.5 && 2.5 <= interval.high() ? 1 : 0;
         }
         assertTrue(found >= 0.95 * TRIALS, "found in " + found + " of " + TRIALS);
-        assertTrue(covered >= 0.9 * TRIALS, "covered in " + covered + " of " + TRIALS);
+        assertTrue(covered >= 0.97 * TRIALS, "covered in " + covered + " of " + TRIALS);
     }
 
     @Test
@@ -95,20 +110,20 @@ final class VariantEffectsTest {
                 found(SyntheticMatrix.run(
                         1,
                         "repeat",
-                        2,
+                        3,
                         (at, cell) -> cell.with(STABLE_MAX, 3033 + at.nodes()).with(OP_P95, at.nodes() * 0.1))));
     }
 
     @Test
     void eachNemesisHasItsOwnEffects() {
         Run run = SyntheticMatrix.run(
-                1, "seed", 2, (at, cell) -> cell.with(STABLE_P50, at.nodes() == 5 && at.isPartitioned() ? 400 : 100));
+                1, "seed", 3, (at, cell) -> cell.with(STABLE_P50, at.nodes() == 5 && at.isPartitioned() ? 400 : 100));
 
         assertEquals(
                 List.of("node-count nemesis=partition 4.0", "nemesis  2.0"),
                 found(run).stream()
-                        .map(it -> it.condition().name() + " " + it.where() + " "
-                                + it.change().ratio())
+                        .map(it -> it.condition() + " " + it.where() + " "
+                                + (float) it.change().ratio())
                         .toList());
     }
 
@@ -117,14 +132,14 @@ final class VariantEffectsTest {
         Run run = SyntheticMatrix.run(
                 1,
                 "repeat",
-                2,
+                3,
                 (at, cell) ->
                         cell.with(STABLE_P50, at.isPartitioned() ? 250 : 0).with(MSGS_PER_OP, 0));
         assertEquals(
                 List.of(
                         "experiment,run-id,variant,metric,condition,from,to,where,settings,before,after,ratio,ratio:low,"
-                                + "ratio:high,p-value,evidence",
-                        "trial,20261123T103000Z,,stable-latency.p50,nemesis,none,partition,,4,0,250,,,,0,clear"),
+                                + "ratio:high,p-value,evidence,difference:low,difference:high",
+                        "trial,20261123T103000Z,,stable-latency.p50,nemesis,none,partition,,4,0,250,,,,0,clear,250,250"),
                 EffectTable.csv(run.manifest(), VariantEffects.of(run.cells()))
                         .lines()
                         .limit(2)

@@ -1,7 +1,6 @@
 package dev.glomers.runner.report.compare;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.CellRecord;
@@ -20,14 +19,14 @@ import java.util.function.ToDoubleBiFunction;
 import org.junit.jupiter.api.Test;
 
 /** Comparisons of a matrix with twelve settings, of which the first six have {@code latency=10}. */
-final class OverallChangeTest {
+final class ScopeChangeTest {
     private static final String MAELSTROM = ComparabilityTest.MAELSTROM;
     private static final String SIMULATOR = ComparabilityTest.BENCH;
     private static final IntBinaryOperator SHARED = (setting, repeat) -> repeat;
     private static final IntBinaryOperator OWN = (setting, repeat) -> 100 * setting + repeat;
 
     private final Random random = new Random(1);
-    private String nemesis = "partition";
+    private Map<String, String> ofSecondHalf = Map.of();
 
     /** The seed and the 95th percentile follow from the numbers of the setting and the repeat. */
     private Run run(String harness, int repeats, IntBinaryOperator seed, ToDoubleBiFunction<Integer, Integer> latency) {
@@ -36,7 +35,7 @@ final class OverallChangeTest {
             for (int repeat = 0; repeat < repeats; repeat++) {
                 cells.add(SampleCells.at(Map.of(
                                 "latency", setting < 6 ? "10" : "50", "rate", "" + setting % 6, "repeat", "" + repeat))
-                        .with(Map.of("nemesis", nemesis))
+                        .with(setting < 6 ? Map.of() : ofSecondHalf)
                         .seeded(seed.applyAsInt(setting, repeat))
                         .with(Metric.OP_P95, latency.applyAsDouble(setting, repeat))
                         .with(Metric.DOWNTIME, 0)
@@ -62,12 +61,13 @@ final class OverallChangeTest {
     }
 
     private static RunComparison compare(Run base, Run other) {
-        return RunComparison.of(base, other, ComparisonReport.USUAL_METRICS, OptionalDouble.empty());
+        return RunComparison.of(base, other, ComparisonReport.USUAL_METRICS, OptionalDouble.empty(), 1);
     }
 
     private static List<String> rows(RunComparison runs) {
-        return runs.overallFigures().stream()
-                .map(row -> row.cell() + ": " + row.judgement())
+        return runs.findings()
+                .filter(row -> row.judgement() != Judgement.SAME)
+                .map(row -> row.where() + ": " + row.judgement())
                 .toList();
     }
 
@@ -77,7 +77,9 @@ final class OverallChangeTest {
             ComparisonReport report = gate(noisy(3, seed, 1), noisy(3, seed, 1.2));
             assertEquals(1, report.regressions());
             for (Format format : List.of(Format.TEXT, Format.MARKDOWN, Format.HTML)) {
-                assertTrue(report.as(format).contains("higher in 36 of 36 tests"), report.as(format));
+                assertTrue(
+                        report.as(format).contains("Worse: 95th percentile of operation latency in the matrix"),
+                        report.as(format));
             }
             assertTrue(report.as(Format.CSV).matches("(?s).*,\\*,,op-latency.p95,[^\n]*,worse,true,.*"));
             assertEquals(0, gate(noisy(3, seed, 1), noisy(3, seed, 1.03)).regressions());
@@ -88,61 +90,37 @@ final class OverallChangeTest {
     @Test
     void settingsThatShareOneSeedAreOneObservation() {
         assertEquals(0, gate(noisy(1, SHARED, 1), noisy(1, SHARED, 1.2)).regressions());
-        assertEquals(1, gate(noisy(1, OWN, 1), noisy(1, OWN, 1.2)).regressions());
     }
 
     @Test
-    void threeOtherSeedsMayAllBeUnluckyInEverySetting() {
-        assertEquals(
-                0,
-                gate(noisy(3, SHARED, 1), noisy(3, (setting, repeat) -> repeat + 3, 1.2))
-                        .regressions());
+    void aRegressionInOneSettingFailsTheGateAlthoughTheMeanHidesIt() {
+        Run base = run(SIMULATOR, 5, SHARED, (setting, repeat) -> about(100));
+        Run other = run(SIMULATOR, 5, SHARED, (setting, repeat) -> about(setting == 0 ? 130 : 100));
+        assertEquals(List.of("latency=10,rate=0: REGRESSION", "the matrix: NEGLIGIBLE"), rows(compare(base, other)));
+        assertEquals(1, gate(base, other).regressions());
     }
 
     @Test
-    void settingsThatMoveTogetherAddNoEvidence() {
-        Run base = run(SIMULATOR, 3, SHARED, (setting, repeat) -> 100);
-        assertEquals(
-                0,
-                gate(base, run(SIMULATOR, 3, SHARED, (setting, repeat) -> 120 + repeat))
-                        .regressions());
-        assertEquals(
-                0,
-                gate(base, run(SIMULATOR, 3, SHARED, (setting, repeat) -> about(110 + 25 * repeat)))
-                        .regressions());
-    }
-
-    @Test
-    void anImprovementInSomeSettingsDoesNotHideARegressionInTheOthers() {
-        Run base = run(SIMULATOR, 3, SHARED, (setting, repeat) -> about(100));
-        Run other = run(SIMULATOR, 3, SHARED, (setting, repeat) -> about(setting < 6 ? 125 : 80));
-        assertEquals(
-                List.of("the matrix with latency=10: REGRESSION", "the matrix with latency=50: IMPROVEMENT"),
-                rows(compare(base, other)).subList(0, 2));
-    }
-
-    @Test
-    void enginesThatDifferAsTwoSeedsDoAreCloseAndEqualConstantsDoNotCount() {
-        ToDoubleBiFunction<Integer, Integer> wide = (setting, repeat) -> 100 + 60 * random.nextDouble();
-        RunComparison runs = compare(run(MAELSTROM, 1, SHARED, wide), run(SIMULATOR, 3, SHARED, wide));
-        assertEquals(List.of("the matrix: CLOSE"), rows(runs));
-        assertFalse(ChangeColumn.SEEDS.text(runs.overallFigures().get(0)).isEmpty());
-    }
-
-    @Test
-    void aConsistentDifferenceOfEnginesAtOneLatencyIsNamedEvenAfterOneRepeatOnMaelstrom() {
-        nemesis = "none";
-        Run simulator = run(SIMULATOR, 3, SHARED, (setting, repeat) -> about(setting < 6 ? 68 : 290));
-        for (int repeats : List.of(1, 3)) {
-            Run maelstrom = run(MAELSTROM, repeats, SHARED, (setting, repeat) -> about(setting < 6 ? 62 : 290));
-            RunComparison runs = compare(maelstrom, simulator);
+    void neitherFaultsNorAnotherDesignDrownARegression() {
+        for (Map<String, String> other : List.of(Map.of("nemesis", "kill"), Map.of("strategy", "tree"))) {
+            ofSecondHalf = other;
+            Run base = run(SIMULATOR, 3, SHARED, (setting, repeat) -> about(100));
+            Run run = run(SIMULATOR, 3, SHARED, (setting, repeat) -> about(setting < 6 ? 115 : 50 + 50 * repeat));
             assertEquals(
-                    "the matrix with latency=10: " + (repeats == 1 ? "UNDECIDED" : "DIFFERENT"),
-                    rows(runs).get(0));
-            String finding = EngineAgreement.of(runs, Omissions.of(runs, List.of()))
-                    .findings()
-                    .get(0);
-            assertTrue(finding.contains("with latency=10"), finding);
+                    List.of(Judgement.REGRESSION, Judgement.UNDECIDED),
+                    compare(base, run)
+                            .overall()
+                            .filter(it -> it.metric() == Metric.OP_P95)
+                            .map(JudgedMetric::judgement)
+                            .toList());
         }
+    }
+
+    @Test
+    void theSameRuleJudgesTwoEngines() {
+        Run maelstrom = run(MAELSTROM, 3, SHARED, (setting, repeat) -> about(60 * (setting + 1)));
+        assertEquals(List.of("the matrix: DIFFERENT"), rows(compare(maelstrom, noisy(3, SHARED, 1.2))));
+        assertEquals(List.of("the matrix: CLOSE"), rows(compare(maelstrom, noisy(3, SHARED, 1))));
+        assertEquals(List.of("the matrix: UNDECIDED"), rows(compare(maelstrom, noisy(1, SHARED, 1.2))));
     }
 }
