@@ -227,13 +227,13 @@ final class KeyboardIT {
             assertEquals(
                     0L,
                     browser.script("return [...document.querySelectorAll('#changes-0 .plot')]"
-                            + ".filter(plot => plot.querySelectorAll('use').length < 2).length"));
+                            + ".filter(plot => plot.querySelectorAll('use').length < 1).length"));
             assertFalse(browser.all("#changes-0 .plot").isEmpty(), "no chart at all");
             assertTrue(
-                    (Boolean) browser.script("const shown = document.querySelector('.scroll').getBoundingClientRect();"
-                            + "const change = document.querySelector('.scroll "
-                            + (width == 1280 ? "td.judgement" : "td.base")
-                            + "').getBoundingClientRect(); return change.right <= shown.right"),
+                    (Boolean)
+                            browser.script(
+                                    "const shown = document.querySelector('.scroll').getBoundingClientRect();"
+                                            + "const change = document.querySelector('.scroll td span').getBoundingClientRect(); return change.right <= shown.right"),
                     "the table is cut off too early");
         }
     }

@@ -58,8 +58,13 @@ record JudgedMetric(String where, List<Delta> deltas, MetricChange change, Judge
 
     /** @param remark follows the judgement; may be empty */
     SideBySide.Row row(String name, String remark) {
-        Entry after =
-                new Entry(mean(change.after()), Optional.of(change), judgement.marked() + remark, judgement.label());
+        // The conclusion says once that there are too few repeats, so a small change needs only its ratio.
+        boolean isPlain = judgement == Judgement.UNDECIDED
+                && change.repeats() < ChangeRule.FEWEST_REPEATS
+                && !change.exceedsThreshold();
+        Entry after = isPlain
+                ? new Entry(mean(change.after()), Optional.of(change.withoutEvidence()), "", "")
+                : new Entry(mean(change.after()), Optional.of(change), judgement.marked() + remark, judgement.label());
         return new SideBySide.Row(new SideBySide.Heading(name), List.of(Entry.of(mean(change.before())), after));
     }
 

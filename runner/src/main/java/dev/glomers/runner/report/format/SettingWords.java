@@ -10,11 +10,6 @@ import java.util.List;
 public final class SettingWords {
     private SettingWords() {}
 
-    /** {@code with partitions}, {@code without faults}. */
-    public static String underNemesis(String nemesis) {
-        return nemesis.equals(Axes.NONE) ? "without faults" : "with " + faults(nemesis);
-    }
-
     /** What can follow "with": {@code 5 nodes}, {@code no faults}, {@code strategy star}. */
     public static String at(String parameter, String value) {
         if (parameter.equals(TestOption.NEMESIS.label())) {

@@ -145,7 +145,7 @@ final class CaseSummaryTest {
 
     @Test
     void faultsAreNamedInThePlural() {
-        assertEquals("with kills and pauses", SettingWords.underNemesis("kill,pause"));
-        assertEquals("with the faults of the nemesis flood", SettingWords.underNemesis("flood"));
+        assertEquals("kills and pauses", SettingWords.at("nemesis", "kill,pause"));
+        assertEquals("the faults of the nemesis flood", SettingWords.at("nemesis", "flood"));
     }
 }
