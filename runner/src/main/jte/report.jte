@@ -125,7 +125,7 @@ $unsafe{Chart.shapes()}
 </section>
 @elseif(page.nodes() != null)
 @template.nodeTable(nodes = page.nodes(), addresses = page.addresses(), legend = page.answer().marks().keySet())
-@else
+@elseif(page.showsVerdicts())
 <section id="verdicts">
 <h2>${page.grid() == null && page.variation().named() ? "Cases" : "Verdicts"}</h2>
 @if(page.grid() != null)

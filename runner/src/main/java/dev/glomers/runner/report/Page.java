@@ -43,6 +43,8 @@ public record Page(
         @Nullable TunedRun tuned,
         @Nullable NodeTable nodes,
         @Nullable VerdictGrid grid) {
+    private static final int MAX_CARDS = 60;
+
     static Page of(Variation variation) {
         return of(variation, new CellAddresses(variation.run(), true), !variation.isClass());
     }
@@ -124,6 +126,11 @@ public record Page(
 
     public List<ScalingSeries> scaled() {
         return ScalingSeries.of(variation);
+    }
+
+    /** Without a grid, each cell gets a card. For many cells, their table is easier to read. */
+    public boolean showsVerdicts() {
+        return grid != null || run().cells().size() <= MAX_CARDS;
     }
 
     /** JSON for the scripts, safe in a script element. */

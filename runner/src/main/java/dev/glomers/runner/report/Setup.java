@@ -96,7 +96,7 @@ final class Setup {
                 .orElse("");
         return (program
                         + fixed(cells, "strategy")
-                                .map(strategy -> " (" + strategy + ")")
+                                .map(strategy -> program.isEmpty() ? "strategy " + strategy : " (" + strategy + ")")
                                 .orElse(""))
                 .strip();
     }

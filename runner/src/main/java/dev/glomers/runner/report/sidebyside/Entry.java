@@ -31,7 +31,8 @@ public record Entry(String value, Optional<MetricChange> change, String judgemen
         String word = switch (change.outcome()) {
             case BETTER -> "better";
             case WORSE -> "worse";
-            case NEGLIGIBLE, SAME -> "same";
+            case NEGLIGIBLE -> "similar";
+            case SAME -> "same";
             // The table's note says once that there are too few repeats.
             case UNDECIDED -> change.interval().isPresent() ? "undecided" : "";
         };
