@@ -262,8 +262,8 @@ final class ReportInBrowserIT {
         report(broadcast, 1280);
         assertTrue(browser.all("#overview .plot").get(0).getRect().getY() < 600);
         assertEquals(
-                List.of("overview", "faults", "verdicts"),
-                browser.script("return [...document.querySelectorAll('main > [id]')].slice(0, 3).map(it => it.id)"));
+                List.of("overview", "faults", "schedules", "verdicts"),
+                browser.script("return [...document.querySelectorAll('main > [id]')].slice(0, 4).map(it => it.id)"));
     }
 
     @Test
