@@ -1,12 +1,12 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.process.os.TemporaryDirectory;
-import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.support.jvm.JavaSamples;
@@ -54,10 +54,6 @@ final class NodeFormsIT {
         assertTrue(said.contains(expected), said);
     }
 
-    private static void needs(String program) {
-        assumeTrue(SearchPath.ours().find(program).isPresent(), program + " is not in the PATH");
-    }
-
     private static String wrongEcho() throws IOException {
         return JavaSamples.echo().replace("in.nextLine()", "in.nextLine().replace(\"Please\", \"Never\")");
     }
@@ -96,7 +92,7 @@ final class NodeFormsIT {
 
     @Test
     void aMavenProjectIsBuiltOnceAndRunsWithItsDependencies() throws Exception {
-        needs("mvn");
+        needs(Need.program("mvn"));
         samples.mavenProject();
         assertHas("Building node: mvn ", passes("run suite.yaml --node ."));
         for (String node : List.of("app/target", "app/target/app-1.jar")) {
@@ -152,7 +148,7 @@ final class NodeFormsIT {
 
     @Test
     void revisionsAreBuiltOutsideOfTheWorkingTree() throws Exception {
-        needs("git");
+        needs(Need.GIT);
         samples.projectWithFakeWrapper();
         git("init -q");
         git("add .");
@@ -202,7 +198,7 @@ final class NodeFormsIT {
 
     @Test
     void aGoModuleIsBuilt() throws Exception {
-        needs("go");
+        needs(Need.GO);
         samples.write("go.mod", "module mine\n\ngo 1.18\n");
         samples.write("cmd/tool/main.go", "package main\n\nfunc main() {}\n");
         samples.write("cmd/first/main.go", """
@@ -227,7 +223,7 @@ final class NodeFormsIT {
     @Test
     @Tag("long")
     void aGradleProjectRunsWithItsOtherModules() throws Exception {
-        needs("gradle");
+        needs(Need.program("gradle"));
         samples.write("settings.gradle", "include 'core', 'app'\n");
         samples.write("gradle.properties", "org.gradle.configuration-cache=true\n");
         samples.write("core/build.gradle", "plugins { id 'java-library' }\n");
@@ -242,7 +238,7 @@ final class NodeFormsIT {
     @Test
     @Tag("long")
     void aMemberOfACargoWorkspaceIsBuilt() throws Exception {
-        needs("cargo");
+        needs(Need.program("cargo"));
         samples.write("Cargo.toml", "[workspace]\nmembers = ['echo']\n");
         samples.write("echo/Cargo.toml", "[package]\nname = 'echo'\nversion = '0.1.0'\n");
         samples.write("echo/src/main.rs", """
