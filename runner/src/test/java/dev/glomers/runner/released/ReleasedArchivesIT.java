@@ -41,7 +41,9 @@ class ReleasedArchivesIT {
         assertEquals(inTodaysWords(read(expected.resolve("list.txt"))), glomers("list"));
         for (Path shown : files(expected, "show-")) {
             String run = shown.getFileName().toString().replaceFirst("show-(.*?)-(.*)\\.txt", "$1/$2");
-            assertEquals(withoutHints(inTodaysWords(read(shown))), withoutHints(glomers("show", run)));
+            assertEquals(
+                    withoutDesigns(withoutHints(inTodaysWords(read(shown)))),
+                    withoutDesigns(withoutHints(glomers("show", run))));
         }
 
         Path output = folder.resolve("output.csv");
@@ -89,6 +91,11 @@ class ReleasedArchivesIT {
         try (Stream<Path> tables = Files.find(archive, 3, (file, attributes) -> file.endsWith("cells.csv"))) {
             return tables.sorted().toList();
         }
+    }
+
+    /** Drops the paragraph with the designs side by side, which releases up to 1.4 did not print. */
+    private static String withoutDesigns(String screen) {
+        return screen.replaceAll("(?<=\n\n)(.+\n)+.*with ratios to the first.*\n(.+\n)*\n", "");
     }
 
     /** Replaces the headings and captions that today's screens word differently. The data must stay the same. */
