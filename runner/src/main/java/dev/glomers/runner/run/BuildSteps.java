@@ -106,8 +106,14 @@ final class BuildSteps {
                 throw new UnusableNodeException(
                         "a project in " + project.root() + ", but no " + missing.get() + " in the PATH",
                         "install it, or name a node that is already built");
-            } else if (Files.isRegularFile(named)) {
-                return Optional.empty();
+            } else {
+                events.accept(new RunEvent.BuildSkipped(
+                        setup.node(),
+                        "Warning: there is no " + missing.get() + " in the PATH to build " + project.root()
+                                + ". Its existing programs run, which may be out of date."));
+                if (Files.isRegularFile(named)) {
+                    return Optional.empty();
+                }
             }
         }
         if (!projects.isEmpty() && files.nodes().isEmpty()) {

@@ -41,6 +41,9 @@ public sealed interface RunEvent {
     /** Nodes are built before the first cell begins. */
     record BuildBegan(String node, String build) implements RunEvent {}
 
+    /** A project's tool is missing, so the programs of an earlier build run. */
+    record BuildSkipped(String node, String warning) implements RunEvent {}
+
     /**
      * The explanation says why the build failed, and {@code read} is the file with its output. After a failure,
      * {@code output} has the lines to show.

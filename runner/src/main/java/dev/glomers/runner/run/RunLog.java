@@ -40,6 +40,9 @@ public record RunLog(RunWriter writer, Clock clock) implements Consumer<RunEvent
         if (event instanceof RunEvent.BuildBegan build) {
             return "build begins: " + build.node() + ": " + build.build();
         }
+        if (event instanceof RunEvent.BuildSkipped skipped) {
+            return skipped.warning();
+        }
         if (event instanceof RunEvent.BuildEnded build) {
             return "build ends: %s: %s; took %s%s"
                     .formatted(

@@ -134,6 +134,16 @@ final class NodeFormsIT {
     }
 
     @Test
+    void withoutItsToolAProjectRunsAsItWasBuiltWithAWarning() throws Exception {
+        samples.projectWithFakeWrapper();
+        passes("run suite.yaml --node .");
+        Files.delete(folder.resolve("mvnw"));
+        samples.write("own.yaml", SUITE + "node: {command: ./.glomers/Echo, build: auto, env: {PATH: /nowhere}}\n");
+
+        assertHas("no mvn in the PATH", passes("run own.yaml"));
+    }
+
+    @Test
     void submissionsAreBuiltOnlyWhenTheTeacherAsks() throws Exception {
         new JavaSamples(folder.resolve("students/ann")).projectWithFakeWrapper();
         for (String nodes : List.of("{from: students/*/}", "{from: students/*/, command: .}", "{ann: students/ann}")) {

@@ -26,6 +26,8 @@ public abstract class ArchiveCommand extends GlomersCommand {
     private void printBuild(RunEvent event) {
         if (event instanceof RunEvent.BuildBegan began) {
             terminal().println(Terminal.printable("Building " + began.node() + ": " + began.build()));
+        } else if (event instanceof RunEvent.BuildSkipped skipped) {
+            err().println(Terminal.printable(skipped.warning()));
         } else if (event instanceof RunEvent.BuildEnded ended && !ended.built()) {
             ended.output().forEach(line -> err().println(Terminal.printable(line)));
             throw new UserError(ended.node() + " was not built: " + ended.explanation() + "\n    read " + ended.read());

@@ -57,6 +57,8 @@ final class BarProgress implements Progress {
         if (event instanceof RunEvent.BuildBegan build) {
             print("Building " + build.node() + ": " + build.build());
             begin(BUILD, "building " + build.node(), Double.POSITIVE_INFINITY);
+        } else if (event instanceof RunEvent.BuildSkipped skipped) {
+            print(skipped.warning());
         } else if (event instanceof RunEvent.BuildEnded build) {
             build.output().forEach(BarProgress::print);
             running.remove(BUILD);

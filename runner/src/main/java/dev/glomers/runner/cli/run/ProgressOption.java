@@ -88,6 +88,8 @@ final class ProgressOption {
         public void accept(RunEvent event) {
             if (event instanceof RunEvent.BuildBegan build) {
                 print("Building " + build.node() + ": " + build.build());
+            } else if (event instanceof RunEvent.BuildSkipped skipped) {
+                print(skipped.warning());
             } else if (event instanceof RunEvent.BuildEnded build) {
                 build.output().forEach(this::print);
                 print(build.node()
