@@ -128,10 +128,15 @@ public record BuildSummary(Path project, Instant start, boolean wereLintersSkipp
                 .toList();
     }
 
-    /** A disabled test has a message, and an aborted one has a stack trace that begins with its exception's class. */
+    /**
+     * A disabled test has a message, in which JUnit puts its condition before our reason. An aborted test has a stack trace,
+     * which begins with its exception's class.
+     */
     private static Stream<String> reasons(Element skipped) {
         String trace = skipped.getTextContent().strip();
-        String text = trace.isEmpty() ? skipped.getAttribute("message") : trace.replaceFirst("^\\S+:\\s+", "");
+        String text = trace.isEmpty()
+                ? skipped.getAttribute("message").replaceFirst(".* ==> ", "")
+                : trace.replaceFirst("^\\S+:\\s+", "");
         return text.lines().takeWhile(line -> !line.startsWith("\tat "));
     }
 }

@@ -19,7 +19,7 @@ final class BuildSummaryTest {
             <testsuite name="a.ServersIT" time="1,020.5">
               <testcase name="passes"/>
               <testcase name="fails"><failure/></testcase>
-              <testcase name="disabled"><skipped message="Python is missing."/></testcase>
+              <testcase name="disabled"><skipped message="A property is not set ==> Python is missing."/></testcase>
               <testcase name="aborted"><skipped><![CDATA[org.opentest4j.TestAbortedException:\s
             Go is missing. Run: this
             Python is missing.

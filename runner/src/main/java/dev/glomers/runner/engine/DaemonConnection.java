@@ -44,7 +44,9 @@ sealed interface DaemonConnection {
             }
             missing.add(connection);
         }
-        return missing.isEmpty() ? new Missing("no Docker daemon answers") : missing.get(0);
+        return missing.isEmpty()
+                ? new Missing("no Docker daemon answers; install Docker, or start it")
+                : missing.get(0);
     }
 
     private static DaemonConnection open(DaemonAddress address) {
