@@ -99,6 +99,22 @@ final class NodeDirectoryIT {
     }
 
     @Test
+    void withoutATracerTheProbesUseTheRealClock(@TempDir Path scratch) throws Exception {
+        node("first", SET);
+        node("second", ECHO);
+        String experiment =
+                Path.of("../experiments/gossip-glomers.yaml").toAbsolutePath().toString();
+
+        try (GlomersInDirectory glomers =
+                new GlomersInDirectory(folder, scratch, List.of("-Dglomers.tracer=/nowhere"))) {
+            Printed run = glomers.run(List.of("run", experiment, "--only=1", "--shard=50/50", "--node=."));
+
+            assertEquals(0, run.exitCode(), run::toString);
+            assertTrue((run.out() + run.err()).contains("  1  second\n"), run::toString);
+        }
+    }
+
+    @Test
     void aDryRunStartsNoProgramAndGoesByTheirNames() throws IOException {
         Path echo = node("echo", ECHO);
         node("other", SET);

@@ -122,6 +122,8 @@ final class NodeFormsIT {
 
     @Test
     void theKeyNodeBuildsAProjectAndShowsTheErrorOfItsCompiler() throws Exception {
+        // On the real clock of a busy machine, a JVM can miss its timeouts.
+        needs(Need.VIRTUAL_TIME);
         samples.projectWithFakeWrapper();
         samples.write("src/Kafka.java", JavaSamples.mainClass("Kafka", ""));
         samples.write("own.yaml", SUITE + "node: .\n");

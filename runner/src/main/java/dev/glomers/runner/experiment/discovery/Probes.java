@@ -70,8 +70,7 @@ public final class Probes {
      * watched node, its tests must fail, not disappear.
      */
     void ask(Collection<Question> questions) throws InterruptedException {
-        int threads =
-                TracerProgram.ourProblem().isEmpty() ? Runtime.getRuntime().availableProcessors() : REAL_TIME_PROBES;
+        int threads = hasVirtualTime() ? Runtime.getRuntime().availableProcessors() : REAL_TIME_PROBES;
         ExecutorService pool = Executors.newFixedThreadPool(threads);
         try {
             List<Future<?>> running = new ArrayList<>();
@@ -109,6 +108,10 @@ public final class Probes {
         return questions.stream().allMatch(question -> answer(question) == Answer.NONE);
     }
 
+    private static boolean hasVirtualTime() {
+        return TracerProgram.ourProblem().isEmpty();
+    }
+
     private static Answer better(Answer one, Answer other) {
         return one.compareTo(other) > 0 ? one : other;
     }
@@ -136,13 +139,12 @@ public final class Probes {
     }
 
     private static Answer probe(Question question) {
-        History history = Simulation.of(question.workload(), question.program())
+        Simulation test = Simulation.of(question.workload(), question.program())
                 .nodes(NODES)
                 .clientsPerNode(2)
                 .rate(RATE)
-                .timeLimit(Duration.ofSeconds(1))
-                .run()
-                .history();
+                .timeLimit(Duration.ofSeconds(1));
+        History history = (hasVirtualTime() ? test : test.realClock()).run().history();
         Set<String> succeeded = requests(history, OpType.OK);
         if (succeeded.isEmpty()) {
             return Answer.NONE;
