@@ -145,7 +145,7 @@ final class ImageBuildIT {
             proxy.stop(0);
         }
 
-        assertTrue(Files.readString(reason).contains("Debian's packages: Failed to fetch"), Files.readString(reason));
+        assertTrue(Files.readString(reason).contains("download Debian's packages"), Files.readString(reason));
     }
 
     @Test

@@ -59,9 +59,10 @@ final class BuildOutput extends ResultCallback.Adapter<BuildResponseItem> {
         if (!hasDownloadFailed) {
             return Optional.empty();
         }
-        // apt's first error has the cause.
-        Optional<String> cause =
-                lastLines.stream().filter(line -> line.startsWith("E: ")).findFirst();
+        // The other errors of apt mislead: it calls a repository whose list it could not get "not signed".
+        Optional<String> cause = lastLines.stream()
+                .filter(line -> line.startsWith("E: Failed to fetch "))
+                .findFirst();
         return Optional.of("Debian's packages"
                 + cause.map(line -> line.substring("E".length())).orElse(""));
     }

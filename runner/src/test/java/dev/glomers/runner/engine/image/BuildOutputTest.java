@@ -52,7 +52,7 @@ final class BuildOutputTest {
 
     @Test
     void theExitCodeTellsAFailedDownloadOfPackagesFromAnyOtherFailure() {
-        says("Step 1/2 : RUN install-packages git\n", "E: Failed to fetch git.deb  429\n", "E: Some files failed\n");
+        says("Step 1/2 : RUN install-packages git\n", "E: It is not signed.\n", "E: Failed to fetch git.deb  429\n");
 
         fails(Map.of("code", 75));
         assertEquals(Optional.of("Debian's packages: Failed to fetch git.deb  429"), output.unobtainable());
