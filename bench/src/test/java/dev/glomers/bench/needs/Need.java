@@ -94,7 +94,7 @@ public final class Need {
         }
     }
 
-    /** @param program a name on the PATH, or an absolute path */
+    /** @param program a name on the PATH, or the absolute path of a program or of its directory */
     public static Need program(String program) {
         String name = String.valueOf(Path.of(program).getFileName());
         return of(() -> isInstalled(program), missing(name, PACKAGES.getOrDefault(name, name)));
@@ -121,7 +121,10 @@ public final class Need {
     }
 
     private static boolean isInstalled(String program) {
-        return SearchPath.ours().find(program).isPresent();
+        Path path = Path.of(program);
+        return path.isAbsolute()
+                ? Files.exists(path)
+                : SearchPath.ours().find(program).isPresent();
     }
 
     private static boolean succeeds(String... command) {

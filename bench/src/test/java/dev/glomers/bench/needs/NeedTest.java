@@ -11,7 +11,7 @@ import org.opentest4j.TestAbortedException;
 final class NeedTest {
     @Test
     void aTestRunsIfTheMachineHasWhatItNeeds() {
-        assertDoesNotThrow(() -> needs(Need.program("sh"), Need.program("/bin/sh")));
+        assertDoesNotThrow(() -> needs(Need.program("sh"), Need.program("/bin/sh"), Need.program("/bin")));
     }
 
     @Test
