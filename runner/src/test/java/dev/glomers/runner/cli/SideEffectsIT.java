@@ -109,7 +109,7 @@ final class SideEffectsIT {
         assertEquals(before, files());
         assertTrue(
                 said.contains("A run will build the image of "
-                        + machine.resolve("project").toRealPath()),
+                        + machine.resolve("project").toRealPath().resolve("Dockerfile")),
                 said);
     }
 

@@ -95,10 +95,10 @@ public final class Images {
     public static Image built(ImageBuild build) throws IOException {
         return fromDocker("build " + build, Image.BUILT + build.context().getFileName(), () -> {
             if (DryRun.isActive()) {
-                progress.accept("A run will build the image of " + build.context() + ".");
+                progress.accept("A run will build the image of " + build.dockerfile() + ".");
                 return UNKNOWN_DIGEST;
             }
-            progress.accept("Building the image of " + build.context() + ".");
+            progress.accept("Building the image of " + build.dockerfile() + ".");
             return EqualBuilds.digestOf(DockerClient.build(build));
         });
     }
