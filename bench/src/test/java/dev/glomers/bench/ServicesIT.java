@@ -169,6 +169,20 @@ class ServicesIT {
         assertTrue(run.console().matches("(?s).*Node db of the role db was not ready.*recovering.*"), run::toString);
     }
 
+    @Test
+    void aServiceThatKeepsExitingIsNotReadyAndItsLogIsQuotedWithoutColours() throws IOException {
+        BenchRun run = test(APP + """
+                  db:
+                    command: [sh, -c, 'printf "\\033[33mstarting\\033[m\\n"; printf "\\033[31mno module\\033[m\\n" >&2; sleep 12; exit 1']
+                    ready: {log: ready}
+                    restart: always
+                """, "--startup-timeout", "30");
+
+        for (String text : List.of("exited with an error 2 times", "    starting\n", "    no module\n")) {
+            assertTrue(run.console().contains(text), run::toString);
+        }
+    }
+
     private static void assumePython() {
         needs(Need.PYTHON);
     }

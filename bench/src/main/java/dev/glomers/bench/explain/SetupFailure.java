@@ -11,6 +11,7 @@ import dev.glomers.bench.sim.TestNode.NodeFailure;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Completion;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.text.Warning;
 import dev.glomers.checkers.warning.MalformedReplies;
@@ -117,12 +118,16 @@ public record SetupFailure(String id, AskedNode node, String type, String client
 
     /** A failure whose message ends with what the node last wrote to STDERR. */
     public static NodeFailure withStderr(String id, TestNode node, Sentences why) {
+        String restarts = node.failedRuns() == 0
+                ? ""
+                : "\n\nIts command exited with an error " + Plural.of(node.failedRuns(), "time")
+                        + ", and its restart policy applied.";
         // Servers such as Redis write their log to stdout.
         String lines = node.stdoutTail();
         String stdout = lines.isEmpty()
                 ? ""
                 : "\n\nIts last lines on STDOUT:\n\n" + lines.indent(4).stripTrailing();
-        return new NodeFailure(new Warning(Warning.Kind.CRASH, id, why), stdout + stderrOf(node));
+        return new NodeFailure(new Warning(Warning.Kind.CRASH, id, why), restarts + stdout + stderrOf(node));
     }
 
     /** @param details what else the message says, before the node's output */

@@ -4,6 +4,7 @@ import dev.glomers.bench.process.nodelog.LoggedAssertions;
 import dev.glomers.bench.process.nodelog.Panic;
 import dev.glomers.bench.process.nodelog.Panics;
 import dev.glomers.bench.sim.QuotedOutput;
+import dev.glomers.checkers.text.ControlCharacters;
 import dev.glomers.checkers.text.Cut;
 import dev.glomers.checkers.text.Secrets;
 import java.util.ArrayDeque;
@@ -70,7 +71,7 @@ public final class LogTail {
         List<String> lines = recent.all();
         Optional<Panic> panic = panic().filter(found -> lines.stream().noneMatch(line -> isFirstLine(found, line)));
         if (panic.isEmpty()) {
-            return String.join("\n", lines);
+            return joined(lines);
         }
         List<String> shown = new ArrayList<>();
         shown.add(panic.get().message());
@@ -80,7 +81,7 @@ public final class LogTail {
             shown.add("...");
             shown.addAll(behind);
         }
-        return String.join("\n", shown);
+        return joined(shown);
     }
 
     /** A few indented lines for the text about a crash: the stack of the panic without its message, and the last lines. */
@@ -94,7 +95,11 @@ public final class LogTail {
         }
         lines.addAll(
                 panic.isPresent() ? last(linesAfterPanic(), LINES_AFTER_STACK) : last(recent.all(), EXCERPT_LINES));
-        return String.join("\n", lines).indent(2).stripTrailing();
+        return joined(lines).indent(2).stripTrailing();
+    }
+
+    private static String joined(List<String> lines) {
+        return ControlCharacters.withoutColours(String.join("\n", lines));
     }
 
     private static List<String> last(List<String> lines, int count) {

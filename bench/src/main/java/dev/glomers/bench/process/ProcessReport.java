@@ -11,6 +11,7 @@ import dev.glomers.bench.sim.QuotedOutput;
 import dev.glomers.bench.sim.RunningNode.Crash;
 import dev.glomers.bench.sim.RunningNode.Silence;
 import dev.glomers.bench.sim.Seconds;
+import dev.glomers.checkers.text.ControlCharacters;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.checkers.text.Sentences;
 import java.util.List;
@@ -53,6 +54,7 @@ public final class ProcessReport {
 
     public String stdout() {
         return stdout.all().stream()
+                .map(ControlCharacters::withoutColours)
                 .map(line -> QuotedOutput.of(line, STDOUT_LENGTH))
                 .collect(Collectors.joining("\n"));
     }

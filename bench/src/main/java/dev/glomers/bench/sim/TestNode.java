@@ -93,6 +93,11 @@ public final class TestNode implements AskedNode {
         }
     }
 
+    /** How often the node's command has exited with an error, after which its restart policy applied. */
+    public int failedRuns() {
+        return failedRuns.get();
+    }
+
     /** Looks for this text in the node's log from now on. */
     public void awaitInLog(String text) {
         awaitedText = text;

@@ -2,14 +2,22 @@ package dev.glomers.checkers.text;
 
 import java.util.Locale;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * The characters that a terminal obeys instead of showing: the C0 and C1 controls, such as ESC, BEL and CR, and those
  * that change the direction of text. Nodes, servers and files can put them into any text that Glomers prints.
- * Such a text can also quote {@link Secrets}, so both methods mask these first.
+ * Such a text can also quote {@link Secrets}, so the methods that escape it mask these first.
  */
 public final class ControlCharacters {
+    private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
+
     private ControlCharacters() {}
+
+    /** Removes the sequences that set a colour or a style, which many programs also write to their logs. */
+    public static String withoutColours(String text) {
+        return text.indexOf('\u001b') < 0 ? text : COLOUR.matcher(text).replaceAll("");
+    }
 
     /**
      * Writes each control character as a Unicode escape, except for line feeds and tabs. Strings of EDN and JSON have

@@ -2,6 +2,7 @@ package dev.glomers.runner.run;
 
 import dev.glomers.bench.process.os.HostCommands;
 import dev.glomers.bench.process.os.ProcessFamily;
+import dev.glomers.checkers.text.ControlCharacters;
 import dev.glomers.checkers.text.Cut;
 import dev.glomers.checkers.text.Secrets;
 import dev.glomers.runner.archive.IfReadable;
@@ -38,8 +39,6 @@ final class BuildLog {
     private static final Pattern DIAGNOSTIC =
             Pattern.compile("^\\[ERROR] \\S|^\\* What went wrong|:\\d+: error|^e: |^error\\[");
     /** Maven prints these in batch mode too. */
-    private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
-
     private static final int MAX_SAID = 400;
 
     private final Path file;
@@ -143,8 +142,8 @@ final class BuildLog {
     private List<String> lastOutput() throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             in.skipNBytes(start);
-            return COLOUR.matcher(Secrets.maskOutput(new String(in.readAllBytes(), StandardCharsets.UTF_8)))
-                    .replaceAll("")
+            return ControlCharacters.withoutColours(
+                            Secrets.maskOutput(new String(in.readAllBytes(), StandardCharsets.UTF_8)))
                     .lines()
                     .filter(line -> !line.isBlank())
                     .map(line -> Cut.at(line.replace("\t", " "), MAX_LINE))

@@ -1,6 +1,7 @@
 package dev.glomers.bench.process.image;
 
 import dev.glomers.bench.process.os.TemporaryDirectory;
+import dev.glomers.checkers.text.ControlCharacters;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -137,7 +138,7 @@ final class DockerClient {
             process.getOutputStream().close();
             List<String> lines = new ArrayList<>();
             for (String line = output.readLine(); line != null; line = output.readLine()) {
-                String plain = line.replaceAll("\\e\\[[0-9;]*m", "").strip();
+                String plain = ControlCharacters.withoutColours(line).strip();
                 if (!plain.isEmpty()) {
                     lines.add(plain);
                     listener.accept(plain);

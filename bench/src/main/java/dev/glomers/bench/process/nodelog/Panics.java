@@ -1,5 +1,6 @@
 package dev.glomers.bench.process.nodelog;
 
+import dev.glomers.checkers.text.ControlCharacters;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -7,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 /** Finds the last panic in a log, which it reads line by line with constant memory. Not thread-safe. */
 public final class Panics {
     private static final int MAX_LINE = 500;
-    private static final Pattern COLOURS = Pattern.compile("\u001b\\[[0-9;]*m");
 
     /** Python's servers log these when a fault ends a connection, and go on. */
     private static final Pattern CONNECTION =
@@ -81,8 +81,6 @@ public final class Panics {
     /** The beginning of a line of a log, without its colours. */
     public static String clean(String raw) {
         String line = raw.length() <= MAX_LINE ? raw : raw.substring(0, MAX_LINE);
-        return line.indexOf('\u001b') < 0
-                ? line.stripTrailing()
-                : COLOURS.matcher(line).replaceAll("").stripTrailing();
+        return ControlCharacters.withoutColours(line).stripTrailing();
     }
 }

@@ -2,6 +2,7 @@ package dev.glomers.runner.report.serve;
 
 import dev.glomers.bench.support.CutLines;
 import dev.glomers.checkers.history.StoreFile;
+import dev.glomers.checkers.text.ControlCharacters;
 import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.report.format.SafeText;
 import java.io.IOException;
@@ -19,8 +20,6 @@ final class TextLines {
     private static final int PROBED = 4_096;
     /** Text files, even if a node wrote binary data into them. */
     private static final Pattern TEXT = Pattern.compile(".*\\.(log|txt|edn)(\\.gz)?");
-
-    private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;]*m");
 
     private TextLines() {}
 
@@ -52,7 +51,7 @@ final class TextLines {
 
     /** The line without control characters. */
     static String shown(CutLines line) {
-        String visible = SafeText.visible(COLOUR.matcher(line.text()).replaceAll(""));
+        String visible = SafeText.visible(ControlCharacters.withoutColours(line.text()));
         return line.length() > MAX_LINE_BYTES ? visible + "… (" + UnitFormat.count(line.length()) + " bytes)" : visible;
     }
 }
