@@ -19,8 +19,8 @@ final class BuildContext {
     static Optional<String> advice(Path directory) {
         return hasLine(directory.resolve("Dockerfile"), COPIES_ALL)
                         && !hasLine(directory.resolve(".dockerignore"), IGNORES_RESULTS)
-                ? Optional.of("Your Dockerfile copies this whole directory. Add the line results to .dockerignore, or"
-                        + " each run will build and unpack a new image.")
+                ? Optional.of("Your Dockerfile copies this whole directory. Add results and the experiment's file to"
+                        + " .dockerignore, or each run will build and unpack a new image.")
                 : Optional.empty();
     }
 
