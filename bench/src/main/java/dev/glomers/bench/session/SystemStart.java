@@ -1,5 +1,7 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.sim.EventLoop;
@@ -8,7 +10,9 @@ import dev.glomers.bench.sim.TestNode.NodeFailure;
 import dev.glomers.checkers.text.Sentences;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -34,6 +38,9 @@ final class SystemStart {
 
     /** The roles that no longer keep later ones from starting, unless those name them. */
     private final List<Role> overtaken = new ArrayList<>();
+
+    /** For each started role, the servers that had been started before it, and were not known to be ready. */
+    private final Map<String, List<String>> unawaited = new LinkedHashMap<>();
 
     SystemStart(Cluster cluster) {
         this.cluster = cluster;
@@ -70,6 +77,12 @@ final class SystemStart {
     }
 
     private void start(Role role) throws NodeFailure {
+        unawaited.put(
+                role.name(),
+                plan.nodeRoles().stream()
+                        .filter(this::mayBeStarting)
+                        .map(Role::name)
+                        .toList());
         unstarted.remove(role);
         for (String id : plan.nodesOf(role)) {
             cluster.launch(id);
@@ -77,6 +90,13 @@ final class SystemStart {
         if (!role.speaksMaelstrom()) {
             starting.add(new ServerStart(cluster, role, plan.nodesOf(role)));
         }
+    }
+
+    private boolean mayBeStarting(Role role) {
+        boolean isStartedServer = unawaited.containsKey(role.name())
+                && !role.speaksMaelstrom()
+                && !(role.launch() instanceof Launch.Mock);
+        return isStartedServer && (unready.contains(role) || role.readiness() instanceof Readiness.Immediate);
     }
 
     private void awaitOneServer() throws NodeFailure, InterruptedException {
@@ -101,6 +121,7 @@ final class SystemStart {
         ready.forEach(server -> unready.remove(server.role()));
         for (ServerStart server : starting) {
             if (!nodesOf(server.role()).allMatch(TestNode::canSend)) {
+                mentionOrder(server.role());
                 mentionDate();
                 throw server.failure(advice -> advice);
             }
@@ -111,8 +132,20 @@ final class SystemStart {
                     .filter(server -> !server.role().servesClients())
                     .findFirst()
                     .orElse(starting.get(0));
+            mentionOrder(cause.role());
             mentionDate();
             throw cause.failure(advice -> withOtherRoles(advice, cause.role()));
+        }
+    }
+
+    /** Loading an application takes no virtual time, so it can be ahead of a database that is always up first in Docker. */
+    private void mentionOrder(Role failed) {
+        List<String> others = unawaited.getOrDefault(failed.name(), List.of());
+        if (!others.isEmpty()) {
+            cluster.warnings()
+                    .explainStart("The service " + failed.name() + " did not wait for " + String.join(", ", others)
+                            + " to be ready. If it needs a service at its start, give that one a key such as ready: PORT in the experiment,"
+                            + " and name it in depends_on or after.");
         }
     }
 

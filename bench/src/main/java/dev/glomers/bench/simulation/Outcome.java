@@ -208,7 +208,10 @@ public sealed interface Outcome extends FormerOutcome {
 
         @Override
         public List<String> warnings() {
-            return List.of();
+            return result.warnings().stream()
+                    .filter(warning -> warning.kind() == Warning.Kind.REMARK)
+                    .map(Warning::text)
+                    .toList();
         }
     }
 }

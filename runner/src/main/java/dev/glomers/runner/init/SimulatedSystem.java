@@ -107,8 +107,9 @@ final class SimulatedSystem {
         if (response == null || response.status() == Response.NONE) {
             String cause =
                     response == null || outcome instanceof Outcome.Crashed ? why : "GET " + path + " " + response;
+            String remarks = outcome instanceof Outcome.Crashed ? String.join("\n", outcome.warnings()) : "";
             throw new NotRunning("No request to the simulated system succeeded:\n"
-                    + cause.indent(2).stripTrailing());
+                    + (cause + "\n\n" + remarks).indent(2).stripTrailing());
         }
         return hasEnded.get() ? Optional.empty() : Optional.of(why);
     }

@@ -1,6 +1,7 @@
 package dev.glomers.runner.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -115,6 +116,20 @@ final class SharedFailuresIT {
         Files.delete(project.directory().resolve("app.yaml"));
         String refused = project.glomers(2, replay);
         assertTrue(refused.contains("needs the value of app.env.MODE"), refused);
+    }
+
+    @Test
+    void theFailureOfAStartNamesTheServicesThatItDidNotWaitFor() throws IOException {
+        TestProject project = project("/bin/false");
+        project.write("compose.yaml", "services: {app: {image: app, depends_on: [db]}, db: {image: db}}\n");
+        project.replace(
+                "app.yaml", "app: \\{", "db: {image: none, command: [sleep, 99]}, app: {serves-clients: true, ");
+        String early = project.glomers(1, "test @/app.yaml");
+        assertTrue(early.contains("app did not wait for db"), early);
+
+        project.replace("app.yaml", "db: \\{", "db: {ready: {command: sleep 1}, ");
+        String late = project.glomers(1, "test @/app.yaml");
+        assertFalse(late.contains("did not wait"), late);
     }
 
     @Test
