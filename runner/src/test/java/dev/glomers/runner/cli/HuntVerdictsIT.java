@@ -2,6 +2,7 @@ package dev.glomers.runner.cli;
 
 import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -55,7 +56,11 @@ final class HuntVerdictsIT {
 
     private String glomers(int exitCode, String command, String experiment, String traits) throws IOException {
         String node = "node: {command: [/usr/bin/python3, -BS, \"%s\", %s]}".formatted(NODE, traits);
-        Path file = Files.writeString(folder.resolve("x.yaml"), "question: Is it right?\n" + node + "\n" + experiment);
+        return glomers(exitCode, command, node + "\n" + experiment);
+    }
+
+    private String glomers(int exitCode, String command, String experiment) throws IOException {
+        Path file = Files.writeString(folder.resolve("x.yaml"), "question: Is it right?\n" + experiment);
         List<String> line = new ArrayList<>(List.of(command.split(" ", -1)));
         line.addAll(
                 1,
@@ -144,6 +149,31 @@ final class HuntVerdictsIT {
         glomers(0, dense, slow, "batches");
         assertTrue(lastHunt().evidence().okOps() > 60, "The batch must take longer than the limit.");
         glomers(1, dense, slow, "batches, forgets");
+    }
+
+    @Test
+    void aReadThatOnlyTheLatencyOfTheHuntMakesTooSlowIsNoOutage() throws IOException {
+        Files.copy(NODE.resolveSibling("chatty.py"), folder.resolve("chatty.py"));
+        String system = """
+                services:
+                  db: {command: [/usr/bin/python3, -BS, chatty.py, echo], ready: 8080}
+                  app: {command: [/usr/bin/python3, -BS, chatty.py, %s], serves-clients: true}
+                workload:
+                  requests:
+                    add: {value: $unique, http: POST /$value}
+                    read: {read-only: true, at-end: only, http: GET /, result: $reply, timeout: 200 ms}
+                  check: set
+                  recovery-limit: 1 s
+                faults: {kill: app}
+                options: {concurrency: 1, time-limit: 3, rate: 10, nemesis-interval: 1}
+                """;
+
+        String slow = glomers(0, HUNT + " --control off", system.formatted("correct"));
+        assertTrue(slow.contains("ran again with your latency"), slow);
+
+        String wedged = glomers(1, HUNT, system.formatted("wedges"));
+        assertEquals(List.of("no-final-read (after kill)"), news(), wedged);
+        assertFalse(wedged.contains("ran again with your latency"), wedged);
     }
 
     @Test

@@ -133,6 +133,11 @@ public record HuntTest(
         return new HuntTest(test.withPlan(plan), conditions, expected, mayTimeOut, load);
     }
 
+    /** The test with another plan, whose options are reported as its conditions. */
+    HuntTest withConditions(TestPlan plan) {
+        return new HuntTest(test.withPlan(plan), PlanFlags.hunted(plan), expected, mayTimeOut, load);
+    }
+
     private static double ops(TestPlan plan) {
         return plan.rate() * plan.timeLimitSeconds();
     }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
 
 /**
@@ -95,6 +96,13 @@ public record HuntTestResult(
     HuntTestResult withRemark(String sentence) {
         return with(
                 failed.map(old -> new Failed(old.find, old.failure, old.test, (old.remarks + " " + sentence).strip())));
+    }
+
+    HuntTestResult withWarning(String text) {
+        List<String> warnings =
+                Stream.concat(Stream.of(text), reached.warnings.stream()).toList();
+        Reached warned = new Reached(reached.missedFaults, reached.strikes, reached.assertions, warnings);
+        return new HuntTestResult(planned, grading, warned, evidence, failed, cpuAtVerdict, output);
     }
 
     HuntTestResult withFind(HuntFailure find) {

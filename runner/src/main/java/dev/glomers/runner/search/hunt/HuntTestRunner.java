@@ -47,7 +47,7 @@ import java.util.function.Predicate;
  * Runs single tests of a hunt on a {@link TestPool}, and records their failures.
  *
  * @param needsFiles whether a failed test is worth the second run that writes its files
- * @param onFailure is told of such a failure before that run, unless it may still turn out to be a backlog
+ * @param onFailure is told of such a failure before that run, unless the hunt's own load or latency may have caused it
  * @param mustWindDown takes the timeout of a test that begins. See {@link BudgetShares#forTest}
  * @param onStatus is told about once a second how far a run has come
  * @param onObserved is told again and again what a test of pairs has shown so far
@@ -78,9 +78,25 @@ public record HuntTestRunner(
         return run(cell, HuntTest.of(cell, seed, method), directory);
     }
 
-    /** Runs a test. If what it misses may only be the backlog of the hunt's own load, a run with more time decides. */
+    /** Runs a test. If the hunt's own latency or load may have caused its failure, further runs decide. */
     HuntTestResult run(Cell cell, HuntTest planned, Path directory) throws IOException, InterruptedException {
         HuntTestResult first = runOnce(cell, planned, directory);
+        Optional<AddedLatency> latency = first.failed()
+                .filter(failed -> failed.find().isVirtual())
+                .flatMap(failed -> AddedLatency.suspectedIn(first.planned(), failed.test()));
+        if (latency.isPresent()) {
+            HuntTestResult alone = withoutFiles().runOnce(cell, latency.get().alone(), directory.resolve("alone"));
+            if (AddedLatency.lacksOnlyResponses(alone.grading().result().test())) {
+                return run(cell, latency.get().removed(), directory.resolve("usual"))
+                        .withWarning(latency.get().warning());
+            }
+        }
+        return withoutBacklog(first, cell, directory);
+    }
+
+    /** If what a test misses may only be a backlog, a run with more time decides. */
+    private HuntTestResult withoutBacklog(HuntTestResult first, Cell cell, Path directory)
+            throws IOException, InterruptedException {
         Optional<HuntTest> patient = first.failed()
                 .filter(failed -> failed.find().isVirtual() && needsFiles.test(failed.failure()))
                 .flatMap(failed -> first.planned().withTimeForBacklog(FailureKind.of(failed.test())));
@@ -199,7 +215,8 @@ public record HuntTestRunner(
         if (!planned.isFailure(grading) || !needsFiles.test(TestFailure.of(planned, grading))) {
             return false;
         }
-        if (planned.withTimeForBacklog(grading.failure()).isEmpty()) {
+        if (planned.withTimeForBacklog(grading.failure()).isEmpty()
+                && AddedLatency.suspectedIn(planned, result).isEmpty()) {
             onFailure.accept(new HuntTestResult.Failed(
                     find(cell, planned, grading), TestFailure.of(planned, grading), result, ""));
         }
