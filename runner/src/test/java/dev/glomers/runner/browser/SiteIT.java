@@ -1,5 +1,6 @@
 package dev.glomers.runner.browser;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -65,6 +66,11 @@ final class SiteIT {
 
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext(BASE, SiteIT::answer);
+        // For a page that names no icon, the browser asks for that of the host, which is outside the site.
+        server.createContext("/favicon.ico", exchange -> {
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
         server.start();
         browser = Browser.start();
         try (Stream<Path> files = Files.walk(SITE)) {
@@ -92,7 +98,9 @@ final class SiteIT {
 
     /** Reports have tests of their own. */
     private static boolean isOfTheDocumentation(Path file) {
-        boolean isReport = SITE.relativize(file).getNameCount() > 2 && file.startsWith(SITE.resolve("results"));
+        boolean isReport = SITE.relativize(file).getNameCount() > 2
+                && file.startsWith(SITE.resolve("results"))
+                && !file.startsWith(SITE.resolve("results/finds"));
         return file.toString().endsWith(".html") && !isReport && !file.endsWith("404.html");
     }
 
@@ -144,10 +152,11 @@ final class SiteIT {
 
     @Test
     void everyPageFitsOnAPhoneAndHasNothingToComplainAbout() {
-        PAGES.forEach((address, page) -> {
-            assertEquals(List.of(), page.complaints(), address);
-            assertTrue(page.width() <= PHONE, () -> address + " is " + page.width() + " pixels wide");
-        });
+        assertAll(PAGES.entrySet().stream().map(each -> () -> {
+            Page page = each.getValue();
+            assertEquals(List.of(), page.complaints(), each.getKey());
+            assertTrue(page.width() <= PHONE, () -> each.getKey() + " is " + page.width() + " pixels wide");
+        }));
     }
 
     @Test
