@@ -58,7 +58,7 @@ public final class ElfFile {
     private record Function(long address, long size, long nameOffset) {}
 
     /** @throws UnreadableException if this is no ELF file for a 64-bit processor */
-    ElfFile(Path path) throws IOException {
+    public ElfFile(Path path) throws IOException {
         this.path = path;
         this.content = map(path);
         if (!content.hasText(0, MAGIC_OF_64_BITS)) {
@@ -118,6 +118,18 @@ public final class ElfFile {
 
     Memory content() {
         return content;
+    }
+
+    /** The bytes of the segments at their addresses, without relocations. */
+    public Memory asLoaded() {
+        return address -> {
+            for (Extent segment : segments) {
+                if (address >= segment.address && address - segment.address < segment.size) {
+                    return content.u8(segment.offset + address - segment.address);
+                }
+            }
+            throw new UnreadableException("an address lies outside its segments");
+        };
     }
 
     public boolean hasSection(String name) {

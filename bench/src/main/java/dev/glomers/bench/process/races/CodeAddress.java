@@ -7,7 +7,7 @@ package dev.glomers.bench.process.races;
  * @param address the address in the file's symbols
  */
 public record CodeAddress(String file, long address) {
-    String fileName() {
+    public String fileName() {
         return file.substring(file.lastIndexOf('/') + 1);
     }
 }

@@ -12,6 +12,9 @@ import java.util.random.RandomGenerator;
 
 /** Decides when and where the threads of a test's nodes are preempted: at random, or as a scenario says. */
 public final class Preemptions {
+    /** A test with more preemptions than these has not been shrunk, and most of them do not matter. */
+    public static final int MAX_EXPLAINED = 4;
+
     /** A survey of this many single steps takes about a second of CPU time, and sees several requests. */
     private static final int SURVEY_STEPS = 70_000;
 
@@ -91,8 +94,7 @@ public final class Preemptions {
         NodeThreads threads = nodes.get(node);
         if (threads != null) {
             loop.schedule(
-                    originNanos + timeNanos - loop.nowNanos(),
-                    () -> threads.arm(preemption, total <= PreemptionText.MAX_EXPLAINED));
+                    originNanos + timeNanos - loop.nowNanos(), () -> threads.arm(preemption, total <= MAX_EXPLAINED));
         }
     }
 

@@ -1,6 +1,6 @@
 /**
  * Finds races between the threads of a node. The tracer holds a thread before an instruction; this package decides where
- * and when, and explains what happened. {@code tracer/RACES.md} describes the method.
+ * and when. {@code tracer/RACES.md} describes the method.
  */
 @NullMarked
 package dev.glomers.bench.process.races;

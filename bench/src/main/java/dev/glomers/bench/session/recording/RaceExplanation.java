@@ -1,9 +1,10 @@
 package dev.glomers.bench.session.recording;
 
+import dev.glomers.bench.explain.stacks.PreemptionText;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.races.HeldThread;
-import dev.glomers.bench.process.races.PreemptionText;
+import dev.glomers.bench.process.races.Preemptions;
 import dev.glomers.bench.process.tracer.TracerFailure;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.scenario.Event;
@@ -56,7 +57,7 @@ public record RaceExplanation(TestPlan plan, Optional<Scenario> scenario, Sessio
         }
         History history = result.historyOrEmpty();
         boolean isSmall =
-                scenario.filter(Scenario::hasPreemptions).isPresent() && held.size() <= PreemptionText.MAX_EXPLAINED;
+                scenario.filter(Scenario::hasPreemptions).isPresent() && held.size() <= Preemptions.MAX_EXPLAINED;
         List<String> causes = isSmall ? necessary(held) : sufficient(suspects(held, history, result.blamed()), history);
         List<String> sentences = new ArrayList<>(List.of(RACE));
         sentences.addAll(causes);

@@ -1,9 +1,9 @@
 package dev.glomers.bench.session.recording;
 
+import dev.glomers.bench.explain.stacks.PreemptionText;
 import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.bench.picture.Spacetime;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.process.races.PreemptionText;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.scenario.DeliveryRecorder;
 import dev.glomers.bench.scenario.MessageRule;

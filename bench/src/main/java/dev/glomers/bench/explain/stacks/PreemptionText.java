@@ -1,6 +1,8 @@
-package dev.glomers.bench.process.races;
+package dev.glomers.bench.explain.stacks;
 
 import dev.glomers.bench.picture.LogLine;
+import dev.glomers.bench.process.races.HeldThread;
+import dev.glomers.bench.process.races.Preemptions;
 import dev.glomers.bench.sim.Seconds;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,9 +11,6 @@ import java.util.stream.Stream;
 
 /** Says where the threads of a test were preempted, in the terms of the program's source. */
 public final class PreemptionText {
-    /** A test with more preemptions than these has not been shrunk, and most of them do not matter. */
-    public static final int MAX_EXPLAINED = 4;
-
     /** A diagram shows only the first preemptions, as it does with the lines of logs. */
     private static final int MAX_NOTES = 2_000;
 
@@ -25,7 +24,7 @@ public final class PreemptionText {
     }
 
     private boolean isShrunk() {
-        return threads.size() <= MAX_EXPLAINED;
+        return threads.size() <= Preemptions.MAX_EXPLAINED;
     }
 
     /** A sentence for each preemption. */

@@ -1,7 +1,12 @@
-package dev.glomers.bench.process.races;
+package dev.glomers.bench.explain.stacks;
 
 import dev.glomers.bench.process.binary.Addr2Line;
+import dev.glomers.bench.process.binary.ElfFile;
+import dev.glomers.bench.process.binary.LoadedFile;
+import dev.glomers.bench.process.binary.UnreadableException;
 import dev.glomers.bench.process.nodelog.Panic;
+import dev.glomers.bench.process.races.CodeAddress;
+import dev.glomers.bench.process.races.HeldThread;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -13,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the functions and source lines of addresses, with {@code addr2line} from GNU Binutils if it is installed. */
+/** Finds the functions and source lines of addresses, in the tables of a Go program or else with {@code addr2line}. */
 final class SourceLines {
     private final Map<CodeAddress, List<Function>> functions = new LinkedHashMap<>();
 
@@ -23,7 +28,7 @@ final class SourceLines {
      */
     record Function(String name, String place, boolean isOwn) {}
 
-    /** Looks up the frames of all these threads, with one process for each file. */
+    /** Looks up the frames of all these threads, with at most one process for each file. */
     SourceLines(List<HeldThread> threads) {
         Map<Path, Set<CodeAddress>> byFile = new LinkedHashMap<>();
         for (HeldThread thread : threads) {
@@ -33,7 +38,15 @@ final class SourceLines {
                                 .add(code));
             }
         }
-        byFile.forEach((file, addresses) -> lookUp(file, List.copyOf(addresses)));
+        byFile.forEach((file, addresses) -> {
+            lookUpInGo(file, addresses);
+            List<CodeAddress> others = addresses.stream()
+                    .filter(code -> !functions.containsKey(code))
+                    .toList();
+            if (!others.isEmpty()) {
+                lookUp(file, others);
+            }
+        });
     }
 
     /** A node may see its own directory under another path. */
@@ -54,6 +67,26 @@ final class SourceLines {
         return functions.getOrDefault(code, List.of());
     }
 
+    /** A stripped program has these tables too, and addr2line 2.40 finds no lines in the debug information of Go 1.26. */
+    private void lookUpInGo(Path file, Set<CodeAddress> addresses) {
+        try {
+            ElfFile elf = new ElfFile(file);
+            if (!elf.hasSection(".go.buildinfo")) {
+                return;
+            }
+            GoModule module = new GoModule(elf.asLoaded(), new LoadedFile(file.toString(), elf, 0));
+            for (CodeAddress code : addresses) {
+                module.functionAt(code.address())
+                        .map(function -> module.framesAt(function, code.address()))
+                        .ifPresent(frames -> functions.put(
+                                code,
+                                frames.stream().map(SourceLines::functionOf).toList()));
+            }
+        } catch (IOException | UnreadableException e) {
+            // The remaining addresses are left to addr2line.
+        }
+    }
+
     private void lookUp(Path file, List<CodeAddress> addresses) {
         try {
             Map<Long, List<Addr2Line.Source>> sources = Addr2Line.INSTALLED.lookUp(
@@ -69,6 +102,10 @@ final class SourceLines {
         } catch (IOException e) {
             // The explanation then has addresses.
         }
+    }
+
+    private static Function functionOf(Frame frame) {
+        return new Function(frame.function(), frame.place(), frame.origin() == Frame.Origin.PROGRAM);
     }
 
     private static Function functionOf(Addr2Line.Source source, Path file) {
