@@ -88,6 +88,7 @@ class ClustersIT {
 
     @Test
     @Tag("long")
+    @Tag("release")
     void aWriteThatRedisLostIsDrawnWithItsFailover(@TempDir Path directory) throws IOException {
         needs(Need.NAMESPACES, Need.program("redis-server"));
         BenchRun run = BenchRun.of(

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Nodes that print 1 GB, against a bench in a JVM of its own whose memory is a sixth of that. */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("long")
+@Tag("release")
 class FloodIT {
     private static final Path NODE =
             Path.of("src/test/resources/nodes/flood.sh").toAbsolutePath();

@@ -288,6 +288,7 @@ class RacesIT {
 
     @Test
     @Tag("long")
+    @Tag("release")
     void theCheckOfGoForConcurrentMapAccessFires() throws Exception {
         build("go", "build", "-o", "kafka", SOURCES.resolve("kafka.go").toString());
         BenchRun run = firstFailure("test -w kafka --node-count 1 --concurrency 2n --rate 1000 --time-limit 10 SEED"

@@ -271,6 +271,7 @@ class ServicesIT {
     @Tag("long")
     @ParameterizedTest
     @CsvSource({"postgres, 5432", "redis, 6379", "etcd, 2379"})
+    @Tag("release")
     void aReadyMadeServiceAcceptsConnectionsUnderItsName(String use, int port) throws IOException {
         needs(Need.POSTGRESQL, Need.REDIS, Need.program("etcd"));
         String probe = "  probe: {command: [sleep, 1000], ready: {command: \"bash -c '</dev/tcp/db/" + port + "'\"}}\n";

@@ -150,6 +150,7 @@ class HostileMessagesIT {
     @Tag("long")
     @ParameterizedTest
     @MethodSource("commands")
+    @Tag("release")
     void damagedMessagesOfNodesAreRefusedOrDoNotStopTheNode(String command) throws ProgramArgumentException {
         Play play = Play.of(command);
         VirtualNetwork twin = play.scenario.play();

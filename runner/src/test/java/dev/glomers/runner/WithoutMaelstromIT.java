@@ -56,6 +56,7 @@ final class WithoutMaelstromIT {
     }
 
     @Test
+    @Tag("release")
     void eachBuildAddsAPackedRunWhichTheIndexShowsWithItsComparison() throws Exception {
         String first = run(0);
         String second = run(0, "--maelstrom=skip");

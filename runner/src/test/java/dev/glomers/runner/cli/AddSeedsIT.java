@@ -99,6 +99,7 @@ final class AddSeedsIT {
 
     @Test
     @Tag("long")
+    @Tag("release")
     void aChangeThatMakesEveryCellWorseFailsTheGateWithoutMoreSeeds() throws IOException {
         run("before", COUNTER.formatted("1100ms"));
         run("after", COUNTER.formatted("850ms"));

@@ -92,6 +92,7 @@ final class ExperimentOfPlanIT {
                 "node: {command: [python3, built/lossy.py], build: mkdir -p built && cp lossy.py built}",
                 "node: {command: [python3, correct.py]}\nexpectations: [{ops: < 1}]"
             })
+    @Tag("release")
     void theCommandThatAHuntPrintsFailsToo(String nodes) throws IOException, InterruptedException {
         experiment("set", nodes);
         String hunt = Launchers.shell(List.of(RunnerProcess.LAUNCHER))

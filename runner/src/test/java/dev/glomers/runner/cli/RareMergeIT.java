@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A store merges its files after each 100 writes of a process, and loses data if it is killed at one call of that. */
 @Tag("long")
+@Tag("release")
 final class RareMergeIT {
     private static final Path STORE = Path.of("src/test/resources/hunted/rare-merge");
 

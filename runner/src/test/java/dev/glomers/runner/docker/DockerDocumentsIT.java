@@ -15,10 +15,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Runs each command in the documents that needs Docker. */
 @NeedsDocker
+@Tag("release")
 final class DockerDocumentsIT {
     private static final String IMAGE = "glomers-it:documented";
     private static final String OWN = "my/image";

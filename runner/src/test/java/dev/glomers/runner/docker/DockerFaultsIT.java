@@ -202,6 +202,7 @@ final class DockerFaultsIT {
     }
 
     @Test
+    @Tag("release")
     void aDaemonThatStopsMidwayEndsItsCellWithAWordAndLeavesTheRestNotRun() throws Exception {
         Path daemonFolder = Files.createTempDirectory("own-docker");
         try (OwnDaemon daemon = OwnDaemon.start(daemonFolder, BenchImage.name())) {

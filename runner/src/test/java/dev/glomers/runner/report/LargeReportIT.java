@@ -26,6 +26,7 @@ final class LargeReportIT {
     private static final int CELLS = 1000;
 
     @Test
+    @Tag("release")
     void aThousandCellsMakeAPageThatHasThemAllAndCanBeMailed(@TempDir Path folder) throws IOException {
         Path run = SampleRuns.large(Archive.open(folder), CELLS);
         List<CellRecord> cells = Archive.read(run).cells();
