@@ -1,6 +1,7 @@
 package dev.glomers.runner.search.hunt;
 
 import dev.glomers.bench.explain.Explanation;
+import dev.glomers.bench.hunt.AddedLatency;
 import dev.glomers.bench.hunt.Hunt;
 import dev.glomers.bench.hunt.Obligations;
 import dev.glomers.bench.hunt.RareWrites;
@@ -165,6 +166,16 @@ public record HuntTest(
         return load <= 1
                 ? Optional.empty()
                 : Recovery.withTimeFor(load, test.plan(), failure).map(this::withPlan);
+    }
+
+    /** Empty unless the hunt's own latency may have caused the failure. */
+    Optional<AddedLatency> suspectedLatency(TestResult result) {
+        if (!isVaried()) {
+            return Optional.empty();
+        }
+        AddedLatency latency =
+                new AddedLatency(test.plan(), expected.test(test.plan().seed()).plan());
+        return latency.mayExplain(result) ? Optional.of(latency) : Optional.empty();
     }
 
     /** The faults that have affected a node. If the test ended early and left no history, all of its faults may have. */

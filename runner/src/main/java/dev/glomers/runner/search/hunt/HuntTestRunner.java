@@ -1,6 +1,7 @@
 package dev.glomers.runner.search.hunt;
 
 import dev.glomers.bench.explain.Signature;
+import dev.glomers.bench.hunt.AddedLatency;
 import dev.glomers.bench.hunt.RareWrites;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.process.os.ProcessCpu;
@@ -81,13 +82,15 @@ public record HuntTestRunner(
     /** Runs a test. If the hunt's own latency or load may have caused its failure, further runs decide. */
     HuntTestResult run(Cell cell, HuntTest planned, Path directory) throws IOException, InterruptedException {
         HuntTestResult first = runOnce(cell, planned, directory);
+        HuntTest played = first.planned();
         Optional<AddedLatency> latency = first.failed()
                 .filter(failed -> failed.find().isVirtual())
-                .flatMap(failed -> AddedLatency.suspectedIn(first.planned(), failed.test()));
+                .flatMap(failed -> played.suspectedLatency(failed.test()));
         if (latency.isPresent()) {
-            HuntTestResult alone = withoutFiles().runOnce(cell, latency.get().alone(), directory.resolve("alone"));
+            HuntTestResult alone = withoutFiles()
+                    .runOnce(cell, played.withConditions(latency.get().alone()), directory.resolve("alone"));
             if (AddedLatency.lacksOnlyResponses(alone.grading().result().test())) {
-                return run(cell, latency.get().removed(), directory.resolve("usual"))
+                return run(cell, played.withConditions(latency.get().removed()), directory.resolve("usual"))
                         .withWarning(latency.get().warning());
             }
         }
@@ -216,7 +219,7 @@ public record HuntTestRunner(
             return false;
         }
         if (planned.withTimeForBacklog(grading.failure()).isEmpty()
-                && AddedLatency.suspectedIn(planned, result).isEmpty()) {
+                && planned.suspectedLatency(result).isEmpty()) {
             onFailure.accept(new HuntTestResult.Failed(
                     find(cell, planned, grading), TestFailure.of(planned, grading), result, ""));
         }
