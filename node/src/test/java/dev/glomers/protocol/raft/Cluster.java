@@ -39,7 +39,6 @@ final class Cluster {
         private final Disk disk;
         private @Nullable Raft<String> raft;
         private long applied;
-        /** Of each read that waits, how much was committed when it was asked. */
         /** By token: how much was committed when the read began. */
         private final Map<Long, Long> reads = new LinkedHashMap<>();
 
