@@ -20,9 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The same nodes in virtual time. */
 class TracedNodesIT extends ProcessNodesIT {
+    /** These tests compare all warnings, and a machine without namespaces adds one to each run. */
     @BeforeAll
-    static void needsTheTracer() {
-        needs(Need.VIRTUAL_TIME);
+    static void needsTheTracerAndNamespaces() {
+        needs(Need.NAMESPACES);
     }
 
     @Override
