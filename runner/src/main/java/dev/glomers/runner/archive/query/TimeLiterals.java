@@ -30,7 +30,10 @@ final class TimeLiterals {
     /** What follows {@code then} is a result, and is compared with nothing. */
     private static final Pattern OPERAND = Pattern.compile("(?i)then\\s*+" + VALUE + "|['\"]([^'\"]*+)['\"]");
 
-    private static final Pattern ALIAS = Pattern.compile("\\b(\\w++)\"?\\s++as\\s++\"?(\\w++)");
+    /** Without {@code as}, a word is only an alias where a result column ends. */
+    private static final Pattern ALIAS =
+            Pattern.compile("\\b(\\w++)[\")]*+\\s++(?:as\\s++|(?=\\S+?\\s*+(?:,|\\bfrom\\b)))(?=\"?(\\w++))");
+
     private static final Pattern TEXT = Pattern.compile("(?s)'([^']*+)'|" + COMMENT);
 
     private TimeLiterals() {}
@@ -69,7 +72,7 @@ final class TimeLiterals {
         return converted;
     }
 
-    /** A pattern for the option's column, and for the names that the query gives it with {@code as}. */
+    /** A pattern for the option's column, and for the names that the query gives it. */
     private static String namesOf(TestOption option, String sql) {
         Set<String> names = new TreeSet<>(Set.of(IndexWriter.sqlName(option.label())));
         boolean hasGrown = true;
@@ -86,7 +89,7 @@ final class TimeLiterals {
     /** Its group is a comparison. It also matches other texts and comments, so that their content is skipped. */
     private static Pattern comparisonsOf(String names) {
         String comparison = String.join("|", COMPARISONS)
-                .replace("COLUMN", "[\"`\\[]?\\b" + names + "\\b[\"`\\]]?")
+                .replace("COLUMN", "[\"`\\[]?\\b" + names + "\\b[\"`\\]]?\\)*")
                 .replace("OPERATOR", OPERATOR)
                 .replace("VALUE", VALUE)
                 .replace(" ", "\\s*+");

@@ -106,6 +106,12 @@ final class ArchiveIndexIT {
         assertEquals(
                 List.of(row(100L)),
                 ask("select m from (select l as m from (select latency AS l from cells)) where m = '100ms'"));
+        assertEquals(
+                ask("select latency m from cells where latency = 100"),
+                ask("select m from (select l m, 1 from (select latency l from cells)) where m = '100ms'"));
+        assertEquals(
+                ask("select 100 m"),
+                ask("select max(latency) m from cells group by latency having max(latency) = '100ms'"));
         assertEquals(List.of(), warnings);
         ask("with t(l) as (select latency from cells) select l from t where l = '0.1s'");
         assertEquals(
