@@ -1,5 +1,4 @@
 @import dev.glomers.runner.archive.HuntFailure
-@import dev.glomers.runner.archive.HuntManifest.KnownFailure
 @import dev.glomers.checkers.drawing.Chart
 @import dev.glomers.runner.report.hunt.ReportedFailure
 @import dev.glomers.runner.report.hunt.HuntReport
@@ -9,7 +8,6 @@
 @param HuntReport page
 !{var checklist = page.checklist();}
 !{RunManifest manifest = page.hunt().manifest().run();}
-!{var knownFailures = page.hunt().manifest().known();}
 @template.page(assets = Assets.HUNT, title = manifest.experiment() + ": " + page.headline(), kind = "hunt", images = "'self' file: data:", content = @`
 <header class="bar">
 <p><b>Glomers</b> <a href="../../index.html">all runs</a> <span class="quiet">/</span> <span>${manifest.experiment()}</span> <span class="quiet">${manifest.runId()}</span></p>
@@ -19,14 +17,8 @@
 <section class="answer">
 <h1>${manifest.question()}</h1>
 <p class="headline"><b class="sign ${page.style()}">${page.sign()}</b> ${page.headline()}</p>
-@for(String line : checklist.writes(Integer.MAX_VALUE))
-<p>${line}</p>
-@endfor
-@if(checklist.edit().isPresent())
-<p>${checklist.edit().get().why()} <code>${checklist.edit().get().line()}</code></p>
-@endif
-@for(String gap : checklist.gaps())
-<p class="trouble">${gap}</p>
+@for(var caveat : page.caveats(Integer.MAX_VALUE))
+<p class="${caveat.isGap() ? "trouble" : null}">${caveat.text()}@if(!caveat.yaml().isEmpty()) <code>${caveat.yaml()}</code>@endif</p>
 @endfor
 @if(checklist.advice().isPresent())
 <p>Next: ${checklist.advice().get()}</p>
@@ -123,31 +115,10 @@
 @if(ignored.isPresent())
 <p>${ignored.get()}</p>
 @endif
-@for(String line : page.avoided())
-<p>${line}</p>
-@endfor
-@for(String line : checklist.withoutEvidence())
-<p>${line}</p>
-@endfor
 @for(String warning : page.warnings())
 <p class="quiet warning">Warning: ${warning}</p>
 @endfor
 </section>
-@if(!knownFailures.isEmpty())
-<section id="known">
-<h2>Known failures</h2>
-<div class="scroll" tabindex="0" role="region" aria-label="known failures">
-<table class="plain">
-<thead><tr><th scope="col">what</th><th scope="col">since</th><th scope="col">now</th></tr></thead>
-<tbody>
-@for(KnownFailure failure : knownFailures)
-<tr><th scope="row">${failure.failure()}</th><td>${failure.since()}</td><td>${HuntReport.standing(failure)}</td></tr>
-@endfor
-</tbody>
-</table>
-</div>
-</section>
-@endif
 @if(page.strikes() != null)
 !{var strikes = page.strikes();}
 <section id="strikes">

@@ -1,36 +1,17 @@
 @import dev.glomers.runner.archive.HuntFailure
-@import dev.glomers.runner.archive.HuntManifest.KnownFailure
 @import dev.glomers.runner.report.hunt.ReportedFailure
 @import dev.glomers.runner.report.hunt.HuntReport
 @import dev.glomers.runner.report.format.Markdown
 @import dev.glomers.runner.report.command.TestHints
 @param HuntReport page
 !{var checklist = page.checklist();}
-!{var known = page.hunt().manifest().known();}
 # ${page.hunt().manifest().run().question()}
 
 **${page.sign()} ${page.headline()}**
 
-@for(String line : checklist.writes(Integer.MAX_VALUE))
-${line}
+@template.huntBasis(page = page, maxNamed = Integer.MAX_VALUE)
 
-@endfor
-@if(checklist.edit().isPresent())
-${checklist.edit().get().why()}
 
-$unsafe{Markdown.block("yaml", checklist.edit().get().line())}
-
-@endif
-@for(String gap : checklist.gaps())
-${gap}
-
-@endfor
-${checklist.counts()}
-
-@if(checklist.control().isPresent())
-${checklist.control().get().describe()}
-
-@endif
 @if(page.news() != null)
 Since ${page.news().since()}:
 
@@ -77,16 +58,6 @@ ${TestHints.whereToRun()}
 $unsafe{Markdown.block("shell", "# " + command.getKey() + "\n" + command.getValue())}
 
 @endfor
-@if(small != null && !small.test().isBlank())
-$unsafe{Markdown.block("java", small.test())}
-
-@endif
-@if(reason == null)
-To list it in known-failures.yaml:
-
-$unsafe{Markdown.block("yaml", find.entry())}
-
-@endif
 @for(ReportedFailure other : find.others())
 ## ${(reason == null ? "✗ " : "known: ") + other.title()}
 
@@ -112,40 +83,4 @@ $unsafe{Markdown.block("", other.listing())}
 ${ignored.get()}
 
 @endif
-@for(String line : page.avoided())
-${line}
-
-@endfor
-@for(String line : checklist.withoutEvidence())
-${line}
-
-@endfor
-@for(String warning : page.warnings())
-Warning: ${warning}
-
-@endfor
-@if(!known.isEmpty())
-## Known failures
-
-| what | since | why | now |
-| --- | --- | --- | --- |
-@for(KnownFailure failure : known)
-| ${failure.failure()} | ${failure.since()} | ${failure.why()} | ${HuntReport.standing(failure)} |
-@endfor
-
-
-@endif
-## What was tried
-
-@if(page.strikes() != null)
-@for(String line : page.strikes().describe())
-${line}
-
-@endfor
-@endif
-@if(!page.hint().isEmpty())
-
-${page.hint()}
-@endif
-
-[report.html](report.html) has the charts, each injection point, and the versions and the machine of this hunt.
+[report.html](report.html) has the charts, the entries for known-failures.yaml, each injection point, and the versions and the machine of this hunt.

@@ -45,14 +45,14 @@ final class HuntCommandIT {
         Printed printed = hunt(echo("verdict: valid"), "--seeds", "4");
         assertEquals(0, printed.exitCode(), printed.err());
         assertTrue(printed.out().contains("echo              4/4  100 % (51–100)"), printed.out());
-        assertTrue(printed.out().contains("; all seeds were tried.\nFound: nothing new.\n"), printed.out());
+        assertTrue(printed.out().contains("✓ Nothing new in 4 tests; all seeds were tried."), printed.out());
     }
 
     @Test
     void aMissedLimitIsExitCodeOneAndItsCommandHuntsWithTheSameSeed() throws IOException {
         Printed printed = hunt(echo("ops: \"< 1\""), "--seeds", "2", "--from", "17", "--jobs", "1");
         assertEquals(1, printed.exitCode(), printed.err());
-        assertTrue(printed.out().contains("✗ echo, seed 17: ops is "), printed.out());
+        assertTrue(printed.out().contains("seed 17: ops is "), printed.out());
         // Only the experiment knows the limit. ExperimentOfPlanIT runs such a command.
         assertTrue(printed.out().contains(" --cell echo --from 17 --seeds 1"), printed.out());
     }
@@ -73,12 +73,12 @@ final class HuntCommandIT {
     void eachFindIsMadeSmall() throws IOException {
         String wrong = echo("verdict: valid").replace("node: echo", "node: unique-ids");
         Printed printed = hunt(wrong, "--seeds", "3", "--jobs", "1");
-        assertTrue(printed.out().contains("↳ echo, seed 1\n    Shrunk to 1 op, 0 lines of faults"), printed.out());
+        assertTrue(printed.out().contains("\n    Shrunk to 1 op, 0 lines of faults"), printed.out());
         assertEquals(1, scenarios().size());
         Path scenario = scenarios().get(0);
         assertTrue(printed.out().contains("glomers replay " + scenario), printed.out());
         Path hunt = scenario.resolveSibling("..").normalize();
-        assertTrue(Files.readString(hunt.resolve("report.md")).contains(".scenario(Path.of(\"" + scenario + "\"))"));
+        assertTrue(Files.readString(hunt.resolve("report.html")).contains(".scenario(Path.of(\"" + scenario + "\"))"));
         assertTrue(Files.readString(hunt.resolve("report.md")).contains(Files.readString(scenario)));
         assertTrue(Files.readString(hunt.resolve("report.html")).contains("finds/echo%2Cseed%3D1.svg"));
         assertEquals(1, exitCodeOf("replay " + scenario));
@@ -87,7 +87,7 @@ final class HuntCommandIT {
     @Test
     void aLimitThatIsMissedIsMissedByWhatIsLeft() throws IOException {
         Printed printed = hunt(echo("ops: \"< 3\""), "--seeds", "1");
-        assertTrue(printed.out().contains("↳ echo, seed 1\n    Shrunk to 3 ops, "), printed.out());
+        assertTrue(printed.out().contains("\n    Shrunk to 3 ops, "), printed.out());
     }
 
     @Test
@@ -104,7 +104,7 @@ final class HuntCommandIT {
                 + " result: $reply.echo.id}}, check: unique-ids}";
         Printed printed = hunt(echo("verdict: valid").replace("workload: echo", workload), "--seeds", "1");
         assertTrue(printed.out().contains("The test has no verdict"), printed::toString);
-        assertFalse(printed.out().contains("↳"), printed::toString);
+        assertFalse(printed.out().contains("Shrunk to"), printed::toString);
     }
 
     @Test
@@ -222,7 +222,7 @@ final class HuntCommandIT {
                 "--results",
                 folder.resolve("merged").toString());
         assertEquals(1, merged.exitCode(), merged.err());
-        assertTrue(merged.out().contains("Found: 1 failure.\n    echo: wrong-echo, in 2 tests\n"), merged.out());
+        assertTrue(merged.out().contains("✗ 1 failure in 2 of 2 tests"), merged.out());
     }
 
     @Test
@@ -321,7 +321,7 @@ final class HuntCommandIT {
     }
 
     private static String behaviours(Printed printed) {
-        Matcher line = Pattern.compile("(?s)Behaviours: .*?\\nFound").matcher(printed.out());
+        Matcher line = Pattern.compile("(?s)Behaviours: .*?\\n[✓✗?]").matcher(printed.out());
         assertTrue(line.find(), printed.out());
         return line.group();
     }

@@ -136,7 +136,7 @@ final class ImportCommandIT {
         Printed printed =
                 Printed.by(List.of("import", project.toString(), "--experiment=earlier", "--results=" + results));
 
-        assertTrue(printed.out().matches("(?s).*invalid[^\n]*quince local-reads.*"), printed::toString);
+        assertTrue(printed.out().matches("(?s).*quince local-reads +1 +· +1 .*"), printed::toString);
         Run run = Archive.read(Archive.open(results).runs().get(0));
         assertEquals(
                 List.of("plum quorum-reads", "quince local-reads"),

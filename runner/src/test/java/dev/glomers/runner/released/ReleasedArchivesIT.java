@@ -99,7 +99,8 @@ class ReleasedArchivesIT {
     /** Drops the answers above the table, and the metrics of configurations, of which releases up to 1.5 showed medians. */
     private static String withoutStatistics(String screen) {
         return screen.replaceFirst("(?s)\n\n.*\n\n(?= (passed|verdict) )", "\n\n")
-                .replaceAll("(?m)^( \\d+/\\d+ .*? [a-z]\\S*) [\\d ().,–·]+$", "$1")
+                .replaceAll("(?m)^(?: verdict)?( passed .*?)(?: ops)? ok .*", "$1")
+                .replaceAll("(?m)^(?: \\S [a-z-]+)?( \\d+/\\d+ .*? [a-z]\\S*) (?:[\\d ().,–·]|ms)+$", "$1")
                 .replaceAll(" (Figures|Metrics) are me.*", "");
     }
 

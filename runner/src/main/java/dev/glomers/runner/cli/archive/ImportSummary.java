@@ -9,10 +9,8 @@ import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning.Kind;
-import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.summary.SummaryTable;
-import dev.glomers.runner.cli.summary.TestTable;
 import dev.glomers.runner.report.ArchiveReport;
 import dev.glomers.runner.support.TextTable.Column;
 import java.util.ArrayList;
@@ -22,26 +20,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Prints imported tests: a row for each test, or for each workload if there are many tests. */
+/** Prints imported tests: the verdicts for each name, node and workload. */
 public record ImportSummary(Terminal terminal) {
     private static final int MAX_TESTS = 20;
     private static final int MAX_REMARKS = 10;
     private static final String LAST = "last (UTC)";
     private static final String NODE = "node";
     private static final String WORKLOAD = "workload";
-
-    private static final SummaryTable<CellRecord> TESTS = new SummaryTable<>(
-            List.of(
-                    text("verdict", cell -> cell.status().label()),
-                    text("began (UTC)", cell -> ArchiveReport.date(cell.start())),
-                    text("name", ImportSummary::name),
-                    text(NODE, cell -> of(cell, NODE)),
-                    text(WORKLOAD, cell -> of(cell, WORKLOAD)),
-                    figure("nodes", cell -> of(cell, "node-count")),
-                    text("nemesis", cell -> of(cell, "nemesis")),
-                    TestTable.metric("ops", Metric.OPS, 0),
-                    TestTable.metric("msgs/op", Metric.MSGS_PER_OP, 2)),
-            List.of());
 
     private static final SummaryTable<List<CellRecord>> SUMS = new SummaryTable<>(
             List.of(
@@ -61,14 +46,11 @@ public record ImportSummary(Terminal terminal) {
 
     public void print(List<CellRecord> cells) {
         terminal.println();
-        if (cells.size() <= MAX_TESTS) {
-            TESTS.print(terminal, cells, MAX_TESTS, cell -> Terminal.Style.BOLD);
-        } else {
-            List<CellRecord> sorted = new ArrayList<>(cells);
-            sorted.sort(Comparator.comparing(cell -> of(cell, NODE)));
-            var groups = CellGroup.by(sorted, cell -> List.of(cell.name(), of(cell, NODE), of(cell, WORKLOAD)));
-            SUMS.print(terminal, List.copyOf(groups.values()), SummaryTable.MAX_ROWS, group -> Terminal.Style.BOLD);
-        }
+
+        List<CellRecord> sorted = new ArrayList<>(cells);
+        sorted.sort(Comparator.comparing(cell -> of(cell, NODE)));
+        var groups = CellGroup.by(sorted, cell -> List.of(cell.name(), of(cell, NODE), of(cell, WORKLOAD)));
+        SUMS.print(terminal, List.copyOf(groups.values()), SummaryTable.MAX_ROWS, group -> Terminal.Style.BOLD);
         terminal.println();
         printDifferences(cells);
     }

@@ -9,13 +9,11 @@ import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.bench.session.divergence.ComparisonText;
 import dev.glomers.bench.support.Enumeration;
-import dev.glomers.checkers.text.Listing;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.BehaviourCurve;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.HuntFailure;
-import dev.glomers.runner.archive.HuntManifest.KnownFailure;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.cli.common.ExitCode;
@@ -23,8 +21,8 @@ import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
 import dev.glomers.runner.report.command.RerunCommands;
 import dev.glomers.runner.report.command.TestHints;
-import dev.glomers.runner.report.hunt.AvoidanceText;
 import dev.glomers.runner.report.hunt.ChecklistText;
+import dev.glomers.runner.report.hunt.HuntCaveat;
 import dev.glomers.runner.report.hunt.HuntHeadline;
 import dev.glomers.runner.report.hunt.StrikeSummary;
 import dev.glomers.runner.run.Timing;
@@ -62,14 +60,12 @@ public record HuntScreen(Terminal terminal, HuntRecord hunt, boolean isVerbose) 
                     .ifPresent(control ->
                             terminal.text(control.describe(), control.isNoticed() ? Style.GOOD : Style.DOUBTFUL));
         }
-        printDoubts(checklist, moreWarnings);
-        Style style = RunScreen.style(ExitCode.of(hunt));
+        printCaveats(moreWarnings);
         if (isVerbose) {
-            printTotals(checklist, style);
-        } else {
-            HuntHeadline headline = new HuntHeadline(hunt);
-            terminal.text(headline.sign() + " " + headline.words(), style);
+            printTotals(checklist);
         }
+        HuntHeadline headline = new HuntHeadline(hunt);
+        terminal.text(headline.sign() + " " + headline.words(), RunScreen.style(ExitCode.of(hunt)));
         printNext();
     }
 
@@ -102,26 +98,15 @@ public record HuntScreen(Terminal terminal, HuntRecord hunt, boolean isVerbose) 
 
     private void printFailure(List<HuntFailure> alike, Map<String, List<String>> causesByName) {
         HuntFailure find = alike.get(0);
-        String test = find.cell() + ", seed " + find.seed();
-        if (isVerbose) {
-            String outcome =
-                    find.status() == CellStatus.VALID ? "" : find.status().label() + ". ";
-            terminal.println(terminal.styled("✗ " + test, Style.BAD) + ": " + outcome
-                    + Terminal.printable(Listing.without(find.explanation())));
-            find.explanation().lines().filter(Listing::isLine).forEach(terminal::detail);
-        } else {
-            terminal.text("✗ " + find.cell() + ": " + String.join("; ", find.names()), Style.BAD);
-            terminal.remark("seed " + find.seed(), Style.BOLD, find.explanation());
-        }
+        terminal.text("✗ " + find.cell() + ": " + String.join("; ", find.names()), Style.BAD);
+        terminal.remark("seed " + find.seed(), Style.BOLD, find.explanation());
         find.otherExplanations().forEach((signature, text) -> terminal.remark("also " + signature, Style.BOLD, text));
         if (ReplayRecord.hasDiffered(find.replay())) {
             terminal.detail(find.repetition() + " See " + ComparisonText.GUIDE + ".");
         }
         HuntFailure.Small small = find.small();
         if (small != null) {
-            if (isVerbose) {
-                terminal.title("↳ " + test);
-            }
+
             terminal.detail("Shrunk to " + small.size() + ":");
             printScenario(file(find, ".txt"));
             Optional.ofNullable(small.preemptions()).ifPresent(terminal::detail);
@@ -132,6 +117,9 @@ public record HuntScreen(Terminal terminal, HuntRecord hunt, boolean isVerbose) 
         if (find.again() != null) {
             terminal.detail(find.repetition());
         }
+        if (isVerbose) {
+            printFiles(find);
+        }
         if (alike.size() > 1) {
             List<String> others = alike.stream().skip(1).map(HuntFailure::cell).toList();
             terminal.detail(
@@ -140,74 +128,49 @@ public record HuntScreen(Terminal terminal, HuntRecord hunt, boolean isVerbose) 
         terminal.println();
     }
 
-    private void printTotals(ChecklistText checklist, Style style) {
+    private void printTotals(ChecklistText checklist) {
         terminal.text(checklist.counts());
-        String tests = Plural.of(hunt.played(), "test") + " in "
-                + Timing.show(Duration.ofMillis(hunt.spentMs()))
-                + (!hunt.manifest().isCpuBudget()
-                        ? ""
-                        : " and " + Timing.show(Duration.ofMillis(hunt.spentCpuMs())) + " of CPU time");
-        terminal.println("Tried: " + (hunt.played() == 0 ? "no test to its end" : tests) + "; "
-                + new HuntHeadline(hunt).whyStopped() + ".");
+        String cpu = " and " + Timing.show(Duration.ofMillis(hunt.spentCpuMs())) + " of CPU time";
+        terminal.text(
+                "Tried: " + Plural.of(hunt.played(), "test") + " in " + Timing.show(Duration.ofMillis(hunt.spentMs()))
+                        + (hunt.manifest().isCpuBudget() ? cpu : "") + ".");
         curve().ifPresent(seen -> terminal.text("Behaviours: " + seen.describe()));
-        String found = switch (checklist.verdict().result()) {
-            case FAILED -> Plural.of(hunt.countNews(), "failure");
-            case UNDECIDED -> "nothing new, but the hunt has not passed";
-            case PASSED -> "nothing new";
-        };
-        terminal.text("Found: " + found + ".", style);
-        hunt.news().forEach(this::printFound);
     }
 
     private Optional<BehaviourCurve> curve() {
         return BehaviourCurve.of(hunt).filter(BehaviourCurve::showsATrend);
     }
 
-    /** Prints everything that limits what the hunt has shown. */
-    private void printDoubts(ChecklistText checklist, List<String> moreWarnings) {
-        checklist
-                .writes(isVerbose ? Integer.MAX_VALUE : ChecklistText.MAX_NAMED)
-                .forEach(terminal::text);
-        checklist.edit().ifPresent(edit -> {
-            terminal.text(edit.why(), Style.DOUBTFUL);
-            terminal.println(edit.line());
-        });
-        checklist.gaps().forEach(gap -> terminal.text(gap, Style.DOUBTFUL));
-        for (KnownFailure known : hunt.manifest().known()) {
-            terminal.text(
-                    switch (known.standing()) {
-                        case FAILS -> "Known: " + known.failure() + ", since " + known.since() + ".";
-                        case NOT_MET -> "Known, but not seen this time: " + known.failure() + ".";
-                        case PASSES -> "Passes now: " + known.failure() + ". Remove it from known-failures.yaml.";
-                    });
+    private void printCaveats(List<String> moreWarnings) {
+        for (HuntCaveat caveat : HuntCaveat.of(hunt, isVerbose ? Integer.MAX_VALUE : ChecklistText.MAX_NAMED)) {
+            if (caveat.isGap()) {
+                terminal.text(caveat.text(), Style.DOUBTFUL);
+            } else {
+                terminal.text(caveat.text());
+            }
+            caveat.yaml().lines().forEach(terminal::println);
         }
-        AvoidanceText.lines(hunt).forEach(terminal::text);
-        checklist.withoutEvidence().forEach(terminal::text);
         Stream.concat(moreWarnings.stream(), hunt.describeWarnings().stream())
                 .forEach(text -> terminal.remark("warning", Style.DOUBTFUL, text));
     }
 
-    private void printFound(HuntFailure find) {
-        terminal.println(
-                "    " + find.cell() + ": " + Terminal.printable(find.names().get(0)) + ", in "
-                        + (hunt.count(find) == 0 ? "an unfinished test" : Plural.of(hunt.count(find), "test"))
-                        + (ReplayRecord.hasDiffered(find.replay()) ? "; its seed does not reproduce it" : ""));
-        find.names().stream().skip(1).forEach(other -> terminal.println("      and " + Terminal.printable(other)));
+    private void printFiles(HuntFailure find) {
+        terminal.detail("Found in "
+                + (hunt.count(find) == 0 ? "an unfinished test" : Plural.of(hunt.count(find), "test")) + ".");
         if (find.small() != null) {
-            terminal.println(
-                    "      Look at it: " + fromHere(file(find, find.small().isDrawn() ? ".svg" : ".html")));
+            terminal.detail("Look at it: " + fromHere(file(find, find.small().isDrawn() ? ".svg" : ".html")));
         }
         for (HuntFailure.Other other : find.others()) {
-            terminal.println("      Also shrunk to " + other.size() + ": " + Terminal.printable(other.signature()));
-            terminal.println("      Its scenario: " + fromHere(file(find, find.endingOfOther(other) + ".txt")));
+            terminal.detail("Also shrunk to " + other.size() + ": " + other.signature());
+            terminal.detail("Its scenario: " + fromHere(file(find, find.endingOfOther(other) + ".txt")));
         }
         Path evidence = hunt.findsFolder().resolve(find.name());
         // If a plan stands for the test, the command that replays it is the better next step.
         if (Files.isDirectory(evidence.resolve("store")) && !Files.exists(evidence.resolve(SavedStores.PLAN))) {
-            terminal.println("      files of the test: " + fromHere(evidence));
+            terminal.detail("files of the test: " + fromHere(evidence));
         }
         if (hunt.news().size() > 1) {
-            terminal.println("      " + Terminal.printable(TestHints.forThisShell(command(find))));
+            terminal.pasteable("    ", TestHints.forThisShell(command(find)));
         }
     }
 

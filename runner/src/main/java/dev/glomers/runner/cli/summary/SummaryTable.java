@@ -10,9 +10,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
@@ -23,26 +20,6 @@ public record SummaryTable<T>(List<Column<T>> columns, List<String> spare) {
     public static final String NOTHING = "·";
     public static final int MAX_ROWS = 60;
     private static final int SHORTEST_NAME = 20;
-
-    /** Columns that identify the rows: a column for each parameter that varies, or the ids if the rows have names. */
-    static <T> List<Column<T>> names(
-            String title,
-            List<T> rows,
-            Function<T, String> name,
-            Function<T, String> id,
-            Function<T, SortedMap<String, String>> parameters) {
-        if (rows.size() <= 1 || rows.stream().anyMatch(row -> !name.apply(row).isEmpty())) {
-            return List.of(text(title, id));
-        }
-        Set<String> names = new TreeSet<>();
-        rows.forEach(row -> names.addAll(parameters.apply(row).keySet()));
-        return names.stream()
-                .map(each -> TextTable.<T>text(
-                        Terminal.printable(each),
-                        row -> Terminal.printable(parameters.apply(row).getOrDefault(each, NOTHING))))
-                .filter(column -> rows.stream().map(column.text()).distinct().count() > 1)
-                .toList();
-    }
 
     /** @param style the style of a row's first cell */
     public void print(Terminal terminal, List<T> rows, int maxRows, Function<T, Terminal.Style> style) {

@@ -30,7 +30,6 @@ import dev.glomers.runner.report.format.StatusMark;
 import dev.glomers.runner.run.Timing;
 import dev.glomers.runner.support.TextTable.Column;
 import dev.glomers.runner.support.UserError;
-import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,16 +39,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The table of a run's tests, configurations or nodes, and how close the tests came to their limits. */
-public record TestTable(Terminal terminal, Run run) {
+record TestTable(Terminal terminal, Run run) {
     void print(int maxRows, boolean isVerbose) {
         List<CellGroup> groups = CellGroup.of(run.cells());
         Optional<NodeTable> nodes = NodeTable.of(run);
         if (nodes.isPresent()) {
             printNodes(nodes.get(), maxRows, isVerbose);
-        } else if (CellGroup.areRepeated(groups)) {
-            printGroups(groups, maxRows, isVerbose);
         } else {
-            printCells(run.cells(), maxRows, isVerbose);
+            printGroups(groups, maxRows, isVerbose);
         }
     }
 
@@ -62,9 +59,18 @@ public record TestTable(Terminal terminal, Run run) {
         terminal.text(nodes.headline() + " The whole table: " + run.directory().resolve(Reports.GRADES));
     }
 
-    private void printCells(List<CellRecord> cells, int maxRows, boolean isVerbose) {
-        List<Column<CellRecord>> columns = new ArrayList<>(List.of(text("verdict", TestTable::mark)));
-        columns.addAll(SummaryTable.names("test", cells, CellRecord::name, RunScreen::shown, CellRecord::parameters));
+    private void printGroups(List<CellGroup> groups, int maxRows, boolean isVerbose) {
+        boolean areRepeated = CellGroup.areRepeated(groups);
+        List<Column<CellGroup>> columns = new ArrayList<>(List.of(text("verdict", group -> mark(worst(group)))));
+        if (areRepeated) {
+            columns.add(figure("passed", group -> group.passRate().ofTotal()));
+        }
+        if (areRepeated && isVerbose) {
+            columns.add(text(
+                    "rate, 95 % interval",
+                    group -> FailedTests.asExpected(group).orElseGet(group.passRate()::percentWithInterval)));
+        }
+        columns.addAll(names(groups, areRepeated));
         columns.addAll(List.of(
                 metric("ops", Metric.OPS, 0),
                 metric("ok", Metric.OK_FRACTION, 3),
@@ -73,22 +79,50 @@ public record TestTable(Terminal terminal, Run run) {
                 metric("max", Metric.STABLE_MAX, 0),
                 metric("op p95", Metric.OP_P95, 1),
                 metric("lost", Metric.LOST_COUNT, 0)));
-        if (isVerbose) {
-            columns.add(figure("time", cell -> cell.status().isStarted() ? Timing.show(cell.duration()) : ""));
+        if (isVerbose && !areRepeated) {
+            columns.add(figure("time", group -> time(group.first())));
         }
         new SummaryTable<>(columns, List.of("op p95", "ops", "ok", "lost", "stable p50"))
-                .print(terminal, cells, maxRows, TestTable::style);
+                .print(terminal, groups, maxRows, group -> style(worst(group)));
+        if (areRepeated) {
+            terminal.text("  Metrics are means of the valid tests.", Style.FAINT);
+        }
     }
 
-    /** A column with at least this many decimals. */
-    public static Column<CellRecord> metric(String title, Metric metric, int decimals) {
-        return figure(title, cell -> {
-            Double measurement = cell.metric(metric);
-            if (measurement == null) {
-                return NOTHING;
-            }
-            BigDecimal rounded = Numbers.rounded(metric, measurement, decimals, Numbers.limits(List.of(cell), metric));
-            return (rounded.toPlainString() + " " + metric.unit().suffix()).strip();
+    /** A column for each parameter that varies, or the ids if the cases have names. */
+    private static List<Column<CellGroup>> names(List<CellGroup> groups, boolean areRepeated) {
+        if (groups.size() <= 1
+                || groups.stream().anyMatch(group -> !group.name().isEmpty())) {
+            return List.of(
+                    areRepeated
+                            ? text("configuration", CellGroup::id)
+                            : text("test", group -> RunScreen.shown(group.first())));
+        }
+        return groups.stream()
+                .flatMap(group -> group.parameters().keySet().stream())
+                .distinct()
+                .sorted()
+                .<Column<CellGroup>>map(name -> text(
+                        Terminal.printable(name),
+                        group -> Terminal.printable(group.parameters().getOrDefault(name, NOTHING))))
+                .filter(column -> groups.stream().map(column.text()).distinct().count() > 1)
+                .toList();
+    }
+
+    private static String time(CellRecord cell) {
+        return cell.status().isStarted() ? Timing.show(cell.duration()) : "";
+    }
+
+    /** A column with at least this many decimals. A single test shows its figures even if it has failed. */
+    static Column<CellGroup> metric(String title, Metric metric, int decimals) {
+        return figure(title, group -> {
+            List<CellRecord> measured = group.cells().stream()
+                    .filter(cell -> !group.isRepeated() || Variant.isMeasured(cell))
+                    .toList();
+            return CaseMetrics.mean(measured, metric)
+                    .map(mean -> Numbers.rounded(metric, mean, decimals, Numbers.limits(measured, metric)))
+                    .map(mean -> (mean.toPlainString() + " " + metric.unit().suffix()).strip())
+                    .orElse(NOTHING);
         });
     }
 
@@ -112,46 +146,12 @@ public record TestTable(Terminal terminal, Run run) {
                 : cell.grade() == Grade.MISSED ? Style.BAD : Style.DOUBTFUL;
     }
 
-    private void printGroups(List<CellGroup> groups, int maxRows, boolean isVerbose) {
-        List<Column<CellGroup>> columns = new ArrayList<>(
-                List.of(figure("passed", group -> group.passRate().ofTotal())));
-        if (isVerbose) {
-            columns.add(text(
-                    "rate, 95 % interval",
-                    group -> FailedTests.asExpected(group).orElseGet(group.passRate()::percentWithInterval)));
-        } else {
-            columns.add(0, text("verdict", group -> mark(worst(group))));
-        }
-        columns.addAll(
-                SummaryTable.names("configuration", groups, CellGroup::name, CellGroup::id, CellGroup::parameters));
-        columns.addAll(List.of(
-                mean("ok", Metric.OK_FRACTION),
-                mean("msgs/op", Metric.MSGS_PER_OP),
-                mean("stable p50 ms", Metric.STABLE_P50),
-                mean("max ms", Metric.STABLE_MAX),
-                mean("op p95 ms", Metric.OP_P95),
-                mean("lost", Metric.LOST_COUNT)));
-        new SummaryTable<>(columns, List.of("op p95 ms", "ok", "lost", "stable p50 ms"))
-                .print(terminal, groups, maxRows, group -> style(worst(group)));
-        terminal.text("  Metrics are means of the valid tests.", Style.FAINT);
-    }
-
     private static CellRecord worst(CellGroup group) {
         StatusMark mark = StatusMark.ofAll(group.cells());
         return group.cells().stream()
                 .filter(cell -> StatusMark.of(cell) == mark)
                 .findFirst()
                 .orElseThrow();
-    }
-
-    private static Column<CellGroup> mean(String title, Metric metric) {
-        return figure(title, group -> {
-            List<CellRecord> measured =
-                    group.cells().stream().filter(Variant::isMeasured).toList();
-            return CaseMetrics.mean(measured, metric)
-                    .map(mean -> Numbers.figure(metric, mean, Numbers.limits(group.cells(), metric)))
-                    .orElse(NOTHING);
-        });
     }
 
     /**

@@ -33,7 +33,7 @@ public record HuntHeadline(HuntRecord hunt) {
     }
 
     /** The archive has one value for all limits on failures, so the last command line tells them apart. */
-    public String whyStopped() {
+    private String whyStopped() {
         if (hunt.manifest().stop() != HuntManifest.HuntStop.ENOUGH_FOUND || hasFlag("--failures")) {
             return hunt.stopInWords();
         }

@@ -75,8 +75,8 @@ public record HuntReport(
         return Markdown.render("huntSummary.jte", of(hunt, null));
     }
 
-    public List<String> avoided() {
-        return AvoidanceText.lines(hunt);
+    public List<HuntCaveat> caveats(int maxNamed) {
+        return HuntCaveat.of(hunt, maxNamed);
     }
 
     /** The failure rate of each cell, with its 95 % interval. */
@@ -135,14 +135,6 @@ public record HuntReport(
 
     public String headline() {
         return new HuntHeadline(hunt).words();
-    }
-
-    public static String standing(HuntManifest.KnownFailure known) {
-        return switch (known.standing()) {
-            case FAILS -> "fails";
-            case NOT_MET -> "not found";
-            case PASSES -> "passes now: remove it from known-failures.yaml";
-        };
     }
 
     public Map<String, String> provenance() {

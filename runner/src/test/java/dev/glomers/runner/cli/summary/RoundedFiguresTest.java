@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.checkers.text.Rounding;
+import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.experiment.Limit;
 import dev.glomers.runner.report.format.Numbers;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,7 +30,10 @@ final class RoundedFiguresTest {
             double share, String screen, String page, String sentence, String percent) {
         CellRecord cell = SampleCells.cell("a").with(Metric.OK_FRACTION, share).record();
         assertEquals(
-                screen, TestTable.metric("ok", Metric.OK_FRACTION, 3).text().apply(cell));
+                screen,
+                TestTable.metric("ok", Metric.OK_FRACTION, 3)
+                        .text()
+                        .apply(CellGroup.of(List.of(cell)).get(0)));
         assertEquals(page, Numbers.figureOf(cell, Metric.OK_FRACTION));
         assertEquals(sentence, Limit.show(Metric.OK_FRACTION, share));
         assertEquals(percent, Rounding.percent(share));
@@ -47,7 +52,11 @@ final class RoundedFiguresTest {
                 .with(metric, latency)
                 .expectBelow(metric, 600, "< 600 ms")
                 .record();
-        assertEquals(table, TestTable.metric("max", metric, 0).text().apply(cell));
+        assertEquals(
+                table,
+                TestTable.metric("max", metric, 0)
+                        .text()
+                        .apply(CellGroup.of(List.of(cell)).get(0)));
         assertEquals(table, Numbers.withUnitOf(cell, metric));
         assertEquals(sentence, Limit.parse("<= 0.6 s", metric).orElseThrow().showBeside(metric, latency));
     }

@@ -47,10 +47,10 @@ final class SummaryTest {
             Locale.setDefault(Locale.forLanguageTag("ar-EG"));
             assertEquals("""
 
-                  passed  rate, 95 % interval  configuration      ok  msgs/op  stable p50 ms  max ms  op p95 ms  lost
-                     5/6  83 % (44–97)         3c             0.9999     2.23            440   8,803       0.34     0
-                     5/5  100 % (57–100)       3d             0.9999     1.08             25     502       0.34     0
-                     1/1  100 % (21–100)       3e             0.9999     0.36            795   1,840       0.34     0
+                  verdict    passed  rate, 95 % interval  configuration   ops       ok  msgs/op  stable p50      max  op p95  lost
+                  ✗ invalid     5/6  83 % (44–97)         3c             1987  0.99996     2.23      440 ms  8803 ms  0.3 ms     0
+                  ✓ valid       5/5  100 % (57–100)       3d             1987  0.99996     1.08       25 ms   502 ms  0.3 ms     0
+                  ✓ valid       1/1  100 % (21–100)       3e             1987  0.99996     0.36      795 ms  1840 ms  0.3 ms     0
                   Metrics are means of the valid tests.
 
                   3c,seed=4: Lost 1 element: 17
