@@ -1,6 +1,7 @@
 package dev.glomers.bench.check;
 
 import dev.glomers.bench.workload.Workload;
+import dev.glomers.bench.workload.WorkloadFactory;
 import dev.glomers.bench.workload.WorkloadOptions;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.Checker;
@@ -52,7 +53,8 @@ public final class Checkers extends FormerCheckers {
      * @throws IllegalArgumentException if there is no such workload
      */
     public static Checker workloadPart(String workload, CheckOptions options) {
-        return Workloads.create(workload, WorkloadOptions.forChecker(options.consistencyModels(), options.strict()))
+        return WorkloadFactory.create(
+                        workload, WorkloadOptions.forChecker(options.consistencyModels(), options.strict()))
                 .map(Workload::checker)
                 .map(Checks::requiringPairs)
                 .orElseThrow(() -> new IllegalArgumentException("expected one of the workloads "

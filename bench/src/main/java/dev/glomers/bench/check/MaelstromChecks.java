@@ -5,7 +5,7 @@ import static dev.glomers.checkers.workload.Requirements.finalRead;
 import static dev.glomers.checkers.workload.Requirements.succeeded;
 
 import dev.glomers.bench.check.standin.DataType;
-import dev.glomers.bench.workload.Workloads;
+import dev.glomers.bench.workload.WorkloadFactory;
 import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.workload.AdaptedCheckers;
 import dev.glomers.checkers.workload.CounterBoundsChecker;
@@ -58,7 +58,7 @@ final class MaelstromChecks {
     }
 
     private static Checker original(String workload, CheckUse use) {
-        return Workloads.create(workload, use.test()).orElseThrow().checker();
+        return WorkloadFactory.create(workload, use.test()).orElseThrow().checker();
     }
 
     private static CheckDefinition set(CheckDefinition check, String workload, String add) {

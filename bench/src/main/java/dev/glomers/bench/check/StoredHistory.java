@@ -1,8 +1,8 @@
 package dev.glomers.bench.check;
 
 import dev.glomers.bench.support.store.TestMap;
+import dev.glomers.bench.workload.WorkloadFactory;
 import dev.glomers.bench.workload.WorkloadOptions;
-import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.IndependentChecker;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnException;
@@ -244,8 +244,8 @@ public record StoredHistory(
      * workloads.
      */
     public List<String> uncheckedAnomalies() {
-        return asked.flatMap(test ->
-                        Workloads.create(test.workload(), WorkloadOptions.forChecker(test.consistencyModels(), false)))
+        return asked.flatMap(test -> WorkloadFactory.create(
+                        test.workload(), WorkloadOptions.forChecker(test.consistencyModels(), false)))
                 .map(workload -> new UncheckedAnomalies(history, workload.checker()).withFixes())
                 .orElse(List.of());
     }

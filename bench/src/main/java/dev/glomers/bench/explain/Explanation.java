@@ -1,6 +1,5 @@
 package dev.glomers.bench.explain;
 
-import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.text.Secrets;
 import java.util.List;
@@ -63,8 +62,8 @@ public record Explanation(
         this(kind, "", text, "", List.of());
     }
 
-    public static Explanation of(FaultEffects.Missed fault) {
-        return new Explanation(Kind.MISSED_FAULT, "", fault.text(), fault.name(), List.of());
+    public static Explanation ofMissedFault(String name, String text) {
+        return new Explanation(Kind.MISSED_FAULT, "", text, name, List.of());
     }
 
     public Explanation with(Signature ofFailure) {

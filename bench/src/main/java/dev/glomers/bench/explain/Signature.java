@@ -1,8 +1,8 @@
 package dev.glomers.bench.explain;
 
-import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.process.nodelog.ConstantText;
 import dev.glomers.bench.process.nodelog.CrashOrigin;
+import dev.glomers.bench.sim.NodeNames;
 import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.elle.ElleKinds;
 import dev.glomers.checkers.serial.SerialChecker;
@@ -64,11 +64,11 @@ public record Signature(String kind, String subject, String place) {
     }
 
     public static Signature ofCrash(String role, String place) {
-        return new Signature("crashed", role.equals(Role.DEFAULT_NAME) ? "" : role, place);
+        return new Signature("crashed", role.equals(NodeNames.DEFAULT_ROLE) ? "" : role, place);
     }
 
     public static Signature ofHang(String role, String place) {
-        return new Signature("hung", role.equals(Role.DEFAULT_NAME) ? "" : role, place);
+        return new Signature("hung", role.equals(NodeNames.DEFAULT_ROLE) ? "" : role, place);
     }
 
     /** The signature that has this {@linkplain #toString text}. */

@@ -2,15 +2,17 @@ package dev.glomers.bench.hunt;
 
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultEffects;
+import dev.glomers.bench.nemesis.FaultHits;
 import dev.glomers.bench.nemesis.FaultTiming;
 import dev.glomers.bench.nemesis.FaultTrait;
 import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.session.Session;
-import dev.glomers.bench.workload.Workloads;
+import dev.glomers.bench.workload.WorkloadFactory;
 import dev.glomers.checkers.history.History;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,8 +55,8 @@ public final class FaultSeeds {
      *     nodes
      */
     public static OptionalLong first(int nodes, Function<TestOption, String> values, LongStream seeds) {
-        List<String> faults =
-                new ArrayList<>(TestOption.names(TestOption.NEMESIS.normal(values.apply(TestOption.NEMESIS))));
+        List<String> faults = new ArrayList<>(
+                TestOption.names(OptionRules.normal(TestOption.NEMESIS, values.apply(TestOption.NEMESIS))));
         faults.removeIf(fault -> Fault.of(fault)
                 .filter(kind -> kind.has(FaultTrait.DEPENDS_ON_NODES))
                 .isPresent());
@@ -72,7 +74,7 @@ public final class FaultSeeds {
             idleValues.put(option, values.apply(option));
         }
         Launch silent = new Launch.InThisJvm(List.of(), () -> node -> {});
-        TestPlan idle = TestPlan.builder(Workloads.find("echo").orElseThrow())
+        TestPlan idle = TestPlan.builder(WorkloadFactory.find("echo").orElseThrow())
                 .role(Role.serving(Role.DEFAULT_NAME, nodes, silent, new Readiness.MaelstromInit()))
                 .concurrency(1)
                 .options(idleValues)
@@ -96,7 +98,7 @@ public final class FaultSeeds {
     private static boolean restartsInTime(History history, TestPlan plan) {
         long lastNanos = Duration.ofSeconds(plan.timeLimitSeconds()).toNanos() * LAST_RESTART_PERCENT / 100;
         return history.nemesisOps().stream()
-                .dropWhile(op -> Fault.KILL.definition().countEffects(op) == 0)
+                .dropWhile(op -> FaultHits.count(Fault.KILL, op) == 0)
                 .anyMatch(op -> op.f().equals(Fault.KILL.ends()) && op.timeNanos() < lastNanos);
     }
 }

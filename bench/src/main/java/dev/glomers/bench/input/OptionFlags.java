@@ -1,5 +1,6 @@
 package dev.glomers.bench.input;
 
+import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.support.ShellWords;
 import java.nio.file.Path;
@@ -65,7 +66,8 @@ public final class OptionFlags {
     public static Map<TestOption, String> checked(CommandSpec command) {
         Map<TestOption, String> values = written(command);
 
-        values.forEach((option, value) -> option.mistake(value).ifPresent(mistake -> refuse(option, mistake)));
+        values.forEach(
+                (option, value) -> OptionRules.mistake(option, value).ifPresent(mistake -> refuse(option, mistake)));
         return values;
     }
 

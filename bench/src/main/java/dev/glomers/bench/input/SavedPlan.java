@@ -1,6 +1,8 @@
 package dev.glomers.bench.input;
 
 import dev.glomers.bench.input.compat.FormerModels;
+import dev.glomers.bench.plan.DatedInputs;
+import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.Origin;
 import dev.glomers.bench.plan.PlanBuilder;
 import dev.glomers.bench.plan.Role;
@@ -188,7 +190,7 @@ public record SavedPlan(
             built = FormerModels.unstated(built);
         }
         if (StartDate.AUTO.equals(values.get(TestOption.DATE))) {
-            built = StartDate.chooseFor(built);
+            built = DatedInputs.chooseDate(built);
         }
         return new PreparedTest(built, Optional.empty(), Optional.empty(), clock == SavedClock.AUTO, notes);
     }
@@ -215,12 +217,14 @@ public record SavedPlan(
             }
             TestOption option = known.get(labels.indexOf(label));
             String text = value.isString() ? value.stringValue() : Json.text(value);
-            String fix = option.mistake(text).map(TestOption.Mistake::fix).orElse("");
+            String fix = OptionRules.mistake(option, text)
+                    .map(TestOption.Mistake::fix)
+                    .orElse("");
             if (option == TestOption.FAULT_MODEL && !fix.isEmpty()) {
                 throw new JsonMistake(
                         key + "." + label, "expected " + option.expected() + ", found " + text + "; " + fix);
             }
-            if (text.contains("\0") || option.mistake(text).isPresent()) {
+            if (text.contains("\0") || OptionRules.mistake(option, text).isPresent()) {
                 throw JsonMistake.expected(key + "." + label, option.expected(), value);
             }
             values.put(option, text);

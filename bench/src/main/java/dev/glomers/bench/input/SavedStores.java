@@ -1,6 +1,5 @@
 package dev.glomers.bench.input;
 
-import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.history.TextFile;
 import dev.glomers.wire.Json;
@@ -51,10 +50,10 @@ public final class SavedStores {
         try {
             Path found = StoreFile.find(file).orElse(file);
             if (!found.toString().endsWith(StoreFile.PACKED)) {
-                return TextFile.read(found, Scenario.MAX_BYTES);
+                return TextFile.read(found, StoreFile.MAX_TEXT_BYTES);
             }
             try (InputStream in = StoreFile.open(found)) {
-                return new String(in.readNBytes(Scenario.MAX_BYTES), StandardCharsets.UTF_8);
+                return new String(in.readNBytes(StoreFile.MAX_TEXT_BYTES), StandardCharsets.UTF_8);
             }
         } catch (IOException e) {
             throw new InvalidTestException("Failed to read " + name + ": " + FileErrors.reason(e));

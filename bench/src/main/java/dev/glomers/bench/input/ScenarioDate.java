@@ -1,6 +1,8 @@
 package dev.glomers.bench.input;
 
 import dev.glomers.bench.input.compat.FormerModels;
+import dev.glomers.bench.plan.DatedInputs;
+import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.StartDate;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
@@ -22,7 +24,7 @@ public final class ScenarioDate {
         for (TestOption option : plan.pinnedValues().keySet()) {
             String value = writtenIn(scenario, option.label());
             if (!value.isEmpty()) {
-                option.mistake(value).ifPresent(mistake -> OptionFlags.refuse(option, mistake));
+                OptionRules.mistake(option, value).ifPresent(mistake -> OptionFlags.refuse(option, mistake));
                 options.put(option, value);
             }
         }
@@ -33,7 +35,7 @@ public final class ScenarioDate {
         TestPlan pinned = WrittenBy.isGenerated(text) && !options.containsKey(TestOption.FAULT_MODEL)
                 ? FormerModels.unstated(plan.with(options))
                 : plan.with(options);
-        return StartDate.AUTO.equals(options.get(TestOption.DATE)) ? StartDate.chooseFor(pinned) : pinned;
+        return StartDate.AUTO.equals(options.get(TestOption.DATE)) ? DatedInputs.chooseDate(pinned) : pinned;
     }
 
     private static String writtenIn(Scenario scenario, String label) {

@@ -3,7 +3,9 @@ package dev.glomers.bench.input;
 import dev.glomers.bench.input.compat.FormerModels;
 import dev.glomers.bench.input.compat.MovedExamples;
 import dev.glomers.bench.input.workload.WorkloadLoader.UnusableWorkloadException;
+import dev.glomers.bench.plan.DatedInputs;
 import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.Origin;
 import dev.glomers.bench.plan.PlanBuilder;
 import dev.glomers.bench.plan.Role;
@@ -14,7 +16,7 @@ import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.process.tracer.LinuxContainer;
 import dev.glomers.bench.workload.NamedWorkload;
-import dev.glomers.bench.workload.Workloads;
+import dev.glomers.bench.workload.WorkloadFactory;
 import dev.glomers.checkers.text.Secrets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -184,7 +186,7 @@ public final class TestDraft {
         }
         TestPlan plan = unstated.isEmpty() ? test.plan() : test.plan().with(unstated);
         boolean hasDate = values.containsKey(TestOption.DATE) || unstated.containsKey(TestOption.DATE);
-        return test.withPlan(hasDate ? plan : StartDate.chooseFor(plan));
+        return test.withPlan(hasDate ? plan : DatedInputs.chooseDate(plan));
     }
 
     /** Overrides a saved test with these settings. */
@@ -229,7 +231,7 @@ public final class TestDraft {
                 .options(options)
                 .build();
         if (StartDate.AUTO.equals(options.get(TestOption.DATE))) {
-            plan = StartDate.chooseFor(plan);
+            plan = DatedInputs.chooseDate(plan);
         }
         String note = "With --rate 0, clients make only the final reads. Write --rate 10 for ten ops a second.";
         return PreparedTest.of(plan)
@@ -244,11 +246,11 @@ public final class TestDraft {
     private static void validate(Map<TestOption, String> values) {
         values.forEach((option, value) -> {
             if (!value.isEmpty()) {
-                option.mistake(value).ifPresent(mistake -> OptionFlags.refuse(option, mistake));
+                OptionRules.mistake(option, value).ifPresent(mistake -> OptionFlags.refuse(option, mistake));
             }
         });
         for (TestOption option : values.keySet()) {
-            option.conflict(values).ifPresent(mistake -> OptionFlags.refuse(option, mistake));
+            OptionRules.conflict(option, values).ifPresent(mistake -> OptionFlags.refuse(option, mistake));
         }
     }
 
@@ -270,7 +272,7 @@ public final class TestDraft {
     private static int clients(String concurrency, int nodes, NamedWorkload workload) {
         int number = Integer.parseInt(concurrency.replace("n", ""));
         int clients = concurrency.endsWith("n") ? number * nodes : number;
-        Optional<String> problem = Workloads.problem(workload.flag(), nodes, clients);
+        Optional<String> problem = WorkloadFactory.problem(workload.flag(), nodes, clients);
         if (problem.isPresent()) {
             throw new UnplayableWorkloadException("Can't run --workload " + workload.flag() + " with --concurrency "
                     + concurrency + ": " + problem.get());

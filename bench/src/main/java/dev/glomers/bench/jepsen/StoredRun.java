@@ -217,7 +217,9 @@ public final class StoredRun {
                     : effects;
             missed = tested.missed(faults, scene.get().nodes().size());
         }
-        return missed.stream().map(Explanation::of).toList();
+        return missed.stream()
+                .map(fault -> Explanation.ofMissedFault(fault.name(), fault.text()))
+                .toList();
     }
 
     /** What the messages show about the first anomaly, and what happened to its value. */

@@ -31,11 +31,6 @@ public final class ClockJump implements NodeFault {
             Duration.ofDays(35));
 
     @Override
-    public FaultProfile profile() {
-        return FaultProfile.of("clock-jump", "clock jump", FaultReach.NODES, FaultTrait.NEEDS_MACHINE);
-    }
-
-    @Override
     public List<Parameter> parameters() {
         return List.of(OFFSET_MS, FaultParameters.SPARE);
     }

@@ -25,13 +25,7 @@ final class ConnectionReset implements FaultDefinition {
     /** Only the targets' ends are reset, which leaves the connections half-open. */
     private static final Parameter ONE_SIDED = Parameter.flag("one-sided");
 
-    private static final Keyword RESET = Keyword.of("reset");
     private static final Keyword NOT_CONNECTED = Keyword.of("not-connected");
-
-    @Override
-    public FaultProfile profile() {
-        return FaultProfile.of("reset", "connection reset", FaultReach.LINKS, FaultTrait.DEPENDS_ON_NODES);
-    }
 
     @Override
     public Faults create(Fault fault, FaultContext test, Seed seed) {
@@ -55,7 +49,7 @@ final class ConnectionReset implements FaultDefinition {
                 .reset((one, other) -> links.stream().anyMatch(link -> link.joins(one, other))
                         && (hit.contains(one) || (!isOneSided && hit.contains(other))));
         Map<String, Keyword> results = new LinkedHashMap<>();
-        hit.forEach(id -> results.put(id, reset.contains(id) ? RESET : NOT_CONNECTED));
+        hit.forEach(id -> results.put(id, reset.contains(id) ? NodeResults.RESET : NOT_CONNECTED));
         return results;
     }
 
@@ -75,11 +69,6 @@ final class ConnectionReset implements FaultDefinition {
                 aim.test().faultModel().isAtLeast(FaultModel.V2) && Tuning.ONE_SIDED_RESET_ONE_IN.happens(aim.random());
         FaultParameters parameters = isOneSided ? FaultParameters.NONE.with(ONE_SIDED, true) : FaultParameters.NONE;
         return aim.atNodes(fault, parameters::valueFor);
-    }
-
-    @Override
-    public boolean hasStruck(Op completion) {
-        return NodeResults.of(completion).contains(RESET);
     }
 
     @Override

@@ -20,25 +20,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One node is stopped, one of its files suffers a {@link FileCorruption}, and the node is started again. */
-public record Corruption(String label, String noun, DiskEvent.Kind damage) implements NodeFault {
+public record Corruption(DiskEvent.Kind damage) implements NodeFault {
     public static final Parameter FILE = new Parameter(
             Keyword.of("file"), "a path in double quotes, relative to the storage directory", String.class::isInstance);
     public static final Parameter OFFSET = Parameter.number("offset", 0, Long.MAX_VALUE);
-
-    static final Corruption BIT_FLIP = new Corruption("bit-flip", "flipped bit", DiskEvent.Kind.FLIPPED_BIT);
-    static final Corruption TRUNCATION = new Corruption("truncation", "truncated file", DiskEvent.Kind.TRUNCATED);
-
-    @Override
-    public FaultProfile profile() {
-        return FaultProfile.of(
-                label,
-                noun,
-                FaultReach.NODES,
-                FaultTrait.RESTARTS_NODES,
-                FaultTrait.NEEDS_MACHINE,
-                FaultTrait.AFFECTS_STORAGE,
-                FaultTrait.CORRUPTS_FILES);
-    }
 
     @Override
     public List<Parameter> parameters() {
@@ -78,11 +63,6 @@ public record Corruption(String label, String noun, DiskEvent.Kind damage) imple
     }
 
     @Override
-    public Keyword struck() {
-        return Keyword.of("corrupted");
-    }
-
-    @Override
     public Keyword begin(FaultContext test, String id, FaultParameters parameters, Seed seed) {
         TestNode node = test.node(id);
         NodeDisk disk = node.disk().orElse(null);
@@ -101,7 +81,7 @@ public record Corruption(String label, String noun, DiskEvent.Kind damage) imple
             String file = disk.directory().relativize(chosen.file()).toString();
             long now = test.loop().nowNanos();
             test.noteCorruption(new DiskEvent(id, damage, file, now, now, chosen.offset()));
-            return struck();
+            return NodeResults.CORRUPTED;
         } catch (IOException e) {
             throw new UncheckedIOException("The files of node " + id + " could not be corrupted", e);
         }

@@ -2,7 +2,6 @@ package dev.glomers.bench.nemesis;
 
 import dev.glomers.bench.nemesis.FaultDefinition.NoEffect;
 import dev.glomers.bench.nemesis.FaultParameters.Parameter;
-import dev.glomers.bench.sim.DiskEvent;
 import dev.glomers.bench.sim.NodeDisk;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.support.Seed;
@@ -28,17 +27,6 @@ public final class DiskError implements NodeFault {
 
     /** A checkpoint syncs several files, and should not always fail at the first. */
     private static final List<Long> PERCENTS_BESIDE_LOG = List.of(25L, 50L);
-
-    @Override
-    public FaultProfile profile() {
-        return FaultProfile.of(
-                "disk-error",
-                "I/O error",
-                FaultReach.NODES,
-                FaultTrait.RESTARTS_NODES,
-                FaultTrait.NEEDS_MACHINE,
-                FaultTrait.AFFECTS_STORAGE);
-    }
 
     @Override
     public List<Parameter> parameters() {
@@ -108,12 +96,6 @@ public final class DiskError implements NodeFault {
         } else {
             done.accept(node.disk().isPresent() ? NodeResults.ENDED : NodeResults.NOT_SUPPORTED);
         }
-    }
-
-    /** Only a write or a sync that fails counts. The next op that lists the events of that disk shows it. */
-    @Override
-    public long countEffects(Op op) {
-        return DiskEvent.of(op).stream().filter(event -> event.kind().isError()).count();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.glomers.bench.nemesis;
 
 import dev.glomers.bench.nemesis.FaultParameters.Parameter;
 import dev.glomers.bench.nemesis.targeting.Targets;
+import dev.glomers.bench.sim.DiskEvent;
 import dev.glomers.bench.sim.NetworkStats;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.checkers.edn.Edn;
@@ -13,11 +14,31 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything about one kind of fault: how it is drawn, how it begins and ends, and whether it took effect. A definition
+ * Injects one kind of fault: it draws, begins and ends the fault, and explains why it had no effect. A definition
  * has no state. Most new faults implement {@link NodeFault}, which has the parts that all faults of nodes share.
  */
 public interface FaultDefinition {
-    FaultProfile profile();
+    static FaultDefinition of(Fault fault) {
+        return switch (fault) {
+            case PARTITION -> Partition.BOTH_WAYS;
+            case PARTITION_ONE_WAY -> Partition.ONE_WAY;
+            case DUPLICATE -> PacketFault.DUPLICATE;
+            case LOSS -> PacketFault.LOSS;
+            case SLOW -> PacketFault.SLOW;
+            case RESET -> new ConnectionReset();
+            case PAUSE -> new Pause();
+            case KILL -> new Kill();
+            case POWER_FAILURE -> new PowerFailure();
+            case DISK_FULL -> new FullDisk();
+            case CLOCK_JUMP -> new ClockJump();
+            case DISK_ERROR -> new DiskError();
+            case DISK_SLOW -> new SlowDisk();
+            case BIT_FLIP -> new Corruption(DiskEvent.Kind.FLIPPED_BIT);
+            case TRUNCATION -> new Corruption(DiskEvent.Kind.TRUNCATED);
+            case MEMBERSHIP -> new Membership();
+            case ROLLING_RESTART -> new RollingRestart();
+        };
+    }
 
     /** Creates the fault's schedule and its nemesis for one test. */
     Faults create(Fault fault, FaultContext test, Seed seed);
@@ -55,8 +76,8 @@ public interface FaultDefinition {
      *
      * @param hasTarget whether a scenario names the target. If not, the value says how to draw one
      */
-    default Optional<String> problem(@Nullable Object value, boolean hasTarget) {
-        String f = profile().begins();
+    default Optional<String> problem(Fault fault, @Nullable Object value, boolean hasTarget) {
+        String f = fault.begins();
         String form = Edn.write(parameters().isEmpty() ? value : FaultParameters.target(value));
         if (!forms().contains(form)) {
             return Optional.of(f + " expects " + String.join(", ", forms()) + ", found " + form);
@@ -64,14 +85,6 @@ public interface FaultDefinition {
         return parameters().isEmpty()
                 ? Optional.empty()
                 : FaultParameters.of(value).problem(f, parameters());
-    }
-
-    /** Whether the completion of an op that begins the fault shows that it struck. */
-    boolean hasStruck(Op completion);
-
-    /** How many effects of the fault this op of the nemesis shows. It may be an op of another fault. */
-    default long countEffects(Op op) {
-        return op.f().equals(profile().begins()) && hasStruck(op) ? 1 : 0;
     }
 
     /** How many messages the fault has affected. Empty if it is no fault of the network. */

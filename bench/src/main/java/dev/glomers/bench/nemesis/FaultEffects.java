@@ -1,7 +1,6 @@
 package dev.glomers.bench.nemesis;
 
 import dev.glomers.bench.nemesis.FaultDefinition.NoEffect;
-import dev.glomers.bench.nemesis.targeting.FaultTarget;
 import dev.glomers.checkers.history.ClientAssignment;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
@@ -9,9 +8,7 @@ import dev.glomers.checkers.text.Plural;
 import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * then a valid test shows nothing about the fault.
  */
 public final class FaultEffects {
-    /** Of a test without faults. */
-    public static final FaultEffects NONE = new FaultEffects(new History(List.of()));
 
     private final History history;
     private final List<Op> ops;
@@ -67,29 +62,16 @@ public final class FaultEffects {
         // A single node has links with its clients, but no peers.
         boolean isPossible = nodes > 1 || fault.reach() == FaultReach.NODES || fault.reach() == FaultReach.LINKS;
         return isPossible
-                ? ops.stream().mapToLong(fault.definition()::countEffects).sum()
+                ? ops.stream().mapToLong(op -> FaultHits.count(fault, op)).sum()
                 : 0;
     }
 
     /** The number of kills with a victim for which this holds. */
     private long countKills(BiPredicate<Op, String> holds) {
         return ops.stream()
-                .filter(op -> Fault.KILL.definition().countEffects(op) > 0)
-                .filter(kill -> nodesHit(Fault.KILL, kill).stream().anyMatch(node -> holds.test(kill, node)))
+                .filter(op -> FaultHits.count(Fault.KILL, op) > 0)
+                .filter(kill -> FaultHits.nodesHit(Fault.KILL, kill).stream().anyMatch(node -> holds.test(kill, node)))
                 .count();
-    }
-
-    /** The nodes that a completed op of the nemesis has affected. Empty for a partition, whose targets are links. */
-    public static List<String> nodesHit(Fault fault, Op completion) {
-        if (!(completion.value() instanceof Map<?, ?> results)) {
-            return FaultTarget.of(completion).orElse(null) instanceof FaultTarget.Nodes nodes ? nodes.ids() : List.of();
-        }
-        // A target may have been spared, for example because it was already down.
-        return results.keySet().stream()
-                .filter(node -> fault.definition()
-                        .hasStruck(completion.withValue(Collections.singletonMap(node, results.get(node)))))
-                .map(String::valueOf)
-                .toList();
     }
 
     /** Those of the faults with these names that never took effect. */
@@ -118,7 +100,7 @@ public final class FaultEffects {
         if (completions.isEmpty()) {
             return missed(fault, new Sentences(" was requested but never began", "test for longer"), true);
         }
-        NoEffect why = fault.definition().explainNoEffect(completions).orElse(null);
+        NoEffect why = FaultDefinition.of(fault).explainNoEffect(completions).orElse(null);
         if (why == null) {
             String cause = " began " + Plural.of(completions.size(), "time") + " but never affected a node";
             return missed(fault, new Sentences(cause, "test for longer, or with another seed"), true);

@@ -20,6 +20,8 @@ public enum FaultTrait {
     AFFECTS_STORAGE,
     /** It damages files, so it may only strike the nodes that the option {@code corrupt-nodes} allows. */
     CORRUPTS_FILES,
+    /** Its op takes the parameter {@code :spare}. A hunt can avoid any other fault only by leaving it out altogether. */
+    CAN_SPARE_NODES,
     /** Whether it has an effect depends on what the nodes do or support, and not only on the seed. */
     DEPENDS_ON_NODES,
     /** Maelstrom 0.2.4 has it, by itself or through our patch in {@code docker/maelstrom-patch}. */

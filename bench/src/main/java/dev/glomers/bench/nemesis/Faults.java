@@ -35,7 +35,8 @@ public record Faults(Generator generator, Generator finalGenerator, Map<String, 
             if (fault.has(FaultTrait.ENDS_BY_NODE)) {
                 sharing.add(fault);
             } else {
-                Faults own = fault.definition().create(fault, test, test.seed().fork(fault.label()));
+                Faults own = FaultDefinition.of(fault)
+                        .create(fault, test, test.seed().fork(fault.label()));
                 (fault.reach() == FaultReach.MEMBERS ? ofMembers : parts).add(own);
             }
         }

@@ -7,11 +7,6 @@ import java.util.function.Consumer;
 
 /** The files of some nodes cannot grow, even if the nodes restart. */
 final class FullDisk implements NodeFault {
-    @Override
-    public FaultProfile profile() {
-        return FaultProfile.of(
-                "disk-full", "full disk", FaultReach.NODES, FaultTrait.NEEDS_MACHINE, FaultTrait.AFFECTS_STORAGE);
-    }
 
     @Override
     public List<FaultParameters.Parameter> parameters() {

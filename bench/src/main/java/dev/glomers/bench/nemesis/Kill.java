@@ -29,19 +29,6 @@ public final class Kill implements NodeFault {
     private static final int CHANGES_PER_OP = 5;
 
     @Override
-    public FaultProfile profile() {
-        return FaultProfile.of(
-                        "kill",
-                        "kill",
-                        FaultReach.NODES,
-                        FaultTrait.TAKES_NODES_DOWN,
-                        FaultTrait.RESTARTS_NODES,
-                        FaultTrait.ENDS_BY_NODE,
-                        FaultTrait.IN_MAELSTROM)
-                .withOps("kill", "start");
-    }
-
-    @Override
     public List<Parameter> parameters() {
         return List.of(
                 BEFORE_CHANGE,
@@ -54,8 +41,8 @@ public final class Kill implements NodeFault {
     }
 
     @Override
-    public Optional<String> problem(@Nullable Object value, boolean hasTarget) {
-        Optional<String> problem = NodeFault.super.problem(value, hasTarget);
+    public Optional<String> problem(Fault fault, @Nullable Object value, boolean hasTarget) {
+        Optional<String> problem = NodeFault.super.problem(fault, value, hasTarget);
         FaultParameters given = FaultParameters.of(value);
         if (problem.isEmpty() && given.number(FaultParameters.SEED).isPresent() && !given.isSet(FaultParameters.TORN)) {
             return Optional.of("the :seed of kill needs :torn, as in {:torn true, :seed 7}");
@@ -172,11 +159,6 @@ public final class Kill implements NodeFault {
     }
 
     @Override
-    public Keyword struck() {
-        return NodeResults.KILLED;
-    }
-
-    @Override
     public Keyword begin(FaultContext test, String id, FaultParameters parameters, Seed seed) {
         if (!test.node(id).isRunning()) {
             return NodeResults.NOT_RUNNING;
@@ -187,7 +169,7 @@ public final class Kill implements NodeFault {
             test.node(id).running().ifPresent(node -> node.tearWrite(tearSeed));
         }
         test.node(id).kill();
-        return struck();
+        return NodeResults.KILLED;
     }
 
     @Override

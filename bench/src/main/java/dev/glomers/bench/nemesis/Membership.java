@@ -50,17 +50,9 @@ public final class Membership implements FaultDefinition {
     /** In a smaller cluster, all nodes are members from the beginning. */
     private static final int MIN_WITH_A_NEW_NODE = 4;
 
-    private static final String LEAVE = "leave";
-
     /** The members at the beginning of a test with this fault. The last node joins later, unless there are too few. */
     public static List<String> initialMembers(List<String> nodes) {
         return nodes.size() < MIN_WITH_A_NEW_NODE ? nodes : nodes.subList(0, nodes.size() - 1);
-    }
-
-    @Override
-    public FaultProfile profile() {
-        return FaultProfile.of("membership", "membership change", FaultReach.MEMBERS, FaultTrait.DEPENDS_ON_NODES)
-                .withOps(LEAVE, "join");
     }
 
     @Override
@@ -69,8 +61,8 @@ public final class Membership implements FaultDefinition {
     }
 
     @Override
-    public Optional<String> problem(@Nullable Object value, boolean hasTarget) {
-        return hasTarget ? Optional.empty() : FaultDefinition.super.problem(value, false);
+    public Optional<String> problem(Fault fault, @Nullable Object value, boolean hasTarget) {
+        return hasTarget ? Optional.empty() : FaultDefinition.super.problem(fault, value, false);
     }
 
     @Override
@@ -84,11 +76,6 @@ public final class Membership implements FaultDefinition {
     public AimedOp aim(Fault fault, Aim aim) {
         // Only the nemesis knows which nodes are members.
         return AimedOp.withoutTarget(fault, Targets.ONE);
-    }
-
-    @Override
-    public boolean hasStruck(Op completion) {
-        return NodeResults.of(completion).contains(Keyword.of("left"));
     }
 
     @Override
@@ -131,7 +118,7 @@ public final class Membership implements FaultDefinition {
         @Override
         public void invoke(Op op, Consumer<Object> done) {
             Map<String, Keyword> results = new LinkedHashMap<>();
-            if (op.f().equals(LEAVE)) {
+            if (op.f().equals(Fault.MEMBERSHIP.begins())) {
                 List<String> leaving = new Targets(members(), targets).of(op.value());
                 remove(leaving.iterator(), results, () -> done.accept(results));
             } else {
@@ -154,7 +141,7 @@ public final class Membership implements FaultDefinition {
                 return;
             }
             ask("remove_member", node, ATTEMPTS, false, result -> {
-                results.put(node, Keyword.of(result.equals("ok") ? "left" : result));
+                results.put(node, result.equals("ok") ? NodeResults.LEFT : Keyword.of(result));
                 if (result.equals("ok") || result.equals("no-answer")) {
                     outside.add(node);
                 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 interface NodeFault extends FaultDefinition {
     /**
-     * Begins the fault on one node, and returns the result for the history.
+     * Begins the fault on one node, and returns the result for the history, which {@link FaultHits} reads.
      *
      * @param seed decides what the parameters leave open
      */
@@ -25,11 +25,6 @@ interface NodeFault extends FaultDefinition {
 
     /** Ends the fault on one node, on which it may never have begun. Passes on the result once, now or later. */
     void end(FaultContext test, String id, Consumer<Keyword> done);
-
-    /** The result of {@link #begin} if the fault has struck. */
-    default Keyword struck() {
-        return NodeResults.BEGUN;
-    }
 
     /** Whether random ops get parameters in this test. */
     default boolean drawsParameters(Fault fault, FaultContext test) {
@@ -82,11 +77,6 @@ interface NodeFault extends FaultDefinition {
                 kind -> drawsParameters(fault, aim.test())
                         ? drawParameters(fault, aim.test(), aim.seed()).valueFor(kind)
                         : kind);
-    }
-
-    @Override
-    default boolean hasStruck(Op completion) {
-        return NodeResults.of(completion).contains(struck());
     }
 
     @Override

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 record NodeNemesis(Fault fault, NodeFault definition, FaultContext test, Targets targets, Seed damage)
         implements Nemesis {
     static NodeNemesis of(Fault fault, FaultContext test, Seed targets, Seed damage) {
-        NodeFault definition = (NodeFault) fault.definition();
+        NodeFault definition = (NodeFault) FaultDefinition.of(fault);
         return new NodeNemesis(
                 fault, definition, test, new Targets(definition.candidates(fault, test), targets.stream()), damage);
     }
@@ -35,11 +35,8 @@ record NodeNemesis(Fault fault, NodeFault definition, FaultContext test, Targets
         List<Generator> last = new ArrayList<>();
         Map<String, Nemesis> nemeses = new LinkedHashMap<>();
         for (Fault fault : faults) {
-            NodeNemesis nemesis = of(
-                    fault,
-                    test,
-                    seed.fork(((NodeFault) fault.definition()).struck().name()),
-                    seed);
+            NodeNemesis nemesis =
+                    of(fault, test, seed.fork(FaultHits.resultOf(fault).name()), seed);
             Plan undo = Plan.nemesis(fault.ends(), Targets.ALL);
             Generator begin = Generators.drawn(
                     seed.fork(fault.label()), draw -> Plan.nemesis(fault.begins(), nemesis.draw(draw)));
@@ -106,7 +103,7 @@ record NodeNemesis(Fault fault, NodeFault definition, FaultContext test, Targets
         List<DiskEvent> events = new ArrayList<>();
         for (String id : hit) {
             if (amended.spares(id)) {
-                results.put(id, restarted.contains(id) ? definition.struck() : NodeResults.SPARED);
+                results.put(id, restarted.contains(id) ? FaultHits.resultOf(fault) : NodeResults.SPARED);
                 events.addAll(takeDiskEvents(id, true));
             } else {
                 Consumer<List<DiskEvent>> noteDamage = test.filter().begins(fault, id, amended);

@@ -11,6 +11,11 @@ final class NodeResults {
     static final Keyword BEGUN = Keyword.of("begun");
     static final Keyword ENDED = Keyword.of("ended");
     static final Keyword KILLED = Keyword.of("killed");
+    static final Keyword PAUSED = Keyword.of("paused");
+    static final Keyword POWERED_OFF = Keyword.of("powered-off");
+    static final Keyword CORRUPTED = Keyword.of("corrupted");
+    static final Keyword RESET = Keyword.of("reset");
+    static final Keyword LEFT = Keyword.of("left");
     static final Keyword SPARED = Keyword.of("spared");
     static final Keyword NOT_RUNNING = Keyword.of("not-running");
     static final Keyword NOT_SUPPORTED = Keyword.of("not-supported");

@@ -14,7 +14,6 @@ import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
@@ -32,30 +31,20 @@ import org.jspecify.annotations.Nullable;
  * {@code [:reliable ["n3"]]}.
  */
 final class PacketFault implements FaultDefinition {
-    static final PacketFault DUPLICATE = new PacketFault(
-            "duplicate", "duplicated message", NetworkStats::duplicated, duplicate(10), duplicate(20), duplicate(50));
-    static final PacketFault LOSS =
-            new PacketFault("loss", "lost message", NetworkStats::lost, loss(10), loss(20), loss(50));
+    static final PacketFault DUPLICATE =
+            new PacketFault(NetworkStats::duplicated, duplicate(10), duplicate(20), duplicate(50));
+    static final PacketFault LOSS = new PacketFault(NetworkStats::lost, loss(10), loss(20), loss(50));
 
     /** The first value is Jepsen's default. A second is more than the timeouts of most programs. */
-    static final PacketFault SLOW = new PacketFault(
-            "slow", "delayed message", NetworkStats::delayed, slow(50, 10), slow(200, 40), slow(1000, 200));
+    static final PacketFault SLOW =
+            new PacketFault(NetworkStats::delayed, slow(50, 10), slow(200, 40), slow(1000, 200));
 
-    private static final Keyword SHAPED = Keyword.of("shaped");
-
-    private final FaultProfile profile;
     private final ToLongFunction<NetworkStats> affected;
     private final List<MessageFault> behaviours;
 
-    private PacketFault(String label, String noun, ToLongFunction<NetworkStats> affected, MessageFault... behaviours) {
-        this.profile = FaultProfile.of(label, noun, FaultReach.MESSAGES, FaultTrait.IN_MAELSTROM);
+    private PacketFault(ToLongFunction<NetworkStats> affected, MessageFault... behaviours) {
         this.affected = affected;
         this.behaviours = List.of(behaviours);
-    }
-
-    @Override
-    public FaultProfile profile() {
-        return profile;
     }
 
     @Override
@@ -68,7 +57,7 @@ final class PacketFault implements FaultDefinition {
 
     @Override
     public Faults create(Fault fault, FaultContext test, Seed seed) {
-        Shaper shaper = new Shaper(test.network(), test.victims().all(), seed);
+        Shaper shaper = new Shaper(fault, test.network(), test.victims().all(), seed);
         test.network().addFault(shaper::apply);
         return Faults.alternating(fault, test.intervalSeconds(), seed, this::draw, shaper);
     }
@@ -88,19 +77,13 @@ final class PacketFault implements FaultDefinition {
     }
 
     @Override
-    public boolean hasStruck(Op completion) {
-        return SHAPED.equals(Edn.at(completion.value(), 0))
-                && Edn.at(completion.value(), 1) instanceof Collection<?> hit
-                && !hit.isEmpty();
-    }
-
-    @Override
     public OptionalLong countMessages(NetworkStats network) {
         return OptionalLong.of(affected.applyAsLong(network));
     }
 
     /** The state of the fault in one test. */
     private final class Shaper implements Nemesis {
+        private final Fault fault;
         private final Network network;
         private final List<String> nodes;
         private final Targets targets;
@@ -108,7 +91,8 @@ final class PacketFault implements FaultDefinition {
         private List<String> hit = List.of();
         private @Nullable MessageFault current;
 
-        Shaper(Network network, List<String> nodes, Seed seed) {
+        Shaper(Fault fault, Network network, List<String> nodes, Seed seed) {
+            this.fault = fault;
             this.network = network;
             this.nodes = nodes;
             this.targets = new Targets(nodes, seed.fork("targets").stream());
@@ -117,7 +101,7 @@ final class PacketFault implements FaultDefinition {
 
         @Override
         public void invoke(Op op, Consumer<Object> done) {
-            if (op.f().equals(profile.ends())) {
+            if (op.f().equals(fault.ends())) {
                 List<String> released = hit;
                 hit = List.of();
                 current = null;
@@ -132,7 +116,7 @@ final class PacketFault implements FaultDefinition {
                     .findFirst()
                     .orElseThrow();
             hit = targets.of(value.get(0));
-            done.accept(List.of(SHAPED, hit, current.edn()));
+            done.accept(List.of(FaultHits.SHAPED, hit, current.edn()));
         }
 
         private List<Long> apply(Packet packet, List<Long> delaysNanos) {

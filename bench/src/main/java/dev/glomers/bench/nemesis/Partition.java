@@ -10,9 +10,7 @@ import dev.glomers.bench.support.Seed;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -55,18 +53,6 @@ record Partition(boolean isOneWay) implements FaultDefinition {
     private static final Keyword INBOUND = Keyword.of("inbound");
     private static final List<Keyword> DIRECTIONS = List.of(INBOUND, Keyword.of("outbound"));
 
-    private static final Keyword ISOLATED = Keyword.of("isolated");
-
-    @Override
-    public FaultProfile profile() {
-        return FaultProfile.of(
-                isOneWay ? "partition-one-way" : "partition",
-                isOneWay ? "one-way partition" : "partition",
-                FaultReach.LINKS,
-                FaultTrait.PARTITIONS,
-                FaultTrait.IN_MAELSTROM);
-    }
-
     @Override
     public List<String> forms() {
         return isOneWay
@@ -79,8 +65,8 @@ record Partition(boolean isOneWay) implements FaultDefinition {
     }
 
     @Override
-    public Optional<String> problem(@Nullable Object value, boolean hasTarget) {
-        return hasTarget ? Optional.empty() : FaultDefinition.super.problem(value, false);
+    public Optional<String> problem(Fault fault, @Nullable Object value, boolean hasTarget) {
+        return hasTarget ? Optional.empty() : FaultDefinition.super.problem(fault, value, false);
     }
 
     @Override
@@ -157,14 +143,6 @@ record Partition(boolean isOneWay) implements FaultDefinition {
     }
 
     @Override
-    public boolean hasStruck(Op completion) {
-        return ISOLATED.equals(Edn.at(completion.value(), 0))
-                && Edn.at(completion.value(), 1) instanceof Map<?, ?> drops
-                && drops.values().stream()
-                        .anyMatch(senders -> senders instanceof Collection<?> some && !some.isEmpty());
-    }
-
-    @Override
     public OptionalLong countMessages(NetworkStats network) {
         return OptionalLong.of(network.dropped());
     }
@@ -199,7 +177,7 @@ record Partition(boolean isOneWay) implements FaultDefinition {
                             ? limited(op)
                             : op.value() instanceof List<?> oneWay ? oneWay(oneWay) : grudge(op);
             grudge.drops().forEach((receiver, senders) -> senders.forEach(sender -> blockade.drop(sender, receiver)));
-            done.accept(List.of(ISOLATED, grudge.drops()));
+            done.accept(List.of(FaultHits.ISOLATED, grudge.drops()));
         }
 
         /** Gives a group the shape that the op names. If none allows it, cuts off one victim or a random part of them. */

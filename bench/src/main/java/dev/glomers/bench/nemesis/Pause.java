@@ -9,17 +9,6 @@ import java.util.function.Consumer;
 final class Pause implements NodeFault {
 
     @Override
-    public FaultProfile profile() {
-        return FaultProfile.of("pause", "pause", FaultReach.NODES, FaultTrait.ENDS_BY_NODE, FaultTrait.IN_MAELSTROM)
-                .withOps("pause", "resume");
-    }
-
-    @Override
-    public Keyword struck() {
-        return Keyword.of("paused");
-    }
-
-    @Override
     public Keyword begin(FaultContext test, String id, FaultParameters parameters, Seed seed) {
         return setPaused(test, id, true);
     }
@@ -39,7 +28,7 @@ final class Pause implements NodeFault {
         }
         try {
             node.setPaused(isPaused);
-            return isPaused ? struck() : Keyword.of("resumed");
+            return isPaused ? NodeResults.PAUSED : Keyword.of("resumed");
         } catch (TestNode.NodeFailure e) {
             test.cluster().warn(id, String.valueOf(e.getMessage()));
             return Keyword.of(isPaused ? "pause-failed" : "resume-failed");

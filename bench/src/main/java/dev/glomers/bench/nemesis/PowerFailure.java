@@ -7,8 +7,6 @@ import dev.glomers.bench.sim.NodeDisk;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.checkers.edn.Keyword;
-import dev.glomers.checkers.history.Op;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -25,23 +23,8 @@ public final class PowerFailure implements NodeFault {
     /** The files that lose all their unsynced data, and so are not torn. */
     public static final Parameter LOSE = Parameter.names("lose", "CURRENT,wal/*.log");
 
-    private static final Keyword POWERED_OFF = Keyword.of("powered-off");
-
     /** A commit can take several syncs, and the first one after a random instant is usually the first of a commit. */
     private static final List<Long> SYNC_NUMBERS = List.of(1L, 1L, 1L, 2L, 2L, 3L, 4L, 5L);
-
-    @Override
-    public FaultProfile profile() {
-        return FaultProfile.of(
-                "power-failure",
-                "power failure",
-                FaultReach.NODES,
-                FaultTrait.TAKES_NODES_DOWN,
-                FaultTrait.RESTARTS_NODES,
-                FaultTrait.CUTS_POWER,
-                FaultTrait.NEEDS_MACHINE,
-                FaultTrait.AFFECTS_STORAGE);
-    }
 
     @Override
     public List<Parameter> parameters() {
@@ -121,18 +104,11 @@ public final class PowerFailure implements NodeFault {
             return NodeResults.KILLED;
         }
         // The page cache of a machine outlives its processes.
-        return node.disk().isPresent() ? POWERED_OFF : NodeResults.NOT_RUNNING;
+        return node.disk().isPresent() ? NodeResults.POWERED_OFF : NodeResults.NOT_RUNNING;
     }
 
     @Override
     public void end(FaultContext test, String id, Consumer<Keyword> done) {
         test.cluster().start(id, done);
-    }
-
-    /** At the time 0, nodes have nothing to lose yet. */
-    @Override
-    public boolean hasStruck(Op completion) {
-        Collection<?> results = NodeResults.of(completion);
-        return completion.timeNanos() != 0 && (results.contains(NodeResults.KILLED) || results.contains(POWERED_OFF));
     }
 }

@@ -37,11 +37,6 @@ final class RollingRestart implements FaultDefinition {
     private static final Duration PATIENCE_DURING_FAULTS = Duration.ofSeconds(3);
 
     @Override
-    public FaultProfile profile() {
-        return FaultProfile.of("rolling-restart", "rolling restart", FaultReach.NODES);
-    }
-
-    @Override
     public Faults create(Fault fault, FaultContext test, Seed seed) {
         Targets targets = new Targets(test.victims().of(fault), seed.fork("targets").stream());
         // At the time 0, no request is in flight yet.
@@ -56,11 +51,6 @@ final class RollingRestart implements FaultDefinition {
     @Override
     public AimedOp aim(Fault fault, Aim aim) {
         return aim.atNodes(fault, kind -> kind);
-    }
-
-    @Override
-    public boolean hasStruck(Op completion) {
-        return !ReplicaRestart.of(completion).isEmpty();
     }
 
     @Override

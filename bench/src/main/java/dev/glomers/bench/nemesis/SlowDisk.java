@@ -18,12 +18,6 @@ public final class SlowDisk implements NodeFault {
     private static final long DEFAULT_DELAY_MS = 500;
 
     @Override
-    public FaultProfile profile() {
-        return FaultProfile.of(
-                "disk-slow", "slow disk", FaultReach.NODES, FaultTrait.NEEDS_MACHINE, FaultTrait.AFFECTS_STORAGE);
-    }
-
-    @Override
     public List<Parameter> parameters() {
         return List.of(DELAY_MS);
     }

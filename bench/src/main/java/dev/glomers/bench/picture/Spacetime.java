@@ -251,11 +251,6 @@ public final class Spacetime {
         }
     }
 
-    /** The script of spacetime.html, for a content security policy that allows only this one. */
-    public static String script() {
-        return SpacetimePage.script();
-    }
-
     /**
      * Creates spacetime.svg, a static picture. If there are many messages between nodes, it only has those that carry
      * the missing value. If there are many ops, it is an {@link Excerpt}. Empty if the run is too large even so.

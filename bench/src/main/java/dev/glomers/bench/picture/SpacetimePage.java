@@ -48,10 +48,6 @@ final class SpacetimePage {
         this.run = run;
     }
 
-    static String script() {
-        return "\n" + WordTable.text(SpacetimePage.class, "spacetime.js");
-    }
-
     /** The page in parts. Joined, a sign that is not ASCII in one of them would double the memory of all. */
     List<String> parts() {
         String name = run.scene.name();
@@ -67,7 +63,7 @@ final class SpacetimePage {
                 escaped(data.substring(0, data.length() - 1)),
                 ",\"messages\":[",
                 escaped(messages),
-                "]}</script>\n<script>" + script() + "</script></body></html>\n");
+                "]}</script>\n<script>" + SpacetimeScript.text() + "</script></body></html>\n");
     }
 
     /** No text in the data may close the element, or show a secret. */

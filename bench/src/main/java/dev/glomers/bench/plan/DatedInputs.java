@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the inputs of a system on which its {@link StartDate} depends. It ignores what it cannot read, as nodes must. */
-final class DatedInputs {
+public final class DatedInputs {
     private static final Pattern CERTIFICATE_FILE =
             Pattern.compile("(?i).*\\.(pem|crt|cer|der|jks|p12|pfx)|.*(cert|certificate|keystore)");
 
@@ -43,7 +43,7 @@ final class DatedInputs {
     private final List<Validity> certificates = new ArrayList<>();
     private Instant newestChange = Instant.EPOCH;
 
-    DatedInputs(List<Role> roles) {
+    private DatedInputs(List<Role> roles) {
         for (Role role : roles) {
             if (role.launch() instanceof Launch.AsProcess process) {
                 add(process);
@@ -56,12 +56,13 @@ final class DatedInputs {
         surroundings.stream().flatMap(DatedInputs::filesIn).forEach(this::readCertificates);
     }
 
-    Instant newestChange() {
-        return newestChange;
-    }
-
-    List<Validity> certificates() {
-        return certificates;
+    /** Returns the plan with a date at which the certificates of its servers are valid, and their files lie in the past. */
+    public static TestPlan chooseDate(TestPlan plan) {
+        if (!plan.hasServers()) {
+            return plan;
+        }
+        DatedInputs inputs = new DatedInputs(plan.roles());
+        return plan.with(TestOption.DATE, StartDate.choose(inputs.newestChange, inputs.certificates));
     }
 
     private void add(Launch.AsProcess process) {

@@ -4,7 +4,6 @@ import dev.glomers.bench.nemesis.FaultScopes;
 import dev.glomers.bench.nemesis.avoid.FaultPattern;
 import dev.glomers.bench.nemesis.coverage.InjectionCounts;
 import dev.glomers.bench.process.os.UserAccount;
-import dev.glomers.bench.scenario.FaultScript;
 import dev.glomers.bench.sim.FaultModel;
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.checkers.Availability;
@@ -120,13 +119,14 @@ record OptionType(
                     : "",
             value -> FaultScopes.parse(value).orElseThrow().toString());
 
+    /** {@link OptionRules} also parses the line. */
     static final OptionType SCRIPT = new OptionType(
             "faults with their times in ms, such as \"2500 kill n0; 4000 start n0\"",
             "FAULTS",
             new OptionDomain.Text(ONE_LINE),
-            value -> LINE.takes().test(value) && FaultScript.problem(value).isEmpty(),
-            value -> FaultScript.problem(value).orElse(""),
-            value -> FaultScript.parse(value).text());
+            LINE.takes(),
+            LINE.fix(),
+            LINE.normal());
 
     static final OptionType PATTERNS = new OptionType(
             "what a hunt has avoided, such as crash of db right after it truncates FORMAT",

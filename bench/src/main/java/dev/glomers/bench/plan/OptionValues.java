@@ -30,7 +30,7 @@ import java.util.OptionalInt;
 /**
  * Converts between the texts of options, as flags and files have them, and the typed parts of a plan.
  *
- * @param texts values that {@link TestOption#mistake} accepts. An option that is missing has its default
+ * @param texts values that {@link OptionRules#mistake} accepts. An option that is missing has its default
  */
 record OptionValues(Map<TestOption, String> texts) {
     static final OptionValues DEFAULTS = new OptionValues(Map.of());
@@ -109,7 +109,7 @@ record OptionValues(Map<TestOption, String> texts) {
     }
 
     private String text(TestOption option) {
-        return option.normal(texts.getOrDefault(option, option.defaultValue()));
+        return OptionRules.normal(option, texts.getOrDefault(option, option.defaultValue()));
     }
 
     private double decimal(TestOption option) {

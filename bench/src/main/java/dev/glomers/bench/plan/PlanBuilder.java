@@ -78,7 +78,7 @@ public final class PlanBuilder {
      * Replaces the faults and the settings by those that options describe. An option that is missing has its default.
      * The node count and the concurrency are ignored.
      *
-     * @param values texts that {@link TestOption#mistake} accepts
+     * @param values texts that {@link OptionRules#mistake} accepts
      */
     public PlanBuilder options(Map<TestOption, String> values) {
         OptionValues options = new OptionValues(values);

@@ -1,5 +1,6 @@
 package dev.glomers.bench.plan;
 
+import dev.glomers.bench.sim.NodeNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -24,7 +25,7 @@ public record Role(
         List<String> aliases,
         Optional<List<String>> after) {
     /** The name of the role in a test whose nodes are all equal. */
-    public static final String DEFAULT_NAME = "node";
+    public static final String DEFAULT_NAME = NodeNames.DEFAULT_ROLE;
 
     /** The form of a name. */
     public static final String NAME = "[A-Za-z0-9_][A-Za-z0-9_.-]*";

@@ -18,7 +18,7 @@ public final class StartDate {
     /** This lies almost a year after the release, so that new files are older, and new certificates for a year are valid. */
     public static final Instant USUAL = Instant.parse("2027-12-14T22:13:20Z");
 
-    /** The value of the option that asks for {@link #chooseFor}. */
+    /** The value of the option that asks for a date that fits the system's files. */
     public static final String AUTO = "auto";
 
     static final String SYNTAX =
@@ -49,15 +49,6 @@ public final class StartDate {
         } catch (DateTimeException e) {
             return Optional.empty();
         }
-    }
-
-    /** Returns the plan with a date at which the certificates of its servers are valid, and their files lie in the past. */
-    public static TestPlan chooseFor(TestPlan plan) {
-        if (!plan.hasServers()) {
-            return plan;
-        }
-        DatedInputs inputs = new DatedInputs(plan.roles());
-        return plan.with(TestOption.DATE, choose(inputs.newestChange(), inputs.certificates()));
     }
 
     static Instant choose(Instant newestChange, List<Validity> certificates) {

@@ -16,7 +16,6 @@ import static dev.glomers.bench.plan.OptionType.whole;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultTiming;
 import dev.glomers.bench.plan.OptionType.Unit;
-import dev.glomers.bench.scenario.FaultScript;
 import dev.glomers.bench.sim.DiskOptions;
 import dev.glomers.bench.sim.FaultModel;
 import dev.glomers.bench.sim.Latency.Distribution;
@@ -38,7 +37,7 @@ import java.util.function.Supplier;
  * The options of a test that the command line and experiments have in common, each defined here and nowhere else.
  * Parsing, help, replays, stores, and the checks of experiments follow from this list. To add an option, add a
  * constant, with its help in options.txt, and a field to {@link TestSettings} or {@link FaultPlan}, which
- * {@link OptionValues} converts.
+ * {@link OptionValues} converts. {@link OptionRules} checks the values.
  */
 public enum TestOption {
     NODE_COUNT(whole(Unit.NONE, false, ANY), "5"),
@@ -180,45 +179,11 @@ public enum TestOption {
                 .toPlainString();
     }
 
-    /** Like {@link #mistake}, for a place where {@link #withoutUnit} applies. */
-    public Optional<Mistake> mistakeWithUnit(String value) {
-        String expected = expected() + (isTime() ? ", or such a time with its unit, as in 2s" : "");
-        return mistake(withoutUnit(value))
-                .map(wrong -> new Mistake(isList() ? wrong.found() : value, expected, wrong.fix()));
-    }
-
     /** A value that an option does not take, or the wrong one of several names. The fix may be empty. */
     public record Mistake(String found, String expected, String fix) {}
 
-    /** Explains what is wrong with a value. Empty if it is correct. */
-    public Optional<Mistake> mistake(String value) {
-        return type.takes().test(value)
-                ? Optional.empty()
-                : Optional.of(new Mistake(
-                        type.wrongPart(value), type.expected(), type.fix().apply(type.wrongPart(value))));
-    }
-
-    /** Explains why this option's value conflicts with those of other options. Empty if it doesn't. */
-    public Optional<Mistake> conflict(Map<TestOption, String> values) {
-        String value = values.getOrDefault(this, defaultValue);
-        if (this == NEMESIS_SCRIPT) {
-            List<String> named = names(values.getOrDefault(NEMESIS, ""));
-            return FaultScript.parse(value).kinds().stream()
-                    .map(Fault::label)
-                    .filter(kind -> !named.contains(kind))
-                    .findFirst()
-                    .map(kind -> new Mistake(kind, "only faults that nemesis names", "add " + kind + " to nemesis"));
-        }
-        boolean hasLatency = !LATENCY.normal(values.getOrDefault(LATENCY, "0")).equals("0");
-        // With this distribution, Maelstrom divides by the mean and crashes.
-        return this == LATENCY_DIST && value.equals("exponential") && !hasLatency
-                ? Optional.of(new Mistake(value, "another distribution if the latency is 0", "set a latency above 0"))
-                : Optional.empty();
-    }
-
-    /** Converts a valid value to its shortest form: {@code 5.0} to {@code 5}. */
-    public String normal(String value) {
-        return value.isEmpty() ? value : type.normal().apply(value);
+    OptionType type() {
+        return type;
     }
 
     /**
@@ -229,7 +194,7 @@ public enum TestOption {
         return switch (this) {
             case LATENCY_DIST -> DISTRIBUTIONS_OF_MAELSTROM.contains(value);
             case NEMESIS -> {
-                List<String> wanted = names(normal(value));
+                List<String> wanted = names(type.normal().apply(value));
                 yield List.of(Fault.PARTITION.label()).containsAll(wanted)
                         || faults.get().containsAll(wanted);
             }

@@ -7,6 +7,7 @@ import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.bench.support.WordWrap;
 import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.history.TextFile;
 import dev.glomers.checkers.text.ControlCharacters;
 import dev.glomers.checkers.text.Cut;
@@ -68,7 +69,7 @@ public record RegressionFile(
      * @throws ScenarioException if a setting is wrong
      */
     public static Optional<RegressionFile> read(Path file) throws IOException {
-        return parse(file.toString(), TextFile.read(file, Scenario.MAX_BYTES));
+        return parse(file.toString(), TextFile.read(file, StoreFile.MAX_TEXT_BYTES));
     }
 
     /** The settings in the file from which this scenario was read. Empty for any other scenario. */

@@ -3,7 +3,6 @@ package dev.glomers.bench.result;
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.process.nodelog.ConstantText;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.AnomalyKind;
@@ -40,15 +39,13 @@ public final class EarlyEnd {
         Signature signature = kind == Explanation.Kind.HANG
                 ? Signature.ofHang(role, failure.place())
                 : Signature.ofCrash(
-                        role, failure.place().isEmpty() ? placeIn(cause.advice().cause()) : failure.place());
+                        role,
+                        failure.place().isEmpty()
+                                ? FailureKind.placeIn(cause.advice().cause())
+                                : failure.place());
         String message = String.valueOf(failure.getMessage());
         String text = message.startsWith(cause.text()) ? cause.text() : message;
         add(signature, new Explanation(kind, cause.node(), text, message.substring(text.length()), "", List.of()));
-    }
-
-    /** What identifies a failure of which only an explanation is known, such as a node that was not ready in time. */
-    static String placeIn(String explanation) {
-        return ConstantText.of(explanation.lines().findFirst().orElse(""));
     }
 
     /** Adds the wrong responses of a complete history. A crash explains those that are missing or have not converged. */

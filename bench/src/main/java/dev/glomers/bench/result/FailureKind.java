@@ -2,6 +2,7 @@ package dev.glomers.bench.result;
 
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.Signature;
+import dev.glomers.bench.process.nodelog.ConstantText;
 import dev.glomers.bench.session.Status;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.AnomalyKind;
@@ -96,7 +97,7 @@ public record FailureKind(String part, Map<AnomalyKind, Set<String>> anomalies, 
     /** A result that was read from files has only the words of its crashes and hangs. */
     private static Optional<Signature> signatureOf(Explanation explanation) {
         return explanation.signature().or(() -> switch (explanation.kind()) {
-            case CRASH, LATE_START -> Optional.of(Signature.ofCrash("", EarlyEnd.placeIn(explanation.text())));
+            case CRASH, LATE_START -> Optional.of(Signature.ofCrash("", placeIn(explanation.text())));
             case HANG -> Optional.of(Signature.ofHang("", explanation.key()));
             default -> Optional.empty();
         });
@@ -247,5 +248,10 @@ public record FailureKind(String part, Map<AnomalyKind, Set<String>> anomalies, 
     @Override
     public String toString() {
         return isOfAnswers() ? clearest().name() : part;
+    }
+
+    /** What identifies a failure of which only an explanation is known, such as a node that was not ready in time. */
+    static String placeIn(String explanation) {
+        return ConstantText.of(explanation.lines().findFirst().orElse(""));
     }
 }

@@ -8,6 +8,7 @@ import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.history.ProgramOps;
 import dev.glomers.checkers.history.RepeatedReads;
+import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.history.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,8 +46,6 @@ public record Scenario(
         List<Event> events,
         List<MessageRule> messages,
         boolean hasSequentialDelays) {
-    /** The size of the largest file that is read as a scenario. */
-    public static final int MAX_BYTES = 256 << 20;
 
     public Scenario {
         flags = List.copyOf(flags);
@@ -88,7 +87,7 @@ public record Scenario(
 
     /** As {@link #read(Path)}, with another name for errors. */
     public static Scenario read(String name, Path file) throws IOException {
-        return read(name, TextFile.read(file, MAX_BYTES));
+        return read(name, TextFile.read(file, StoreFile.MAX_TEXT_BYTES));
     }
 
     /** @throws ScenarioException if the text is not a scenario */

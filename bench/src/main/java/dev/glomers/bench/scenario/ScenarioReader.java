@@ -1,6 +1,7 @@
 package dev.glomers.bench.scenario;
 
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.nemesis.FaultDefinition;
 import dev.glomers.bench.nemesis.FaultParameters;
 import dev.glomers.bench.nemesis.FaultTrait;
 import dev.glomers.bench.nemesis.point.AtPoint;
@@ -180,12 +181,12 @@ final class ScenarioReader {
         Object value = values.isEmpty() ? null : values.get(0);
         if (value instanceof Map<?, ?> parameters
                 && begun != null
-                && !begun.definition().parameters().isEmpty()) {
+                && !FaultDefinition.of(begun).parameters().isEmpty()) {
             // Parameters need no target before them.
             value = new FaultParameters(parameters).valueFor(null);
         }
         Optional<String> problem =
-                begun == null ? Optional.empty() : begun.definition().problem(value, aim != null);
+                begun == null ? Optional.empty() : FaultDefinition.of(begun).problem(begun, value, aim != null);
         if (problem.isPresent()) {
             throw line.error(problem.get());
         }

@@ -182,7 +182,8 @@ final class Findings {
         if (verdict.validity() == Validity.VALID) {
             evidence.explanation().ifPresent(observed::add);
             if (!schedule.hasScenario()) {
-                missedFaults(history).forEach(fault -> observed.add(Explanation.of(fault)));
+                missedFaults(history)
+                        .forEach(fault -> observed.add(Explanation.ofMissedFault(fault.name(), fault.text())));
             }
             if (schedule.isScripted()
                     && setup.warnsOfUnservedRequests

@@ -268,7 +268,7 @@ public final class Network {
      */
     List<Long> transmit(Packet packet, boolean isNew) {
         if (isNew) {
-            stats.add(packet, new NetworkStats.Count(1, 0));
+            stats.add(packet.involvesClient(), new NetworkStats.Count(1, 0));
         }
         log.sent(packet);
         List<Long> delays = policy.decide(packet, loop.nowNanos(), random -> {
@@ -294,7 +294,7 @@ public final class Network {
     }
 
     void arrived(Packet packet) {
-        stats.add(packet, new NetworkStats.Count(0, 1));
+        stats.add(packet.involvesClient(), new NetworkStats.Count(0, 1));
         log.received(packet);
     }
 

@@ -16,8 +16,8 @@ public final class NetworkStats {
         }
     }
 
-    void add(Packet packet, Count count) {
-        if (packet.involvesClient()) {
+    void add(boolean involvesClient, Count count) {
+        if (involvesClient) {
             clients = clients.plus(count);
         } else {
             servers = servers.plus(count);

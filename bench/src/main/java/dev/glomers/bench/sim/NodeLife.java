@@ -259,7 +259,7 @@ public final class NodeLife implements Receiver {
             observed.usesSockets = true;
             if (observed.peerTraffic != PeerTraffic.SEEN
                     && network.connections().isForPeer(id, segment)) {
-                observed.peerTraffic = observed.peerTraffic.max(PeerTraffic.of(segment));
+                observed.peerTraffic = observed.peerTraffic.max(segment.peerTraffic());
             }
             network.connections().send(segment);
         }

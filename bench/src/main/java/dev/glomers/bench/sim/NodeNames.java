@@ -6,6 +6,9 @@ import java.util.List;
 
 /** Names several nodes in a sentence. */
 public final class NodeNames {
+    /** The role of the nodes of a test that has only one kind of them. Messages leave it out. */
+    public static final String DEFAULT_ROLE = "node";
+
     private static final int MAX_NAMED = 8;
 
     private NodeNames() {}

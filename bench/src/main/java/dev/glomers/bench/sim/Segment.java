@@ -137,4 +137,21 @@ public record Segment(String from, String to, Kind kind, String base64) {
     String sizeLabel() {
         return (kind == Kind.DATAGRAM ? "udp " : "tcp ") + length() + " bytes";
     }
+
+    /**
+     * What a segment to a peer shows about its sender. A proxy in front of a server that is down also sends the HTTP
+     * status 5xx.
+     */
+    PeerTraffic peerTraffic() {
+        return switch (kind()) {
+            case BYTES -> isHttpServerError() ? PeerTraffic.NONE : PeerTraffic.SEEN;
+            case DATAGRAM -> PeerTraffic.SEEN;
+            case CONNECT -> PeerTraffic.UNCERTAIN;
+            case ACCEPTED, REFUSED, END, RESET, WINDOW, OPTIONS, TIMEOUT, UNREACHABLE -> PeerTraffic.NONE;
+        };
+    }
+
+    private boolean isHttpServerError() {
+        return new String(beginning("HTTP/1.1 5".length()), StandardCharsets.ISO_8859_1).matches("HTTP/1[.]. 5");
+    }
 }

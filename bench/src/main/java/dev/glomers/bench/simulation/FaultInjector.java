@@ -1,6 +1,7 @@
 package dev.glomers.bench.simulation;
 
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.nemesis.FaultDefinition;
 import dev.glomers.bench.nemesis.FaultParameters;
 import dev.glomers.bench.nemesis.FaultTrait;
 import dev.glomers.bench.nemesis.targeting.FaultTarget;
@@ -51,7 +52,7 @@ final class FaultInjector {
     }
 
     void begin(Fault fault, List<String> targets, FaultParameters parameters) {
-        Optional<String> problem = fault.definition().problem(parameters.valueFor(null), true);
+        Optional<String> problem = FaultDefinition.of(fault).problem(fault, parameters.valueFor(null), true);
         if (!parameters.values().isEmpty() && problem.isPresent()) {
             throw new IllegalArgumentException(problem.get() + ".");
         }

@@ -9,12 +9,13 @@ import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultScopes;
 import dev.glomers.bench.nemesis.FaultTiming;
 import dev.glomers.bench.picture.Spacetime;
+import dev.glomers.bench.plan.DatedInputs;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.NetworkMode;
+import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.PlanBuilder;
 import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.plan.Role;
-import dev.glomers.bench.plan.StartDate;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestSettings;
@@ -28,8 +29,8 @@ import dev.glomers.bench.sim.Machine;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.Topology;
 import dev.glomers.bench.workload.Workload;
+import dev.glomers.bench.workload.WorkloadFactory;
 import dev.glomers.bench.workload.WorkloadOptions;
-import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.Availability;
 import dev.glomers.node.Protocol;
 import java.io.IOException;
@@ -77,7 +78,7 @@ public final class Simulation {
 
     private static Simulation ofRoles(NamedWorkload workload, List<Role> roles) {
         TestSettings settings = TestSettings.DEFAULT.withRate(DEFAULT_RATE).withTimeLimitSeconds(DEFAULT_SECONDS);
-        return new Simulation(StartDate.chooseFor(
+        return new Simulation(DatedInputs.chooseDate(
                 TestPlan.builder(workload).roles(roles).settings(settings).build()));
     }
 
@@ -572,7 +573,7 @@ public final class Simulation {
     private TestPlan checkedPlan() {
         int servingNodes = plan.clients().nodes().size();
         int clientCount = clients.applyAsInt(servingNodes);
-        Optional<String> problem = Workloads.problem(plan.workload().name(), servingNodes, clientCount);
+        Optional<String> problem = WorkloadFactory.problem(plan.workload().name(), servingNodes, clientCount);
         if (problem.isPresent()) {
             throw new IllegalArgumentException(problem.get());
         }
@@ -593,7 +594,7 @@ public final class Simulation {
 
     /** One client for each node, or two if the workload needs them, as lin-kv does. */
     private int defaultClients(int servingNodes) {
-        boolean isOneEnough = Workloads.problem(plan.workload().name(), servingNodes, servingNodes)
+        boolean isOneEnough = WorkloadFactory.problem(plan.workload().name(), servingNodes, servingNodes)
                 .isEmpty();
         return isOneEnough ? servingNodes : 2 * servingNodes;
     }
@@ -606,7 +607,7 @@ public final class Simulation {
 
     /** Accepts the same values as the command line, so that a command can reproduce every simulation. */
     private static void require(String method, TestOption option, String value) {
-        Optional<TestOption.Mistake> mistake = option.mistake(value);
+        Optional<TestOption.Mistake> mistake = OptionRules.mistake(option, value);
         if (mistake.isEmpty() || value.equals(option.defaultValue())) {
             return;
         }

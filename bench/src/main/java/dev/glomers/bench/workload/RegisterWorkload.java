@@ -56,7 +56,7 @@ final class RegisterWorkload {
     }
 
     /**
-     * See {@link Workloads#problem}: the clients must make up whole groups, and a group must not exceed the limit of a
+     * See {@link WorkloadFactory#problem}: the clients must make up whole groups, and a group must not exceed the limit of a
      * key.
      */
     static Optional<String> problem(int nodes, int clients) {

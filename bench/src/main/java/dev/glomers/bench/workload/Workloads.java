@@ -1,15 +1,10 @@
 package dev.glomers.bench.workload;
 
-import dev.glomers.checkers.linearizable.LinearizableRegisterChecker;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Maelstrom's workloads by name, and the names of our own. */
+/** The names of Maelstrom's workloads, which {@code WorkloadFactory} creates, and of our own. */
 public final class Workloads {
     /** How long the nodes have to recover from all faults before the final ops. */
     public static final int RECOVERY_SECONDS = 10;
@@ -18,27 +13,26 @@ public final class Workloads {
     public static final List<String> OURS =
             List.of("bank", "fifo-queue", "leader", "lock", "log", "lww-map", "names", "or-set", "queue");
 
-    private static final Map<String, Function<WorkloadOptions, Workload>> BUILDERS = builders();
+    /** Maelstrom's workloads, in the order of their names. */
+    enum OfMaelstrom {
+        BROADCAST,
+        ECHO,
+        G_COUNTER,
+        G_SET,
+        KAFKA,
+        LIN_KV,
+        PN_COUNTER,
+        TXN_LIST_APPEND,
+        TXN_RW_REGISTER,
+        UNIQUE_IDS;
 
-    private static Map<String, Function<WorkloadOptions, Workload>> builders() {
-        Map<String, Function<WorkloadOptions, Workload>> builders = new TreeMap<>();
-        builders.put("broadcast", SimpleWorkloads::broadcast);
-        builders.put("echo", SimpleWorkloads::echo);
-        builders.put("g-counter", SimpleWorkloads::growOnlyCounter);
-        builders.put("g-set", SimpleWorkloads::growOnlySet);
-        builders.put("kafka", KafkaWorkload::create);
-        builders.put("lin-kv", options -> RegisterWorkload.create(options, LinearizableRegisterChecker.withDefaults()));
-        builders.put("pn-counter", SimpleWorkloads::counter);
-        builders.put("txn-list-append", TxnWorkload::listAppend);
-        builders.put("txn-rw-register", TxnWorkload::rwRegister);
-        builders.put("unique-ids", options -> SimpleWorkloads.uniqueIds());
-        return Collections.unmodifiableMap(builders);
+        final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     private Workloads() {}
 
     public static List<String> names() {
-        return List.copyOf(BUILDERS.keySet());
+        return Stream.of(OfMaelstrom.values()).map(workload -> workload.label).toList();
     }
 
     /** The names of Maelstrom's workloads and of ours. */
@@ -49,24 +43,5 @@ public final class Workloads {
     /** Whether Maelstrom does not have this workload. */
     public static boolean isOnlyOurs(String flag) {
         return !names().contains(flag);
-    }
-
-    public static Optional<NamedWorkload> find(String name) {
-        return Optional.ofNullable(BUILDERS.get(name))
-                .map(builder -> new NamedWorkload(name, name, Optional.empty(), builder));
-    }
-
-    public static Optional<Workload> create(String name, WorkloadOptions options) {
-        return find(name).map(workload -> workload.create(options));
-    }
-
-    /** The number of clients must be a multiple of this, also on Maelstrom. */
-    public static int clientGroup(String name, int nodes) {
-        return name.equals("lin-kv") ? RegisterWorkload.clientGroup(nodes) : 1;
-    }
-
-    /** Explains to the user why a workload can't run with this number of nodes and clients. Empty if it can. */
-    public static Optional<String> problem(String name, int nodes, int clients) {
-        return name.equals("lin-kv") ? RegisterWorkload.problem(nodes, clients) : Optional.empty();
     }
 }

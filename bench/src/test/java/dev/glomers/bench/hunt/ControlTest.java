@@ -11,7 +11,7 @@ import dev.glomers.bench.plan.FaultPlan;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.session.Session;
-import dev.glomers.bench.workload.Workloads;
+import dev.glomers.bench.workload.WorkloadFactory;
 import dev.glomers.node.Node;
 import dev.glomers.node.Protocol;
 import dev.glomers.wire.Json;
@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 /** Each outcome of a control needs its own evidence. The nodes are Java protocols. */
 final class ControlTest {
     private static TestPlan plan(String workload, Protocol protocol) {
-        return TestPlan.builder(Workloads.find(workload).orElseThrow())
+        return TestPlan.builder(WorkloadFactory.find(workload).orElseThrow())
                 .equalNodes(new Launch.InThisJvm(List.of(), () -> protocol), List.of("n0", "n1"))
                 .concurrency(2)
                 .faults(FaultPlan.of(Fault.KILL))

@@ -19,7 +19,7 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.bench.result.FailureKind;
 import dev.glomers.bench.session.Session;
-import dev.glomers.bench.workload.Workloads;
+import dev.glomers.bench.workload.WorkloadFactory;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.picture.Scene;
 import java.io.IOException;
@@ -37,7 +37,7 @@ final class RolesReplayIT {
     void aShrunkFailureKeepsItsRolesAndIsReplayedFromItsFile(@TempDir Path directory) throws IOException {
         // These nodes fail because they do not know the workload's requests.
         Launch echo = BuiltInPrograms.launch("echo", List.of());
-        TestPlan plan = TestPlan.builder(Workloads.find("unique-ids").orElseThrow())
+        TestPlan plan = TestPlan.builder(WorkloadFactory.find("unique-ids").orElseThrow())
                 .role(Role.backing("db", 2, echo, new Readiness.MaelstromInit()))
                 .role(Role.serving("app", 3, echo, new Readiness.MaelstromInit()))
                 .options(Map.of(TestOption.TIME_LIMIT, "3", TestOption.AVAILABILITY, "total"))

@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class FaultEffectsTest {
     private static final int NODES = 3;
@@ -88,5 +89,13 @@ class FaultEffectsTest {
         List<Missed> missed = new FaultEffects(history(fault(f, outcome))).missed(List.of(fault), nodes);
 
         assertEquals(List.of(isChance), missed.stream().map(Missed::isChance).toList());
+    }
+
+    @ParameterizedTest
+    @EnumSource(Fault.class)
+    void aFaultCanSpareNodesExactlyIfItsOpTakesThem(Fault fault) {
+        assertEquals(
+                FaultDefinition.of(fault).parameters().contains(FaultParameters.SPARE),
+                fault.has(FaultTrait.CAN_SPARE_NODES));
     }
 }

@@ -40,6 +40,6 @@ class StartDateTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "today", "2027-02-30", "1999-12-31", "2090-01-01", "2027-01-01T00:00:00.5Z"})
     void otherTextsAreNoDates(String text) {
-        assertTrue(TestOption.DATE.mistake(text).isPresent());
+        assertTrue(OptionRules.mistake(TestOption.DATE, text).isPresent());
     }
 }

@@ -13,7 +13,7 @@ class TestOptionTest {
     void everyOptionTakesItsDefault(TestOption option) {
         if (!option.defaultValue().isEmpty()) {
             assertEquals("", problem(option, option.defaultValue()));
-            assertEquals(option.defaultValue(), option.normal(option.defaultValue()));
+            assertEquals(option.defaultValue(), OptionRules.normal(option, option.defaultValue()));
         }
     }
 
@@ -32,7 +32,7 @@ class TestOptionTest {
             })
     void equalValuesHaveOneForm(TestOption option, String value, String normal) {
         assertEquals("", problem(option, value));
-        assertEquals(normal, option.normal(value));
+        assertEquals(normal, OptionRules.normal(option, value));
     }
 
     @ParameterizedTest
@@ -54,7 +54,7 @@ class TestOptionTest {
     }
 
     private static String problem(TestOption option, String value) {
-        return option.mistake(value)
+        return OptionRules.mistake(option, value)
                 .map(it -> it.found() + ": " + it.expected() + (it.fix().isEmpty() ? "" : "; " + it.fix()))
                 .orElse("");
     }
@@ -63,6 +63,8 @@ class TestOptionTest {
     void ofSeveralNamesTheWrongOneIsNamed() {
         assertEquals(
                 "partitoin",
-                TestOption.NEMESIS.mistake("kill, partitoin").orElseThrow().found());
+                OptionRules.mistake(TestOption.NEMESIS, "kill, partitoin")
+                        .orElseThrow()
+                        .found());
     }
 }

@@ -17,7 +17,7 @@ import dev.glomers.bench.sim.NodeTime;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.sim.VirtualEventLoop;
 import dev.glomers.bench.support.Seed;
-import dev.glomers.bench.workload.Workloads;
+import dev.glomers.bench.workload.WorkloadFactory;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.node.Protocol;
@@ -36,7 +36,7 @@ class ClusterTest {
     private final Network network = Networks.withLatency(0, loop);
     private final Map<String, TestNode> nodes = new LinkedHashMap<>();
 
-    private final TestPlan plan = TestPlan.builder(Workloads.find("echo").orElseThrow())
+    private final TestPlan plan = TestPlan.builder(WorkloadFactory.find("echo").orElseThrow())
             .equalNodes(new Launch.InThisJvm(List.of(), () -> node -> {}), List.of("n0"))
             .build();
     private final NodeWarnings warnings = new NodeWarnings(

@@ -131,6 +131,6 @@ class RegisterWorkloadIT {
                 defaults.seed());
         assertEquals(
                 Duration.ofMillis(timeoutMs),
-                Workloads.create("lin-kv", options).orElseThrow().timeout());
+                WorkloadFactory.create("lin-kv", options).orElseThrow().timeout());
     }
 }

@@ -62,7 +62,7 @@ class ReplyFormsTest {
 
     private Completion completion(String name, String f, String value, String answer) throws InterruptedException {
         node(answer);
-        Workload workload = Workloads.create(name, WorkloadOptions.defaults(List.of("n0"), new Seed(1)))
+        Workload workload = WorkloadFactory.create(name, WorkloadOptions.defaults(List.of("n0"), new Seed(1)))
                 .orElseThrow();
         Op op = new Op(0, 0, OpType.INVOKE, 0, f, Edn.read(value), Map.of());
         List<Completion> endings = new ArrayList<>();

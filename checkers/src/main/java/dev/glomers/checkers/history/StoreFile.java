@@ -20,6 +20,9 @@ import java.util.zip.GZIPInputStream;
  * {@code history.edn.gz}.
  */
 public final class StoreFile {
+    /** The size of the largest file that is read as a scenario or a plan. */
+    public static final int MAX_TEXT_BYTES = 256 << 20;
+
     private static final int BLOCK = 1 << 16;
     /** The extension of compressed files. */
     public static final String PACKED = ".gz";

@@ -1,6 +1,5 @@
 package dev.glomers.runner.archive;
 
-import dev.glomers.bench.scenario.FaultScript;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,9 +36,9 @@ public final class TrimmedCell {
     }
 
     /** For an example node, whose record is enough for a replay. The faults stay, for {@code --faults-from}. */
-    public static void removeStore(Path cell, FaultScript faults) {
+    public static void removeStore(Path cell, String faultScript) {
         AtomicFile.write(cell.resolve(MARKER), "");
-        AtomicFile.write(cell.resolve(FAULTS), faults.text());
+        AtomicFile.write(cell.resolve(FAULTS), faultScript);
         Removal.remove(cell.resolve(Archive.STORE));
         Removal.remove(cell.resolve("console.txt"));
     }

@@ -2,11 +2,13 @@ package dev.glomers.runner.experiment;
 
 import dev.glomers.bench.input.system.CommandReader;
 import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.bench.support.yaml.Location;
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.workload.NamedWorkload;
+import dev.glomers.bench.workload.WorkloadFactory;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.program.ProgramArgumentException;
 import dev.glomers.protocol.Programs;
@@ -202,7 +204,7 @@ final class CellMaker {
             } else if (option.isPresent()) {
                 String text = option.get().withoutUnit(value.text());
                 // The error for a wrong value quotes it as it is written.
-                boolean isValid = option.get().mistake(text).isEmpty();
+                boolean isValid = OptionRules.mistake(option.get(), text).isEmpty();
                 options.put(parameter.name(), isValid ? new Yaml.Scalar(value.place(), text, value.kind()) : value);
             }
             parameters.put(parameter.name(), value);
@@ -359,7 +361,7 @@ final class CellMaker {
             TestOption option = TestOption.of(each.getKey()).orElseThrow();
             Yaml.Scalar value = each.getValue();
             texts.put(option, value.text());
-            Optional<TestOption.Mistake> mistake = option.mistakeWithUnit(value.text());
+            Optional<TestOption.Mistake> mistake = OptionRules.mistakeWithUnit(option, value.text());
             mistake.ifPresent(it -> report(value, it));
             areAllValid &= mistake.isEmpty();
             if (option == TestOption.RATE && mistake.isEmpty() && Double.parseDouble(value.text()) == 0) {
@@ -369,7 +371,7 @@ final class CellMaker {
         }
         if (areAllValid) {
             texts.keySet()
-                    .forEach(option -> option.conflict(texts)
+                    .forEach(option -> OptionRules.conflict(option, texts)
                             .ifPresent(mistake ->
                                     report(Objects.requireNonNull(values.options.get(option.label())), mistake)));
         }
@@ -387,14 +389,14 @@ final class CellMaker {
     private static void fitClients(String workload, Values values, boolean variesNodeCount) {
         String clients = values.text(TestOption.CONCURRENCY);
         String nodes = values.text(TestOption.NODE_COUNT);
-        if (TestOption.CONCURRENCY.mistake(clients).isPresent()
-                || TestOption.NODE_COUNT.mistake(nodes).isPresent()) {
+        if (OptionRules.mistake(TestOption.CONCURRENCY, clients).isPresent()
+                || OptionRules.mistake(TestOption.NODE_COUNT, nodes).isPresent()) {
             return;
         }
         int nodeCount = Integer.parseInt(nodes);
         int number = Integer.parseInt(clients.replace("n", ""));
         long count = clients.endsWith("n") ? (long) number * nodeCount : number;
-        long spare = count % Workloads.clientGroup(workload, nodeCount);
+        long spare = count % WorkloadFactory.clientGroup(workload, nodeCount);
         if (spare == 0) {
             return;
         }

@@ -1,6 +1,7 @@
 package dev.glomers.runner.experiment;
 
 import dev.glomers.bench.hunt.FaultSeeds;
+import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.TestOption;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -35,7 +36,8 @@ public record Pairing(List<Map<TestOption, String>> faultOptions) {
 
     /** A wrong value is reported elsewhere. */
     private static boolean hasNodeCount(Cell cell) {
-        return TestOption.NODE_COUNT.mistake(cell.option(TestOption.NODE_COUNT)).isEmpty();
+        return OptionRules.mistake(TestOption.NODE_COUNT, cell.option(TestOption.NODE_COUNT))
+                .isEmpty();
     }
 
     public static Map<TestOption, String> faultOptionsOf(Cell cell) {

@@ -2,6 +2,7 @@ package dev.glomers.runner.experiment;
 
 import dev.glomers.bench.jepsen.StoredRun;
 import dev.glomers.bench.jepsen.TestContext;
+import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.scenario.FaultScript;
 import dev.glomers.runner.archive.Archive;
@@ -51,8 +52,9 @@ public final class RecordedFaults {
             return cell;
         }
         for (TestOption option : CONDITIONS) {
-            String there = option.normal(twin.parameters().getOrDefault(option.label(), option.defaultValue()));
-            if (!there.equals(option.normal(cell.option(option)))) {
+            String there =
+                    OptionRules.normal(option, twin.parameters().getOrDefault(option.label(), option.defaultValue()));
+            if (!there.equals(OptionRules.normal(option, cell.option(option)))) {
                 throw new UserError(
                         "--faults-from: found that the test %s had another %s in that run\n    expected %s, as here; name a run of this version of the experiment"
                                 .formatted(cell.id(), option.label(), cell.option(option)));

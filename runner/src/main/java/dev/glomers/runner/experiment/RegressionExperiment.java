@@ -174,7 +174,7 @@ public final class RegressionExperiment {
         }
         Optional<NodeSetup.NodeBuild> build = Optional.empty();
         if (!script.isEmpty()) {
-            process = DisguisedNodes.withoutShell(process);
+            process = withoutShell(process);
             build = Optional.of(new NodeSetup.NodeBuild(Optional.empty(), script, LIMIT));
         }
         if (process.directory().isEmpty()
@@ -184,5 +184,17 @@ public final class RegressionExperiment {
         Path directory = process.directory().orElse(process.program().resolveSibling(""));
         NodeSetup setup = new NodeSetup(name, directory, process.environment(), build);
         return new NodeSpec.Command(process.program(), process.arguments(), Optional.of(setup));
+    }
+
+    /** Replaces the shell in which an earlier release has wrapped a node by the node itself. */
+    public static Launch.AsProcess withoutShell(Launch.AsProcess launch) {
+        return DisguisedNodes.behindShell(launch.program(), launch.arguments())
+                .map(node -> new Launch.AsProcess(
+                        Path.of(node.command().get(0)),
+                        node.command().subList(1, node.command().size()),
+                        Optional.of(node.directory()),
+                        node.environment(),
+                        launch.namedIn()))
+                .orElse(launch);
     }
 }

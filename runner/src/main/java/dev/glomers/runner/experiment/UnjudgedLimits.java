@@ -1,5 +1,6 @@
 package dev.glomers.runner.experiment;
 
+import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.runner.archive.Metric;
 import java.util.ArrayList;
@@ -50,7 +51,7 @@ public record UnjudgedLimits(List<Expectation> limits, List<String> changes) {
     }
 
     private static String shown(TestOption option, String value) {
-        String normal = option.normal(value);
+        String normal = OptionRules.normal(option, value);
         return normal.isEmpty() ? "none" : normal;
     }
 

@@ -1,6 +1,7 @@
 package dev.glomers.runner.experiment;
 
 import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.workload.WorkloadOptions;
 import dev.glomers.bench.workload.Workloads;
@@ -39,6 +40,6 @@ public final class WeakWorkloads {
     }
 
     private static String value(Cell cell, TestOption option) {
-        return option.normal(cell.options().getOrDefault(option.label(), option.defaultValue()));
+        return OptionRules.normal(option, cell.options().getOrDefault(option.label(), option.defaultValue()));
     }
 }

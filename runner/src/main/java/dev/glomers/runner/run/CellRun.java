@@ -139,7 +139,12 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
                     && Workloads.builtInNames().contains(cell.workload())) {
                 TrimmedCell.removeStore(
                         directory,
-                        test.result().test().history().map(FaultScript::of).orElse(FaultScript.NONE));
+                        test.result()
+                                .test()
+                                .history()
+                                .map(FaultScript::of)
+                                .orElse(FaultScript.NONE)
+                                .text());
             } else {
                 TrimmedCell.removePictures(directory);
             }

@@ -1,6 +1,7 @@
 package dev.glomers.runner.run;
 
 import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.nemesis.FaultEffects.Missed;
 import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.bench.support.Enumeration;
@@ -101,7 +102,7 @@ record CellTry(CellRecord record, GradedTest test, AttemptQuality quality, Strin
     /** The faults that hit no node, in a test that has no verdict and has found nothing. */
     private static List<Missed> missedFaults(Cell cell, CellResult result) {
         return result.status() == CellStatus.UNKNOWN && result.test().hasFoundNothing()
-                ? CellTask.missedFaults(cell, result.faults())
+                ? CellTask.missedFaults(cell, new FaultEffects(result.test().historyOrEmpty()))
                 : List.of();
     }
 

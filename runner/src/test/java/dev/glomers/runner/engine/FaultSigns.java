@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.nemesis.Fault;
-import dev.glomers.bench.nemesis.FaultEffects;
+import dev.glomers.bench.nemesis.FaultHits;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.runner.engine.CounterTrace.Event;
 import dev.glomers.runner.engine.CounterTrace.Message;
@@ -67,7 +67,7 @@ record FaultSigns(Fault fault, CounterTrace trace) {
     }
 
     private List<String> victims(Window window) {
-        return FaultEffects.nodesHit(fault, window.begun());
+        return FaultHits.nodesHit(fault, window.begun());
     }
 
     private boolean touchesVictim(Window window, Message message) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.nemesis.FaultDefinition;
 import dev.glomers.checkers.edn.Edn;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -142,7 +143,7 @@ final class MaelstromPatchIT {
 
         assertEquals(4, values.size());
         values.forEach((name, ofPatch) -> assertEquals(
-                Fault.named((String) name).definition().forms().stream()
+                FaultDefinition.of(Fault.named((String) name)).forms().stream()
                         // Only episodes and scenarios cut a single link, and only named services are all cut off.
                         .filter(form -> !form.contains(":link") && !form.startsWith("[:all :"))
                         .sorted()

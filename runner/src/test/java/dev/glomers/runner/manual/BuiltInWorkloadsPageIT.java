@@ -13,6 +13,7 @@ import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.Session;
 import dev.glomers.bench.session.recording.Recording;
 import dev.glomers.bench.workload.NamedWorkload;
+import dev.glomers.bench.workload.WorkloadFactory;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.wire.Message;
 import java.io.IOException;
@@ -132,7 +133,7 @@ final class BuiltInWorkloadsPageIT {
                 options.put(option(words[i].substring("--".length())), words[i + 1]);
             }
         }
-        int clients = Math.max(NODES, Workloads.clientGroup(name, NODES));
+        int clients = Math.max(NODES, WorkloadFactory.clientGroup(name, NODES));
         NamedWorkload workload = WorkloadLoader.find(name, Path.of(""));
         Recording run = new Recording().withMessages();
         ExampleNodes.assertValid(Session.run(

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.nemesis.FaultDefinition;
 import dev.glomers.bench.nemesis.FaultTrait;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.scenario.Scenario;
@@ -69,7 +70,7 @@ final class FaultsPageIT {
 
     /** Returns the targets or shapes of a fault. A form that is a pair has one as its first element. */
     private static List<String> targets(Fault fault) {
-        return fault.definition().forms().stream()
+        return FaultDefinition.of(fault).forms().stream()
                 .map(form -> Edn.read(form) instanceof List<?> pair ? Edn.write(pair.get(0)) : form)
                 .toList();
     }

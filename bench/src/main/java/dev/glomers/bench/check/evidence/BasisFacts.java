@@ -4,6 +4,7 @@ import dev.glomers.bench.check.evidence.VerdictBasis.Checked;
 import dev.glomers.bench.check.evidence.VerdictBasis.FaultCount;
 import dev.glomers.bench.check.evidence.VerdictBasis.Operations;
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.nemesis.FaultDefinition;
 import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.nemesis.FaultReach;
 import dev.glomers.bench.nemesis.FaultTrait;
@@ -81,7 +82,8 @@ public record BasisFacts(History history, FaultEffects effects, int nodes, Optio
         SortedMap<String, FaultCount> counts = new TreeMap<>();
         for (Fault fault : Fault.values()) {
             long times = effects.count(fault, nodes == 0 ? Integer.MAX_VALUE : nodes);
-            OptionalLong hit = network.map(fault.definition()::countMessages).orElse(OptionalLong.empty());
+            OptionalLong hit =
+                    network.map(FaultDefinition.of(fault)::countMessages).orElse(OptionalLong.empty());
             Long messages = hit.isPresent() ? hit.getAsLong() : null;
             // A fault of messages took effect if, and only if, it hit one. Scenarios cause it without the nemesis.
             if (fault.reach() == FaultReach.MESSAGES && messages != null ? messages > 0 : times > 0) {

@@ -27,7 +27,7 @@ final class DiskFaultShrinking {
     /** The variants of a run in which the event at this index is a simpler fault. Empty for other events. */
     static Stream<ScenarioRun> simpler(ScenarioRun run, int index) {
         Event event = run.scenario().events().get(index);
-        FaultDefinition fault = begunBy(event).map(Fault::definition).orElse(null);
+        FaultDefinition fault = begunBy(event).map(FaultDefinition::of).orElse(null);
         if (fault == null) {
             return Stream.empty();
         }

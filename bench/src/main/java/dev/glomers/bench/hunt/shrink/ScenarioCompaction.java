@@ -3,7 +3,7 @@ package dev.glomers.bench.hunt.shrink;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.Scenario;
-import dev.glomers.bench.workload.Workloads;
+import dev.glomers.bench.workload.WorkloadFactory;
 import dev.glomers.checkers.history.ClientAssignment;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -83,7 +83,7 @@ final class ScenarioCompaction {
                 .toList();
         int servingNodes = after.nodes().size();
         for (int count = min; count <= min + 2 * servingNodes; count++) {
-            if (Workloads.problem(run.plan().workload().name(), servingNodes, count)
+            if (WorkloadFactory.problem(run.plan().workload().name(), servingNodes, count)
                     .isEmpty()) {
                 return Optional.of(new ScenarioRun(
                         run.plan().withConcurrency(count), run.scenario().withEvents(events)));

@@ -1,6 +1,5 @@
 package dev.glomers.bench.input.compat;
 
-import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.process.program.DirectoryShell;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,26 +19,22 @@ public final class DisguisedNodes {
         return bin.endsWith(".yaml") || bin.endsWith(".yml");
     }
 
-    /** Replaces a {@link DirectoryShell} by the process that it starts. Returns any other launch as it is. */
-    public static Launch.AsProcess withoutShell(Launch.AsProcess launch) {
-        List<String> words = launch.arguments();
+    /** The command that a {@link DirectoryShell} starts, with its directory and variables. */
+    public record Started(List<String> command, Path directory, SortedMap<String, String> environment) {}
+
+    /** Empty unless this program with these arguments is a {@link DirectoryShell}. */
+    public static Optional<Started> behindShell(Path program, List<String> words) {
+        boolean isShell = program.equals(DirectoryShell.PROGRAM);
         SortedMap<String, String> environment = new TreeMap<>();
-        for (int first = DIRECTORY_ARGUMENT + 1;
-                first < words.size() && launch.program().equals(DirectoryShell.PROGRAM);
-                first++) {
+        for (int first = DIRECTORY_ARGUMENT + 1; isShell && first < words.size(); first++) {
             Path directory = Path.of(words.get(DIRECTORY_ARGUMENT));
             List<String> command = words.subList(first, words.size());
             if (DirectoryShell.arguments(directory, environment, command).equals(words)) {
-                return new Launch.AsProcess(
-                        Path.of(command.get(0)),
-                        command.subList(1, command.size()),
-                        Optional.of(directory.normalize()),
-                        environment,
-                        launch.namedIn());
+                return Optional.of(new Started(command, directory.normalize(), environment));
             }
             String[] variable = words.get(first).split("=", 2);
             environment.put(variable[0], variable[variable.length - 1]);
         }
-        return launch;
+        return Optional.empty();
     }
 }

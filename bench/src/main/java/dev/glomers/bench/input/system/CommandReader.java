@@ -1,6 +1,7 @@
 package dev.glomers.bench.input.system;
 
 import dev.glomers.bench.input.compat.MovedExamples;
+import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.support.ShellWords;
@@ -133,7 +134,8 @@ public record CommandReader(Path directory, String nameOfDirectory) {
                 .flatMap(value -> value.asParsed(
                         TestOption.USER.expected(),
                         text -> Optional.of(text)
-                                .filter(each -> TestOption.USER.mistake(each).isEmpty())));
+                                .filter(each -> OptionRules.mistake(TestOption.USER, each)
+                                        .isEmpty())));
     }
 
     /** Reads a map from names to texts, such as {@code env}. */

@@ -1,6 +1,5 @@
 package dev.glomers.bench.input.workload;
 
-import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.wire.Json;
 import java.io.IOException;
@@ -22,7 +21,7 @@ final class WorkloadDirectory {
             return own;
         }
         try (InputStream in = StoreFile.open(stored.get())) {
-            JsonNode plan = Json.parse(new String(in.readNBytes(Scenario.MAX_BYTES), StandardCharsets.UTF_8));
+            JsonNode plan = Json.parse(new String(in.readNBytes(StoreFile.MAX_TEXT_BYTES), StandardCharsets.UTF_8));
             JsonNode directory = plan.at("/workload/directory");
             boolean isCopy = directory.isString()
                     && plan.at("/workload/name").stringValue("").equals(workload);

@@ -11,6 +11,7 @@ import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.support.yaml.YamlReader;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.Workload;
+import dev.glomers.bench.workload.WorkloadFactory;
 import dev.glomers.bench.workload.WorkloadOptions;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.Checker;
@@ -77,7 +78,7 @@ public final class WorkloadLoader {
             String text = text(flag, file);
             return named(read(flag, text, base, Optional.of(file)), name, flag, text, base);
         }
-        return Workloads.find(flag).orElseThrow(() -> {
+        return WorkloadFactory.find(flag).orElseThrow(() -> {
             String hint = Nearest.hint(flag, Workloads.builtInNames());
             return new UnusableWorkloadException((hint.isEmpty() ? "" : hint + " ") + "Must be one of "
                     + String.join(", ", Workloads.builtInNames()) + "; or a YAML file with a workload of your own");

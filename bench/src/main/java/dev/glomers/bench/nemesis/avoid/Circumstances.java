@@ -2,6 +2,7 @@ package dev.glomers.bench.nemesis.avoid;
 
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultContext;
+import dev.glomers.bench.nemesis.FaultDefinition;
 import dev.glomers.bench.nemesis.FaultParameters;
 import dev.glomers.bench.nemesis.FaultTrait;
 import dev.glomers.bench.nemesis.avoid.FaultPattern.Circumstance;
@@ -67,7 +68,7 @@ final class Circumstances {
     /** The patterns of a fault that would begin now. */
     List<FaultPattern> before(Fault fault, FaultParameters parameters) {
         List<FaultPattern> patterns = new ArrayList<>(List.of(FaultPattern.anywhere(fault)));
-        if (!FaultGuard.canSpare(fault)) {
+        if (!fault.has(FaultTrait.CAN_SPARE_NODES)) {
             return patterns;
         }
         boolean isCrash = fault.has(FaultTrait.TAKES_NODES_DOWN);
@@ -77,7 +78,7 @@ final class Circumstances {
             patterns.addAll(ofChanges(node.disk().map(NodeDisk::recentChanges).orElse(List.of())));
             activeFaults.forEach(other -> patterns.add(pattern(name, Circumstance.DURING, other.label())));
         }
-        fault.definition()
+        FaultDefinition.of(fault)
                 .variant(parameters)
                 .ifPresent(variant -> patterns.add(pattern(name, Circumstance.VARIANT, variant)));
         if (servedNanos == NEVER) {

@@ -42,11 +42,6 @@ public final class FaultGuard implements FaultFilter {
                         .forEach(id -> nodes.put(id, new Circumstances(test, id, role))));
     }
 
-    /** Other faults can only be left out of a test altogether. */
-    static boolean canSpare(Fault fault) {
-        return fault.definition().parameters().contains(FaultParameters.SPARE);
-    }
-
     private Circumstances of(String node) {
         return nodes.computeIfAbsent(node, id -> new Circumstances(test, id, id));
     }

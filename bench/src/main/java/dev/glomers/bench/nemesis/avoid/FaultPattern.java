@@ -71,8 +71,9 @@ public record FaultPattern(String fault, String role, Circumstance circumstance,
                 .filter(each -> each.fits(rest))
                 .map(each ->
                         new FaultPattern(parts.group(1), parts.group(2), each, rest.substring(each.words.length())))
-                .filter(pattern ->
-                        Stream.of(Fault.values()).filter(FaultGuard::canSpare).anyMatch(pattern::isOf))
+                .filter(pattern -> Stream.of(Fault.values())
+                        .filter(kind -> kind.has(FaultTrait.CAN_SPARE_NODES))
+                        .anyMatch(pattern::isOf))
                 .findFirst();
     }
 

@@ -5,6 +5,7 @@ import dev.glomers.bench.nemesis.AimedOp;
 import dev.glomers.bench.nemesis.DiskError;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultContext;
+import dev.glomers.bench.nemesis.FaultDefinition;
 import dev.glomers.bench.nemesis.FaultParameters;
 import dev.glomers.bench.nemesis.FaultParameters.Parameter;
 import dev.glomers.bench.nemesis.FaultReach;
@@ -204,7 +205,7 @@ public final class PointSelector {
                         visit.point().kind() == Point.Kind.SYNC ? DiskError.SYNC_PERCENT : DiskError.WRITE_PERCENT;
                 yield aim.atNodes(fault, FaultParameters.NONE.with(calls, 100)::valueFor);
             }
-            default -> fault.definition().aim(fault, aim);
+            default -> FaultDefinition.of(fault).aim(fault, aim);
         };
     }
 

@@ -4,6 +4,7 @@ import dev.glomers.bench.nemesis.Aim;
 import dev.glomers.bench.nemesis.AimedOp;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultContext;
+import dev.glomers.bench.nemesis.FaultDefinition;
 import dev.glomers.bench.nemesis.FaultParameters;
 import dev.glomers.bench.nemesis.FaultReach;
 import dev.glomers.bench.nemesis.FaultTrait;
@@ -214,7 +215,7 @@ final class FaultInjector {
         Aim aim = new Aim(test, leader, random, triggers.node(), affected, only);
         return only.isEmpty() && spread.splits(fault)
                 ? spread.anyShape(aim(fault, Optional.of(aim.node(victims(fault)))))
-                : fault.definition().aim(fault, aim);
+                : FaultDefinition.of(fault).aim(fault, aim);
     }
 
     /** Draws an op that stops or restarts a node at once. */

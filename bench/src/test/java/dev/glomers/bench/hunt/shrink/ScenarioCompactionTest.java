@@ -11,7 +11,7 @@ import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.Scenario;
-import dev.glomers.bench.workload.Workloads;
+import dev.glomers.bench.workload.WorkloadFactory;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +20,7 @@ final class ScenarioCompactionTest {
 
     /** The databases are n0 and n1. Clients 0 to 2 talk to the applications n2 to n4. */
     private static final ScenarioRun RUN = new ScenarioRun(
-            TestPlan.builder(Workloads.find("echo").orElseThrow())
+            TestPlan.builder(WorkloadFactory.find("echo").orElseThrow())
                     .role(Role.backing("db", 2, ECHO, new Readiness.MaelstromInit()))
                     .role(Role.serving("app", 3, ECHO, new Readiness.MaelstromInit()))
                     .build(),

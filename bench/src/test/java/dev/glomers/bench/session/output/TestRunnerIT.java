@@ -16,7 +16,7 @@ import dev.glomers.bench.result.ObservedKinds;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.SessionObserver;
 import dev.glomers.bench.session.Status;
-import dev.glomers.bench.workload.Workloads;
+import dev.glomers.bench.workload.WorkloadFactory;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.text.Warning;
 import java.io.IOException;
@@ -80,7 +80,7 @@ final class TestRunnerIT {
             starts[0]++;
             node.on("echo", request -> {});
         });
-        TestPlan plan = TestPlan.builder(Workloads.find("echo").orElseThrow())
+        TestPlan plan = TestPlan.builder(WorkloadFactory.find("echo").orElseThrow())
                 .equalNodes(silent, List.of("n0", "n1"))
                 .build()
                 .with(TestOption.TIME_LIMIT, 2)

@@ -2,7 +2,6 @@ package dev.glomers.runner.archive.results;
 
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.jepsen.NodeLogs;
-import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.checkers.Lazy;
 import dev.glomers.checkers.Validity;
@@ -117,10 +116,6 @@ public record CellResult(
     /** By their labels. */
     public SortedMap<String, Double> metrics() {
         return lazyMetrics.get();
-    }
-
-    public FaultEffects faults() {
-        return test.history().map(FaultEffects::new).orElse(FaultEffects.NONE);
     }
 
     /** Whether the test ended early because a node answered too late, which a busy machine can cause. */

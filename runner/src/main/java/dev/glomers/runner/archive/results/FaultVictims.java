@@ -5,7 +5,7 @@ import static java.util.Comparator.naturalOrder;
 
 import dev.glomers.bench.explain.ActiveFaults;
 import dev.glomers.bench.nemesis.Fault;
-import dev.glomers.bench.nemesis.FaultEffects;
+import dev.glomers.bench.nemesis.FaultHits;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.picture.FaultKind;
 import dev.glomers.runner.archive.CellGroup;
@@ -30,7 +30,7 @@ final class FaultVictims {
         Set<String> victims = new TreeSet<>(ORDER);
         for (Op op : completions) {
             if (op.f().equals(kind.begins())) {
-                Fault.of(kind.name()).ifPresent(fault -> victims.addAll(FaultEffects.nodesHit(fault, op)));
+                Fault.of(kind.name()).ifPresent(fault -> victims.addAll(FaultHits.nodesHit(fault, op)));
                 victims.addAll(ofPartition(ActiveFaults.grudge(op), cluster));
             }
         }

@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.run;
 
+import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Archive;
@@ -57,8 +58,9 @@ final class FaultFlags {
 
     private static Cell scripted(Cell cell, String text) {
         TestOption option = TestOption.NEMESIS_SCRIPT;
-        option.mistake(text)
-                .or(() -> option.conflict(Map.of(option, text, TestOption.NEMESIS, cell.option(TestOption.NEMESIS))))
+        OptionRules.mistake(option, text)
+                .or(() -> OptionRules.conflict(
+                        option, Map.of(option, text, TestOption.NEMESIS, cell.option(TestOption.NEMESIS))))
                 .ifPresent(mistake -> {
                     throw new UserError("%s: found \"%s\"\n    expected %s\n    %s"
                             .formatted(PlayedFaults.FLAG, mistake.found(), mistake.expected(), mistake.fix()));

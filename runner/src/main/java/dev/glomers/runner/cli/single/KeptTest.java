@@ -5,7 +5,6 @@ import dev.glomers.bench.input.PlanFlags;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.SystemFile;
 import dev.glomers.bench.input.TestDraft;
-import dev.glomers.bench.input.compat.DisguisedNodes;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Origin;
 import dev.glomers.bench.plan.Role;
@@ -14,6 +13,7 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.RegressionExperiment;
 import dev.glomers.runner.experiment.compat.UnrecordedOrigin;
 import dev.glomers.runner.support.UserError;
 import java.nio.file.Files;
@@ -51,7 +51,7 @@ record KeptTest(TestPlan plan, Scenario scenario, String build) {
         if (origin.isPresent() || !(plan.nodeRoles().get(0).launch() instanceof Launch.AsProcess stored)) {
             return new KeptTest(plan, scenario, origin.map(Origin::build).orElse(""));
         }
-        Launch.AsProcess process = DisguisedNodes.withoutShell(stored);
+        Launch.AsProcess process = RegressionExperiment.withoutShell(stored);
         TestPlan plain = plan.toBuilder().equalNodes(process, plan.nodes()).build();
         String build = process.directory().isEmpty() ? "" : UnrecordedOrigin.build(process, cells(plain, named));
         return new KeptTest(plain, scenario, build);

@@ -29,6 +29,8 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import tools.jackson.databind.node.ObjectNode;
@@ -160,8 +162,34 @@ record SingleRun(
         if (!run.grading().hasPassed()) {
             // A store has no expectations, so a missed limit is no failure for the commands that take it.
             boolean hasFailure = mayReproduce && FailureKind.of(test.result()).isFailure();
-            boolean isScenario = test.request().scenario().isPresent();
-            screen.next(NextStep.afterTest(run.store(), test.plan(), test.result(), isScenario, hasFailure));
+            screen.next(nextStep(run.store(), test, hasFailure));
         }
+    }
+
+    /**
+     * The step after a test that has not passed.
+     *
+     * @param isRepeatable whether the checkers or the nodes have shown a failure that another run may show again
+     */
+    private static NextStep nextStep(Path store, FinishedTest test, boolean isRepeatable) {
+        if (!isRepeatable) {
+            return NextStep.of("logs", store);
+        }
+        boolean isScenario = test.request().scenario().isPresent();
+        if (!isScenario && test.result().status() != Status.CRASHED) {
+            return NextStep.of("shrink", store);
+        }
+        // The cause of a crash is usually in the node's log, so shrinking can wait.
+        List<String> alternatives = new ArrayList<>();
+        boolean isVirtual = test.plan().clock() == TestPlan.Clock.VIRTUAL;
+        if (isVirtual && test.plan().hasProcesses() && test.result().isReplayable()) {
+            alternatives.add("`glomers debug` stops at the failure");
+        }
+        if (!isScenario) {
+            alternatives.add("`glomers shrink` makes the test smaller");
+        } else if (isVirtual) {
+            alternatives.add("`glomers keep` writes a regression test");
+        }
+        return new NextStep(NextStep.of("logs", store).command(), alternatives);
     }
 }

@@ -8,12 +8,14 @@ import dev.glomers.bench.input.TestDraft;
 import dev.glomers.bench.input.compat.MovedExamples;
 import dev.glomers.bench.input.workload.CaseWorkload;
 import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.bench.support.yaml.Problems;
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.support.yaml.YamlReader;
+import dev.glomers.bench.workload.WorkloadFactory;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.history.TextFile;
 import dev.glomers.protocol.Programs;
@@ -168,7 +170,7 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
         int nodes = Integer.parseInt(value(TestOption.NODE_COUNT));
         TestDraft settings = arguments.settings(values, Optional.of(workload)).workload(workload);
         if (!values.containsKey(TestOption.CONCURRENCY)
-                && Workloads.problem(workload, nodes, nodes).isPresent()) {
+                && WorkloadFactory.problem(workload, nodes, nodes).isPresent()) {
             // Each key of such a workload has twice as many clients as there are nodes.
             settings.values(Map.of(TestOption.CONCURRENCY, "2n"));
         }
@@ -180,7 +182,7 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
     }
 
     private String value(TestOption option) {
-        return option.normal(values.getOrDefault(option, option.defaultValue()));
+        return OptionRules.normal(option, values.getOrDefault(option, option.defaultValue()));
     }
 
     private LoadedTest ofPath(Path path) {

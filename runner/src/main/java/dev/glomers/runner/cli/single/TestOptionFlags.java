@@ -1,6 +1,7 @@
 package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.input.OptionFlags;
+import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.runner.support.UserError;
 import java.util.Map;
@@ -20,7 +21,7 @@ final class TestOptionFlags {
     static Map<TestOption, String> values(CommandSpec command) {
         Map<TestOption, String> values = OptionFlags.written(command);
         values.replaceAll((option, written) -> {
-            Optional<TestOption.Mistake> mistake = option.mistakeWithUnit(written);
+            Optional<TestOption.Mistake> mistake = OptionRules.mistakeWithUnit(option, written);
             if (mistake.isPresent()) {
                 throw error(option, mistake.get());
             }

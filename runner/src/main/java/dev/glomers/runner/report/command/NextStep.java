@@ -1,8 +1,5 @@
 package dev.glomers.runner.report.command;
 
-import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.result.TestResult;
-import dev.glomers.bench.session.Status;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -10,7 +7,6 @@ import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.archive.Run;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,33 +24,6 @@ public record NextStep(String command, List<String> alternatives) {
     /** @param name the name of a command that takes the path as its argument */
     public static NextStep of(String name, Path path) {
         return of(TestHints.command(name, path, List.of()));
-    }
-
-    /**
-     * The step after a test that has not passed.
-     *
-     * @param isRepeatable whether the checkers or the nodes have shown a failure that another run may show again
-     */
-    public static NextStep afterTest(
-            Path store, TestPlan plan, TestResult result, boolean isScenario, boolean isRepeatable) {
-        if (!isRepeatable) {
-            return of("logs", store);
-        }
-        if (!isScenario && result.status() != Status.CRASHED) {
-            return of("shrink", store);
-        }
-        // The cause of a crash is usually in the node's log, so shrinking can wait.
-        List<String> alternatives = new ArrayList<>();
-        boolean isVirtual = plan.clock() == TestPlan.Clock.VIRTUAL;
-        if (isVirtual && plan.hasProcesses() && result.isReplayable()) {
-            alternatives.add("`glomers debug` stops at the failure");
-        }
-        if (!isScenario) {
-            alternatives.add("`glomers shrink` makes the test smaller");
-        } else if (isVirtual) {
-            alternatives.add("`glomers keep` writes a regression test");
-        }
-        return new NextStep(TestHints.command("logs", store, List.of()), alternatives);
     }
 
     /** The step for the first cell that can be shrunk, or else for the first failed cell that has left a store. */

@@ -1,7 +1,6 @@
 package dev.glomers.runner.report.command;
 
 import dev.glomers.bench.input.compat.DisguisedNodes;
-import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.program.DirectoryShell;
 import dev.glomers.bench.sim.FaultModel;
@@ -97,8 +96,8 @@ record RecordedArguments(List<String> flags, List<String> ofNode) {
     boolean isNodeGone() {
         Optional<Path> directory = value("--cwd").map(Path::of);
         if (value("--bin").equals(Optional.of(DirectoryShell.PROGRAM.toString())) && !ofNode.isEmpty()) {
-            directory = DisguisedNodes.withoutShell(Launch.process(DirectoryShell.PROGRAM, ofNode))
-                    .directory();
+            directory =
+                    DisguisedNodes.behindShell(DirectoryShell.PROGRAM, ofNode).map(DisguisedNodes.Started::directory);
         }
         return directory.isPresent() && !Files.isDirectory(directory.get());
     }

@@ -1,6 +1,6 @@
 package dev.glomers.runner.report.serve;
 
-import dev.glomers.bench.picture.Spacetime;
+import dev.glomers.bench.picture.SpacetimeScript;
 import dev.glomers.runner.archive.PackedStore.PackedPage;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -28,7 +28,7 @@ record Response(int status, Map<String, String> headers, IOConsumer<OutputStream
     /** For files by harnesses and nodes. The only script that they can run is that of the bench's picture. */
     static final String UNTRUSTED_POLICY =
             "sandbox allow-scripts; default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-"
-                    + sha256(Spacetime.script()) + "'; img-src data:" + NO_OTHER_SITES;
+                    + sha256(SpacetimeScript.text()) + "'; img-src data:" + NO_OTHER_SITES;
 
     /** For a page with a single script. */
     static String policyFor(String script) {

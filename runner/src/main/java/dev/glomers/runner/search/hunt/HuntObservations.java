@@ -4,6 +4,7 @@ import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.hunt.Obligations;
 import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.result.EvidenceGap;
 import dev.glomers.bench.result.TestResult;
@@ -141,7 +142,7 @@ final class HuntObservations {
                 .filter(plan.faults().labels()::contains)
                 .toList();
         return plan
-                .tested(test.grading().result().faults())
+                .tested(new FaultEffects(test.grading().result().test().historyOrEmpty()))
                 .missed(tried, plan.nodes().size())
                 .stream()
                 .map(missed -> notTested(

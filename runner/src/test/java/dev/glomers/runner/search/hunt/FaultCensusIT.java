@@ -14,7 +14,7 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.Session;
 import dev.glomers.bench.session.recording.Recording;
-import dev.glomers.bench.workload.Workloads;
+import dev.glomers.bench.workload.WorkloadFactory;
 import dev.glomers.checkers.history.History;
 import dev.glomers.node.Fields;
 import dev.glomers.node.Node;
@@ -101,7 +101,7 @@ class FaultCensusIT {
         String targets = Stream.of(faults)
                 .map(fault -> fault.label() + ": " + naming.targets(fault, nodes))
                 .collect(Collectors.joining("; "));
-        return TestPlan.builder(Workloads.find("echo").orElseThrow())
+        return TestPlan.builder(WorkloadFactory.find("echo").orElseThrow())
                 .roles(roles)
                 .role(Role.backing("store", 1, idle, new Readiness.Immediate()))
                 .nodeIds(ids(nodes + 1))
