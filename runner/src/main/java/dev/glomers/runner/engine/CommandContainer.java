@@ -7,26 +7,18 @@ import com.github.dockerjava.api.model.Volume;
 import dev.glomers.bench.process.os.ProcessOwner;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
-import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.output.WaitingConsumer;
 import org.testcontainers.containers.startupcheck.StartupCheckStrategy;
-import org.testcontainers.utility.ResourceReaper;
-import org.testcontainers.utility.TestcontainersConfiguration;
 
 /** A container that runs a command as an ordinary user. */
 final class CommandContainer extends GenericContainer<CommandContainer> {
@@ -39,7 +31,7 @@ final class CommandContainer extends GenericContainer<CommandContainer> {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     static {
-        connect(Docker.client());
+        TestcontainersSetup.use(Docker.client());
     }
 
     CommandContainer(GlomersImage image, List<String> command, HostConfig host) {
@@ -57,35 +49,6 @@ final class CommandContainer extends GenericContainer<CommandContainer> {
                 .withUser(ORDINARY_USER)
                 .withVolumes(volumes)
                 .withHostConfig(host));
-    }
-
-    /**
-     * Gives Testcontainers our connection, for which it has no public methods. By itself, it takes another daemon than
-     * the {@code docker} command, writes its choice into the user's home, and starts a container that removes others.
-     */
-    @SuppressWarnings("unchecked")
-    private static void connect(DockerClient client) {
-        try {
-            AtomicReference<Object> settings = (AtomicReference<Object>)
-                    field(TestcontainersConfiguration.class, "instance").get(null);
-            settings.set(create(TestcontainersConfiguration.class, new Properties(), new Properties(), Map.of()));
-            field(ResourceReaper.class, "instance").set(null, create(ResourceReaper.class));
-            field(DockerClientFactory.class, "client").set(DockerClientFactory.instance(), client);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("Glomers doesn't know this version of Testcontainers", e);
-        }
-    }
-
-    private static Field field(Class<?> owner, String name) throws ReflectiveOperationException {
-        Field field = owner.getDeclaredField(name);
-        field.setAccessible(true);
-        return field;
-    }
-
-    private static Object create(Class<?> type, Object... arguments) throws ReflectiveOperationException {
-        Constructor<?> constructor = type.getDeclaredConstructors()[0];
-        constructor.setAccessible(true);
-        return constructor.newInstance(arguments);
     }
 
     /**
