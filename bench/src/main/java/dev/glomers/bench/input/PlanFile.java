@@ -2,6 +2,7 @@ package dev.glomers.bench.input;
 
 import dev.glomers.bench.input.compat.PlanMigration;
 import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.plan.ServiceSettings;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.support.json.JsonMistake;
@@ -11,6 +12,7 @@ import dev.glomers.checkers.text.Secrets;
 import dev.glomers.wire.Json;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,13 +49,15 @@ final class PlanFile {
             List<String> movedPrograms = InstalledPrograms.locate(json, SearchPath.ours(), name);
             PlanPaths.makeAbsolute(json, paths);
             List<String> changedSecrets = StoredSecrets.restore(json, name);
-            List<String> changedServices = StoredServices.restore(
+            List<String> changedServices = new ArrayList<>();
+            ServiceSettings settings = StoredServices.restore(
                     json,
                     name,
                     () -> RecordReader.read(json.path("workload"), SavedWorkload.class)
-                            .restore(name, workingDirectory, note -> {}));
+                            .restore(name, workingDirectory, note -> {}),
+                    changedServices);
             OptionalInt port = PlanMigration.removeProtocol(json);
-            PreparedTest test = RecordReader.read(json, SavedPlan.class).restore(name, workingDirectory);
+            PreparedTest test = RecordReader.read(json, SavedPlan.class).restore(name, workingDirectory, settings);
             Optional<Servers> servers = test.plan().workload().servers();
             if (port.isPresent() && servers.isPresent() && servers.get().port() != port.getAsInt()) {
                 test = test.withNotes(List.of(name + " has the port " + port.getAsInt()

@@ -1,7 +1,6 @@
 package dev.glomers.bench.input;
 
 import dev.glomers.bench.input.secret.Checksum;
-import dev.glomers.bench.input.system.ServiceSettings;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Origin;
 import dev.glomers.bench.plan.TestPlan;
@@ -52,8 +51,7 @@ record ProgramFiles(Launch.AsProcess process, TestPlan plan, List<String> roots)
     /** The Dockerfile and the sources from which the experiment builds the image of a service. */
     static ProgramFiles builtInto(String service, Launch.AsProcess process, TestPlan plan) {
         List<String> roots = plan.origin()
-                .flatMap(origin -> ServiceSettings.lastReadFrom(origin.experiment()))
-                .map(settings -> settings.buildInputsOf(service))
+                .map(origin -> origin.settings().buildInputsOf(service))
                 .orElse(List.of());
         return new ProgramFiles(process, plan, roots);
     }

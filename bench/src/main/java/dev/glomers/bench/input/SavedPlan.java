@@ -3,9 +3,9 @@ package dev.glomers.bench.input;
 import dev.glomers.bench.input.compat.FormerModels;
 import dev.glomers.bench.plan.DatedInputs;
 import dev.glomers.bench.plan.OptionRules;
-import dev.glomers.bench.plan.Origin;
 import dev.glomers.bench.plan.PlanBuilder;
 import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.plan.ServiceSettings;
 import dev.glomers.bench.plan.StartDate;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
@@ -50,7 +50,7 @@ public record SavedPlan(
         Map<String, JsonNode> settings,
         Optional<Long> seed,
         @Key(absent = "auto") SavedClock clock,
-        Optional<Origin> origin,
+        Optional<SavedOrigin> origin,
         Optional<String> scenario,
         Optional<Path> writtenIn,
         Optional<String> writtenBy,
@@ -101,7 +101,7 @@ public record SavedPlan(
                 options(plan, SETTING_OPTIONS, option -> true),
                 Optional.of(plan.seed()),
                 plan.clock() == Clock.REAL ? SavedClock.REAL : SavedClock.VIRTUAL,
-                plan.origin(),
+                plan.origin().map(SavedOrigin::of),
                 scenario,
                 Optional.empty(),
                 Optional.of(BuildId.CURRENT),
@@ -127,7 +127,7 @@ public record SavedPlan(
                 options(plan, SETTING_OPTIONS, isNeeded.or(plan.pinnedValues()::containsKey)),
                 Optional.empty(),
                 plan.clock() == Clock.REAL ? SavedClock.REAL : SavedClock.AUTO,
-                plan.origin(),
+                plan.origin().map(SavedOrigin::of),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -159,13 +159,13 @@ public record SavedPlan(
      * @param file the name of the plan's file in notes
      * @throws JsonMistake if the parts do not fit together
      */
-    PreparedTest restore(String file, Path workingDirectory) {
+    PreparedTest restore(String file, Path workingDirectory, ServiceSettings ofServices) {
         List<String> notes = new ArrayList<>();
         NamedWorkload found = workload.restore(file, workingDirectory, notes::add);
         PlanBuilder plan = TestPlan.builder(found)
                 .seed(seed.orElse(0L))
                 .clock(clock == SavedClock.REAL ? Clock.REAL : Clock.VIRTUAL)
-                .origin(origin);
+                .origin(origin.map(saved -> saved.restore(ofServices)));
         List<String> ids = new ArrayList<>();
         for (int i = 0; i < roles.size(); i++) {
             Role role = roles.get(i).restore("roles[" + i + "]", found, workingDirectory);

@@ -5,6 +5,8 @@ import dev.glomers.bench.input.secret.Checksum;
 import dev.glomers.bench.input.secret.FileSecrets;
 import dev.glomers.bench.input.secret.HiddenValues;
 import dev.glomers.bench.input.system.SystemDescription;
+import dev.glomers.bench.plan.Origin;
+import dev.glomers.bench.plan.ServiceSettings;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.program.NodeVariables;
 import dev.glomers.bench.support.json.JsonMistake;
@@ -56,7 +58,7 @@ public final class StoredSecrets {
     /** @param json that of the plan, with absolute paths */
     static void hide(ObjectNode json, TestPlan plan) {
         json.remove(KEY);
-        StoredServices.hide(json);
+        StoredServices.hide(json, plan.origin().map(Origin::settings).orElse(ServiceSettings.NONE));
         SecretNames names = new SecretNames(plan);
         boolean hasHiddenWorkload = json.path("workload").has("source");
         convert(

@@ -1,12 +1,15 @@
 package dev.glomers.bench.input;
 
+import dev.glomers.bench.input.SystemFile.Variant;
 import dev.glomers.bench.input.secret.Checksum;
 import dev.glomers.bench.input.secret.HiddenValues;
-import dev.glomers.bench.input.system.ServiceSettings;
+import dev.glomers.bench.input.system.SystemDescription;
 import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.plan.ServiceSettings;
 import dev.glomers.bench.process.image.Image;
 import dev.glomers.bench.process.image.Images;
 import dev.glomers.bench.support.json.RecordWriter;
+import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.checkers.Lazy;
 import java.io.IOException;
@@ -38,12 +41,10 @@ final class StoredServices {
     private final Path experiment;
     private final Map<List<String>, String> values;
 
-    private StoredServices(ObjectNode plan, Path experiment) {
+    private StoredServices(ObjectNode plan, Path experiment, ServiceSettings settings) {
         this.plan = plan;
         this.experiment = experiment;
-        this.values = ServiceSettings.lastReadFrom(experiment)
-                .map(ServiceSettings::values)
-                .orElse(Map.of());
+        this.values = settings.values();
     }
 
     /** Empty unless the roles of this plan, whose paths are absolute, are the services of a file that exists. */
@@ -53,10 +54,10 @@ final class StoredServices {
     }
 
     /** Replaces the values that the user's files give to services with references, and adds the checksums. */
-    static void hide(ObjectNode plan) {
+    static void hide(ObjectNode plan, ServiceSettings settings) {
         plan.remove(KEY);
         experimentOf(plan)
-                .map(file -> new StoredServices(plan, file))
+                .map(file -> new StoredServices(plan, file, settings))
                 .ifPresent(services -> plan.path("roles").forEach(services::hideIn));
     }
 
@@ -109,29 +110,17 @@ final class StoredServices {
     }
 
     /**
-     * Puts the current values into a plan, and returns notes about what has changed.
+     * Puts the current values into a plan, and returns the settings that they come from.
      *
      * @param file the name of the plan's file in messages
      * @param workload is only asked if a service has to be read again
+     * @param notes gets the notes about what has changed
      * @throws InvalidTestException if a value is missing
      */
-    static List<String> restore(ObjectNode plan, String file, Supplier<NamedWorkload> workload) {
-        List<String> notes = new ArrayList<>();
-        experimentOf(plan).ifPresent(experiment -> {
-            StoredSecrets.read(experiment);
-            StoredServices withoutImages = new StoredServices(plan, experiment);
-            Supplier<List<Role>> current =
-                    new Lazy<>(() -> new SystemFile(experiment).roles(withoutImages.arguments(), workload.get()));
-            if (plan.path(KEY).propertyNames().stream()
-                    .anyMatch(name -> withoutImages.changesOf(name).containsKey("volumes")
-                            && !withoutImages.settingsOf(name).isEmpty())) {
-                // With volumes_from, the settings also have the volumes that an image declares, so they are read again.
-                var unused = current.get();
-            }
-            StoredServices services = new StoredServices(plan, experiment);
-            plan.path("roles").forEach(role -> notes.addAll(services.restoreIn(role, current)));
-            notes.addAll(services.addedServices());
-        });
+    static ServiceSettings restore(ObjectNode plan, String file, Supplier<NamedWorkload> workload, List<String> notes) {
+        ServiceSettings settings = experimentOf(plan)
+                .map(experiment -> restoreFrom(experiment, plan, workload, notes))
+                .orElse(ServiceSettings.NONE);
         for (JsonNode role : plan.path("roles")) {
             StoredSecrets.convertRole(role, (key, text) -> {
                 if (text.startsWith(HiddenValues.MARK + " ")) {
@@ -144,10 +133,32 @@ final class StoredServices {
                 return text;
             });
         }
-        return notes;
+        return settings;
     }
 
-    private List<String> restoreIn(JsonNode role, Supplier<List<Role>> current) {
+    private static ServiceSettings restoreFrom(
+            Path experiment, ObjectNode plan, Supplier<NamedWorkload> workload, List<String> notes) {
+        StoredSecrets.read(experiment);
+        ServiceSettings settings =
+                HiddenValues.parse(StoredSecrets.textOf(experiment)).orElse(null) instanceof Yaml.Mapping root
+                        ? SystemDescription.settingsIn(experiment, root)
+                        : ServiceSettings.NONE;
+        StoredServices withoutImages = new StoredServices(plan, experiment, settings);
+        Supplier<Variant> current =
+                new Lazy<>(() -> new SystemFile(experiment).variant(withoutImages.arguments(), workload.get()));
+        if (plan.path(KEY).propertyNames().stream()
+                .anyMatch(name -> withoutImages.changesOf(name).containsKey("volumes")
+                        && !withoutImages.settingsOf(name).isEmpty())) {
+            // With volumes_from, the settings also have the volumes that an image declares, so they are read again.
+            settings = current.get().settings();
+        }
+        StoredServices services = new StoredServices(plan, experiment, settings);
+        plan.path("roles").forEach(role -> notes.addAll(services.restoreIn(role, current)));
+        notes.addAll(services.addedServices());
+        return settings;
+    }
+
+    private List<String> restoreIn(JsonNode role, Supplier<Variant> current) {
         String service = nameOf(role);
         if (settingsOf(service).isEmpty()) {
             return plan.path(KEY).has(service)
@@ -169,7 +180,7 @@ final class StoredServices {
                     + " The test keeps what its plan has. Run the experiment to try the change.");
         }
         if (!changes.isEmpty()) {
-            replace(role, current.get());
+            replace(role, current.get().roles());
             notes.add(since(changes.values()) + " The test starts " + service
                     + " as your files describe it now, so its history may differ.");
         } else {
@@ -244,10 +255,10 @@ final class StoredServices {
         return launch.path("executable").stringValueOpt().filter(program -> !Files.isExecutable(Path.of(program)));
     }
 
-    private static String replaceMissing(JsonNode role, String part, Supplier<List<Role>> current) {
+    private static String replaceMissing(JsonNode role, String part, Supplier<Variant> current) {
         String problem = "The stored test ran " + nameOf(role) + " with " + part + ", which is not available here";
         try {
-            replace(role, current.get());
+            replace(role, current.get().roles());
         } catch (InvalidTestException e) {
             // The user may be about to name another node. Otherwise, the test fails to start.
             return problem + ". " + e.getMessage();

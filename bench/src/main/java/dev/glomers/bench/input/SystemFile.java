@@ -5,6 +5,7 @@ import dev.glomers.bench.input.system.SystemInputs;
 import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.input.workload.WorkloadLoader.UnusableWorkloadException;
 import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.plan.ServiceSettings;
 import dev.glomers.bench.process.tracer.NodeInputs;
 import dev.glomers.bench.support.yaml.Location;
 import dev.glomers.bench.support.yaml.Problem;
@@ -31,7 +32,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SystemFile {
     private final Path file;
-    private final Map<List<Object>, List<Role>> variants = new LinkedHashMap<>();
+    private final Map<List<Object>, Variant> variants = new LinkedHashMap<>();
+
+    /** Both parts come from one reading of the files. */
+    record Variant(List<Role> roles, ServiceSettings settings) {}
 
     public SystemFile(Path file) {
         this.file = file.toAbsolutePath().normalize();
@@ -56,7 +60,11 @@ public final class SystemFile {
      *
      * @throws InvalidTestException with all mistakes of the file and the arguments
      */
-    public synchronized List<Role> roles(List<String> arguments, NamedWorkload workload) {
+    public List<Role> roles(List<String> arguments, NamedWorkload workload) {
+        return variant(arguments, workload).roles();
+    }
+
+    synchronized Variant variant(List<String> arguments, NamedWorkload workload) {
         return variants.computeIfAbsent(List.of(arguments, workload.flag()), variant -> read(arguments, workload));
     }
 
@@ -97,13 +105,15 @@ public final class SystemFile {
                 .and(SystemInputs.of(system.get().read(settings(arguments, ignored), Optional.empty())));
     }
 
-    private List<Role> read(List<String> arguments, NamedWorkload workload) {
+    private Variant read(List<String> arguments, NamedWorkload workload) {
         Problems problems = new Problems(file.toString());
-        List<Role> services = description(problems)
-                .map(system -> system.read(settings(arguments, problems), Optional.of(workload)))
-                .orElse(List.of());
+        Variant variant = description(problems)
+                .map(system -> new Variant(
+                        system.read(settings(arguments, problems), Optional.of(workload)),
+                        SystemDescription.settingsOf(system.services())))
+                .orElse(new Variant(List.of(), ServiceSettings.NONE));
         requireNone(problems);
-        return services;
+        return variant;
     }
 
     private static void requireNone(Problems problems) {

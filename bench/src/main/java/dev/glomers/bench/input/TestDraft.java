@@ -291,12 +291,13 @@ public final class TestDraft {
     }
 
     private PlanBuilder withServices(PlanBuilder plan, NodeChoice.Services services, NamedWorkload found) {
-        List<Role> roles =
-                services.file().roles(arguments.stream().map(Secrets::reveal).toList(), found);
+        SystemFile.Variant system =
+                services.file().variant(arguments.stream().map(Secrets::reveal).toList(), found);
+        List<Role> roles = system.roles();
         return plan.roles(roles)
                 .nodeIds(
                         roles.stream().flatMap(role -> role.namedIds().stream()).toList())
-                .origin(Optional.of(new Origin(services.file().path(), "", true, arguments, "")));
+                .origin(Optional.of(new Origin(services.file().path(), "", true, arguments, "", system.settings())));
     }
 
     private Launch launch(NodeChoice choice, Path directory, List<String> notes) {

@@ -4,15 +4,17 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The experiment from which a plan was made. It does not affect the test.
+ * The experiment from which a plan was made. It does not affect the test. {@code SavedOrigin} describes the components that a stored plan has.
  *
- * @param experiment the absolute path of the experiment's file
- * @param cell the id of the cell; may be empty
- * @param hasServices whether the roles are the {@code services} or the {@code compose} project of that file
- * @param arguments pairs that have changed those services, such as {@code --app.count} and {@code 2}
- * @param build the script that builds the node; empty if it has none
+ * @param settings those from which the roles were made, since the files may be edited before the plan is stored
  */
-public record Origin(Path experiment, String cell, boolean hasServices, List<String> arguments, String build) {
+public record Origin(
+        Path experiment,
+        String cell,
+        boolean hasServices,
+        List<String> arguments,
+        String build,
+        ServiceSettings settings) {
     public Origin {
         arguments = List.copyOf(arguments);
     }

@@ -3,6 +3,7 @@ package dev.glomers.bench.input;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.checkers.text.Secrets;
 import java.io.IOException;
@@ -43,6 +44,26 @@ class SecretNamesTest {
                         .notes());
         Files.delete(experiment);
         files.forEach(file -> assertThrows(InvalidTestException.class, () -> read(file)));
+    }
+
+    @Test
+    void aPlanKeepsTheSettingsOfItsServicesWhenTheirFileIsEditedAndReadAgain() throws IOException {
+        String system = "services: {app: {command: [/bin/cat], env: {A: %s}}}\n";
+        Path experiment = Files.writeString(directory.resolve("e.yaml"), system.formatted("plum"));
+        Path scenario = Files.writeString(directory.resolve("s.txt"), "test -w echo --system ./e.yaml\n");
+        PreparedTest first = read(scenario);
+        Files.writeString(experiment, system.formatted("pear"));
+        read(scenario);
+        Path plan = directory.resolve("plan.json");
+
+        StoredPlan.write(first, directory);
+
+        assertFalse(Files.readString(plan).contains("plum"));
+        PreparedTest replay = read(plan);
+        assertTrue(replay.notes().toString().contains("app.env.A has changed"), replay.notes()::toString);
+        StoredPlan.write(replay, directory);
+        assertFalse(Files.readString(plan).contains("pear"));
+        assertEquals(List.of(), read(plan).notes());
     }
 
     /** Reads a test as a new process does. */

@@ -5,7 +5,9 @@ import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.input.TestDraft;
 import dev.glomers.bench.plan.Origin;
+import dev.glomers.bench.plan.ServiceSettings;
 import dev.glomers.bench.plan.TestOption;
+import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.support.yaml.Location;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.DirectoryName;
@@ -118,7 +120,7 @@ public record Cell(
         String scenario = options.get(CaseScenario.KEY);
         PreparedTest test = scenario == null ? draft.describe(here) : SavedTests.read(Path.of(scenario), here, draft);
         return test.withPlan(
-                test.plan().toBuilder().origin(Optional.of(origin())).build());
+                test.plan().toBuilder().origin(Optional.of(origin(test.plan()))).build());
     }
 
     /** The matrix's variables are added only for the test, so that all of their values share one build of the node. */
@@ -128,14 +130,15 @@ public record Cell(
         return Tunable.set(node, variables);
     }
 
-    private Origin origin() {
+    private Origin origin(TestPlan plan) {
         if (node instanceof NodeSpec.Services services) {
-            return new Origin(services.file().path(), id, true, services.arguments(), "");
+            ServiceSettings settings = plan.origin().orElseThrow().settings();
+            return new Origin(services.file().path(), id, true, services.arguments(), "", settings);
         }
         String build = node instanceof NodeSpec.Command command
                 ? command.workplace().map(NodeSetup::builtBy).orElse("")
                 : "";
-        return new Origin(experiment.normalize(), id, false, List.of(), build);
+        return new Origin(experiment.normalize(), id, false, List.of(), build, ServiceSettings.NONE);
     }
 
     public boolean hasScenario() {

@@ -14,17 +14,21 @@ import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.input.StoredPlan;
 import dev.glomers.bench.input.SystemFile;
 import dev.glomers.bench.input.TestDraft;
+import dev.glomers.bench.input.secret.HiddenValues;
+import dev.glomers.bench.input.system.SystemDescription;
 import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Origin;
 import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.plan.ServiceSettings;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.image.Container;
 import dev.glomers.bench.process.image.Image;
 import dev.glomers.bench.process.image.Volume;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.support.json.JsonLayout;
+import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.wire.Json;
 import java.io.IOException;
@@ -93,7 +97,10 @@ final class PlanSchemaTest {
                 1,
                 new Launch.AsProcess(Path.of("./run"), List.of(), Optional.of(directory), new TreeMap<>(), directory),
                 new Readiness.Immediate()));
-        Origin origin = new Origin(directory.resolve("system.yaml"), "a=1", true, List.of("--store.count", "1"), "");
+        Path file = directory.resolve("system.yaml");
+        ServiceSettings settings = SystemDescription.settingsIn(
+                file, (Yaml.Mapping) HiddenValues.parse(Files.readString(file)).orElseThrow());
+        Origin origin = new Origin(file, "a=1", true, List.of("--store.count", "1"), "", settings);
         TestPlan plan = TestPlan.builder(workload)
                 .roles(roles)
                 .origin(Optional.of(origin))

@@ -2,11 +2,15 @@ package dev.glomers.bench.input.system;
 
 import dev.glomers.bench.input.compose.ComposeSystem;
 import dev.glomers.bench.input.compose.PublishedPort;
+import dev.glomers.bench.input.secret.FileSecrets;
 import dev.glomers.bench.input.workload.CaseWorkload;
 import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.plan.ServiceSettings;
+import dev.glomers.bench.process.program.NodeVariables;
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.bench.support.yaml.Problems;
 import dev.glomers.bench.support.yaml.Yaml;
+import dev.glomers.bench.support.yaml.YamlValues;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.Servers;
 import dev.glomers.checkers.text.Secret;
@@ -45,7 +49,7 @@ public record SystemDescription(
             Secrets.exempt(named.entries().keySet());
             if (!root.has(ComposeSystem.KEY)) {
                 maskOwnEnvFiles(file, root, Optional.empty());
-                ServiceSettings.note(file, named);
+                noteSecrets(file, named);
             }
         }
         return root.get(ComposeSystem.KEY)
@@ -61,7 +65,7 @@ public record SystemDescription(
                     Secrets.exempt(system.services().entries().keySet());
                     maskOwnEnvFiles(file, root, Optional.of(system));
                     Secrets.add(secretsOf(system, file, root));
-                    ServiceSettings.note(file, system.services());
+                    noteSecrets(file, system.services());
                     return new SystemDescription(
                             directory,
                             system.services(),
@@ -72,19 +76,51 @@ public record SystemDescription(
                 .or(() -> services.map(map -> new SystemDescription(directory, map, List.of(), Map.of(), true)));
     }
 
-    /** Reads the secrets and the {@link ServiceSettings} of a file's system. That needs no image and no program. */
+    /** Reads the secrets of a file's system. That needs no image and no program. */
     public static List<Secret> secretsIn(Path file, Yaml.Mapping root) {
-        Optional<Yaml> own = root.get(SystemReader.KEY);
-        Optional<ComposeSystem> system = root.get(ComposeSystem.KEY)
-                .map(compose -> ComposeSystem.read(compose, own, file.resolveSibling(""), Map.of(), keys -> List.of()));
+        Optional<ComposeSystem> system = composeWithoutImages(file, root);
         maskOwnEnvFiles(file, root, system);
         List<Secret> secrets = new ArrayList<>();
         system.ifPresent(found -> secrets.addAll(secretsOf(found, file, root)));
         Secrets.add(secrets);
-        system.<Yaml>map(ComposeSystem::services)
-                .or(() -> own)
-                .ifPresent(services -> secrets.addAll(ServiceSettings.note(file, services)));
+        servicesOf(system, root).ifPresent(services -> secrets.addAll(noteSecrets(file, services)));
         return secrets;
+    }
+
+    /** Reads the settings of a file's system, without the volumes that only its images declare. */
+    public static ServiceSettings settingsIn(Path file, Yaml.Mapping root) {
+        return servicesOf(composeWithoutImages(file, root), root)
+                .map(SystemDescription::settingsOf)
+                .orElse(ServiceSettings.NONE);
+    }
+
+    public static ServiceSettings settingsOf(Yaml services) {
+        Map<List<String>, String> values = new LinkedHashMap<>();
+        YamlValues.values(belowKey(services)).forEach((path, value) -> {
+            if (path.size() > 2) {
+                values.put(path, NodeVariables.ofService(value.text()));
+            }
+        });
+        return new ServiceSettings(values);
+    }
+
+    private static Optional<ComposeSystem> composeWithoutImages(Path file, Yaml.Mapping root) {
+        Optional<Yaml> own = root.get(SystemReader.KEY);
+        return root.get(ComposeSystem.KEY)
+                .map(compose -> ComposeSystem.read(compose, own, file.resolveSibling(""), Map.of(), keys -> List.of()));
+    }
+
+    private static Optional<Yaml> servicesOf(Optional<ComposeSystem> system, Yaml.Mapping root) {
+        return system.<Yaml>map(ComposeSystem::services).or(() -> root.get(SystemReader.KEY));
+    }
+
+    /** Returns the secrets of the services, and masks them from now on. */
+    private static List<Secret> noteSecrets(Path file, Yaml services) {
+        return FileSecrets.note(belowKey(services), Optional.of(file).filter(Files::isRegularFile));
+    }
+
+    private static Yaml belowKey(Yaml services) {
+        return new Yaml.Mapping(services.place(), Map.of(SystemReader.KEY, new Yaml.Entry(services.place(), services)));
     }
 
     /** Makes the experiment the source of the secrets. A system that Java code describes has no such file. */
@@ -106,7 +142,7 @@ public record SystemDescription(
                 .flatMap(each -> each.secrets().stream())
                 .map(Secret::value)
                 .toList();
-        Secrets.add(system.<Yaml>map(ComposeSystem::services).or(() -> root.get(SystemReader.KEY)).stream()
+        Secrets.add(servicesOf(system, root).stream()
                 .flatMap(services -> OwnEnvFiles.secretsOf(services, directory).stream())
                 .filter(secret -> !known.contains(secret.value()))
                 .map(secret -> new Secret(secret.name(), secret.value(), kindOf(secret, archived), secret.source()))

@@ -2,6 +2,7 @@ package dev.glomers.bench.input.system;
 
 import dev.glomers.bench.input.compose.ComposeSystem;
 import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.plan.ServiceSettings;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.sim.service.Services;
 import dev.glomers.bench.support.Nearest;
@@ -21,7 +22,7 @@ import java.util.Optional;
  * @param directory the absolute base of relative paths
  */
 public record SystemReader(Path directory) {
-    public static final String KEY = "services";
+    public static final String KEY = ServiceSettings.KEY;
 
     private static final String EXPECTED = "a map from names to services";
     private static final int MAX_NAME_LENGTH = 63;

@@ -13,6 +13,7 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.experiment.RegressionExperiment;
 import dev.glomers.runner.experiment.compat.UnrecordedOrigin;
 import dev.glomers.runner.support.UserError;
@@ -41,6 +42,7 @@ record KeptTest(TestPlan plan, Scenario scenario, String build) {
                     plan,
                     scenario,
                     origin.filter(Origin::hasServices)
+                            .map(known -> new NodeSpec.Services(new SystemFile(known.experiment()), known.arguments()))
                             .orElseGet(() -> UnrecordedOrigin.system(plan, cells(plan, named))));
         }
         if (!PlanFlags.canExpress(plan)) {
@@ -63,12 +65,12 @@ record KeptTest(TestPlan plan, Scenario scenario, String build) {
     }
 
     /** Reads the services again, with as many nodes as shrinking has left of each. */
-    private static KeptTest ofSystem(TestPlan plan, Scenario scenario, Origin origin) {
-        if (!Files.isRegularFile(origin.experiment())) {
-            throw new UserError(origin.experiment() + ": found no such file, but it has the services of this test"
+    private static KeptTest ofSystem(TestPlan plan, Scenario scenario, NodeSpec.Services origin) {
+        if (!Files.isRegularFile(origin.file().path())) {
+            throw new UserError(origin.file().path() + ": found no such file, but it has the services of this test"
                     + "\n    name the experiment with --experiment FILE");
         }
-        SystemFile file = new SystemFile(origin.experiment());
+        SystemFile file = new SystemFile(origin.file().path());
         List<String> arguments = new ArrayList<>(origin.arguments());
         Map<String, String> names = new TreeMap<>();
         for (Role role : file.roles(origin.arguments(), plan.workload())) {

@@ -83,7 +83,7 @@ public final class UnrecordedOrigin {
     }
 
     /** The one system among these cells that can have the services of a plan. */
-    public static Origin system(TestPlan plan, List<Cell> cells) {
+    public static NodeSpec.Services system(TestPlan plan, List<Cell> cells) {
         List<Candidate> left = new ArrayList<>();
         cells.forEach(cell -> candidate(cell, plan).ifPresent(left::add));
         narrow(
@@ -100,8 +100,7 @@ public final class UnrecordedOrigin {
                     "Found no experiment with the services of this test, which a regression test has to name"
                             + "\n    name it with --experiment FILE");
         }
-        Candidate only = left.get(0);
-        return new Origin(only.services.file().path(), only.cell.id(), true, only.services.arguments(), "");
+        return left.get(0).services;
     }
 
     private record Candidate(Cell cell, NodeSpec.Services services, List<Role> roles) {}
