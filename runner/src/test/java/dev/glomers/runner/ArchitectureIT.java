@@ -1,6 +1,5 @@
 package dev.glomers.runner;
 
-import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -9,17 +8,22 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsid
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import dev.glomers.bench.session.Status;
+import dev.glomers.bench.result.EarlyEnd;
 import dev.glomers.bench.support.RunScope;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -66,7 +70,7 @@ final class ArchitectureIT {
             "nemesis.{Fault,FaultScopes}",
             "scenario.{Event,FaultScript,Scenario,ScenarioException}",
             "sim.FaultModel",
-            "workload.{NamedWorkload,WorkloadOptions,Workloads}",
+            "workload.{NamedWorkload,WorkloadFactory,WorkloadOptions,Workloads}",
             // Running it.
             "session.{Recovery,Session,SessionObserver}",
             "session.output",
@@ -82,8 +86,8 @@ final class ArchitectureIT {
             "check.{MemoryErrors,StoredHistory,StoredSpacetime}",
             "check.evidence.{BasisText,TestChecks,VerdictBasis}",
             "explain.{ActiveFaults,Explanation,FailedOps,ProvingOps,ShownText,Signature}",
-            "nemesis.FaultEffects",
-            "picture.Spacetime",
+            "nemesis.{FaultEffects,FaultHits}",
+            "picture.SpacetimeScript",
             // Finding, keeping and examining a failure.
             "hunt..",
             "nemesis.FaultTiming",
@@ -95,6 +99,44 @@ final class ArchitectureIT {
             "regression",
             "session.divergence",
             "debug..");
+
+    /**
+     * All that reports and the archive may reach in the bench, even indirectly, in the notation of {@link #SURFACE}. Add only
+     * names, data and readers of files, and nothing that runs a test.
+     */
+    private static final List<String> FOR_REPORTS = List.of(
+            // Tools, locks, temporary directories, and the spelling of commands.
+            "support..",
+            "process.os.{DryRun,OwnedDirectories,OwnerlessDirectories,TemporaryDirectory,Uninterrupted}",
+            "process.os.{MachineLimits,ProcessEntry,ProcessOwner}",
+            "process.program.{DirectoryShell,Launchers,SearchPath}",
+            "input.compat.DisguisedNodes",
+            // The names and values of options, faults and workloads.
+            "plan.{NetworkMode,OptionDomain,OptionType,StartDate,TestOption,Validity}",
+            "nemesis.{Fault,FaultReach,FaultScopes,FaultTiming,FaultTrait}",
+            "nemesis.{avoid.FaultPattern,coverage.InjectionCounts,point.ShortHash}",
+            "sim.{DiskOptions,FaultModel,Latency}",
+            "workload.{CheckScope,Topology,WorkloadOptions,Workloads}",
+            // What a test has recorded.
+            "nemesis.{FaultHits,NodeResults,avoid.Injection,coverage.PointLedger}",
+            "nemesis.targeting.{FaultTarget,Grudge,Targets}",
+            "sim.{DiskEvent,FileCall,NetworkStats,NodeNames,PeerTraffic,QuotedOutput}",
+            "picture.{Outage,SpacetimeScript}",
+            "process.{LogTail,load.MachineLoad}",
+            "process.nodelog",
+            "jepsen.NodeLogs",
+            "input.{FileErrors,SavedStores}",
+            // Its result, or why it has none.
+            "result",
+            "explain",
+            "session.Status",
+            "check.evidence.{BasisText,TestChecks,VerdictBasis}",
+            "check.MemoryErrors",
+            "cli.screen.{Abort,ExitCodes}",
+            "input.{InvalidTestException,UnplayableWorkloadException}",
+            "scenario.ScenarioException",
+            // The former names of the checkers' types.
+            "{checker,history}");
 
     /** The static fields that may change, because their owner is the process or a thread. None depends on the user's files. */
     private static final List<String> STATE_OF_PROCESS = List.of(
@@ -175,20 +217,44 @@ final class ArchitectureIT {
     }
 
     @Test
-    void reportsReachNothingThatRunsOrInspectsATest() {
-        noClasses()
-                .that()
-                .resideInAnyPackage(RUNNER + "report..", RUNNER + "archive..")
-                .should()
-                .transitivelyDependOnClassesThat(resideInAnyPackage(
-                                BENCH + "session..",
-                                BENCH + "client.database",
-                                BENCH + "client.redis",
-                                BENCH + "client.sql",
-                                BENCH + "explain.stacks",
-                                BENCH + "input.compose")
-                        .and(not(equivalentTo(Status.class))))
-                .check(WITH_BENCH);
+    void reportsAndTheArchiveReachOnlyNamesAndResults() {
+        assertEquals(
+                "", chainsBeyondReports(CLASSES.that(resideInAnyPackage(RUNNER + "report..", RUNNER + "archive.."))));
+    }
+
+    @Test
+    void theRuleAboutReportsFollowsIndirectUses() {
+        // The package of EarlyEnd is listed, but that class uses a plan.
+        String chains = chainsBeyondReports(new ClassFileImporter()
+                .importClasses(Indirect.class, EarlyEnd.class)
+                .that(equivalentTo(Indirect.class)));
+
+        assertTrue(chains.contains(EarlyEnd.class.getName() + " -> " + BENCH + "plan.TestPlan"), chains);
+    }
+
+    record Indirect(EarlyEnd end) {}
+
+    /** One line for each shortest chain of uses that leads from these types out of {@link #FOR_REPORTS}. */
+    private static String chainsBeyondReports(JavaClasses roots) {
+        Map<JavaClass, String> chains = new LinkedHashMap<>();
+        roots.forEach(root -> chains.put(root, root.getName()));
+        Queue<JavaClass> open = new ArrayDeque<>(chains.keySet());
+        SortedSet<String> violations = new TreeSet<>();
+        while (!open.isEmpty()) {
+            JavaClass type = open.remove();
+            if (type.getName().startsWith(BENCH) && FOR_REPORTS.stream().noneMatch(entry -> isIn(type, entry))) {
+                violations.add(chains.get(type));
+                continue;
+            }
+            for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
+                JavaClass target = dependency.getTargetClass().getBaseComponentType();
+                if (target.getName().startsWith("dev.glomers.") && !chains.containsKey(target)) {
+                    chains.put(target, chains.get(type) + " -> " + target.getName());
+                    open.add(target);
+                }
+            }
+        }
+        return String.join("\n", violations);
     }
 
     @Test
@@ -262,5 +328,19 @@ final class ArchitectureIT {
     @Test
     void onlyEnginesUseTestcontainers() {
         assertOnlyUsedBy("engine", "org.testcontainers..");
+        assertOnlyUsedBy("engine", "com.github.dockerjava..");
+    }
+
+    @Test
+    void onlyOneClassOfTheEnginesUsesReflection() {
+        noClasses()
+                .that()
+                .resideInAPackage(RUNNER + "engine..")
+                .and()
+                .doNotHaveSimpleName("TestcontainersSetup")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("java.lang.reflect")
+                .check(CLASSES);
     }
 }
