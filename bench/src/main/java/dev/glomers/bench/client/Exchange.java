@@ -77,16 +77,6 @@ public final class Exchange {
         request.send(node, reply -> proceed(reply, next));
     }
 
-    /** Sends a message twice, like {@link #callTwice(PreparedRequest, String, Function, Consumer)}. */
-    public void callTwice(
-            Rpc rpc,
-            ObjectNode fields,
-            String other,
-            Function<ObjectNode, @Nullable Object> shown,
-            Consumer<ObjectNode> next) {
-        callTwice(message(rpc, fields), other, shown, next);
-    }
-
     /**
      * Sends a request, and after its response or timeout the same request to another node. The op has one result, since
      * both requests together should have one effect. The op lists the successful responses as {@code :answers}, and

@@ -34,10 +34,6 @@ public final class RpcClient {
         network.attachClosed(id, this::receive);
     }
 
-    public String id() {
-        return id;
-    }
-
     /** The {@code type} of the last request, or the empty string. */
     public String lastType() {
         return lastType;

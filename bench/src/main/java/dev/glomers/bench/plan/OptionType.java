@@ -241,10 +241,6 @@ record OptionType(
                 value -> value.equals(none) ? "" : String.join(",", split(value)));
     }
 
-    boolean isSwitch() {
-        return domain instanceof OptionDomain.Switch;
-    }
-
     boolean isList() {
         return domain instanceof OptionDomain.SomeOf;
     }

@@ -123,7 +123,7 @@ public enum TestOption {
 
     /** Whether the option is either on or off, and has no value on the command line. */
     public boolean isSwitch() {
-        return type.isSwitch();
+        return domain() instanceof OptionDomain.Switch;
     }
 
     public boolean isList() {
@@ -198,38 +198,22 @@ public enum TestOption {
                 yield List.of(Fault.PARTITION.label()).containsAll(wanted)
                         || faults.get().containsAll(wanted);
             }
-            case BURSTS,
-                    WIND_DOWN,
-                    START_COST,
-                    OVERTAKING,
-                    SPLIT_TCP,
-                    PREEMPT,
-                    NEMESIS_TIMING,
-                    NEMESIS_WARMUP,
-                    NEMESIS_BACKLOG,
-                    NEMESIS_TARGETS,
-                    NEMESIS_SCRIPT,
-                    NEMESIS_LEDGER,
-                    NEMESIS_AVOID,
-                    FIRST_WRITES,
-                    LEADER_LOG,
-                    FILE_SYSTEM,
-                    SYNC_DELAY,
-                    CORRUPT_NODES,
-                    JITTER,
-                    STALL,
-                    STALL_INTERVAL,
-                    CLOCK_DRIFT,
-                    NETWORK,
-                    USER,
-                    DATE,
-                    FAULT_MODEL,
-                    FIRST_BOOT,
-                    PLAIN_RUNTIMES,
-                    STARTUP_TIMEOUT,
-                    COMPUTE_LIMIT,
-                    STRICT -> false;
-            default -> true;
+            case NODE_COUNT,
+                    CONCURRENCY,
+                    RATE,
+                    TIME_LIMIT,
+                    LATENCY,
+                    NEMESIS_INTERVAL,
+                    TOPOLOGY,
+                    KEY_COUNT,
+                    MAX_TXN_LENGTH,
+                    MAX_WRITES_PER_KEY,
+                    CONSISTENCY_MODELS,
+                    AVAILABILITY,
+                    LOG_STDERR,
+                    LOG_NET_SEND,
+                    LOG_NET_RECV -> true;
+            default -> false;
         };
     }
 

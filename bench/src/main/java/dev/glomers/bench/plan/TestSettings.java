@@ -46,17 +46,7 @@ public record TestSettings(Load load, Environment environment, Checking checking
             boolean preempts,
             Instant date,
             boolean hasPlainRuntimes,
-            FaultModel faultModel) {
-        public Environment(
-                Latency latency,
-                Machine machine,
-                NetworkMode network,
-                Optional<String> user,
-                boolean splitsTcp,
-                boolean preempts) {
-            this(latency, machine, network, user, splitsTcp, preempts, StartDate.USUAL, false, FaultModel.LATEST);
-        }
-    }
+            FaultModel faultModel) {}
 
     /**
      * What the checkers require of a history.
@@ -86,17 +76,10 @@ public record TestSettings(Load load, Environment environment, Checking checking
             OptionalInt startupSeconds,
             OptionalInt computeSeconds,
             OptionalDouble windDownSeconds,
-            OptionalInt startCostSeconds) {
-        public static final Limits DEFAULT =
-                new Limits(OptionalInt.empty(), OptionalInt.empty(), OptionalDouble.empty(), OptionalInt.empty());
-    }
+            OptionalInt startCostSeconds) {}
 
     public TestSettings withLoad(Load other) {
         return new TestSettings(other, environment, checking, logging, limits);
-    }
-
-    public TestSettings withEnvironment(Environment other) {
-        return new TestSettings(load, other, checking, logging, limits);
     }
 
     public TestSettings withRate(double opsPerSecond) {
@@ -105,18 +88,5 @@ public record TestSettings(Load load, Environment environment, Checking checking
 
     public TestSettings withTimeLimitSeconds(long seconds) {
         return withLoad(new Load(load.rate, seconds, load.topology, load.keys, load.hasBursts));
-    }
-
-    public TestSettings withLatency(Latency latency) {
-        return withEnvironment(new Environment(
-                latency,
-                environment.machine,
-                environment.network,
-                environment.user,
-                environment.splitsTcp,
-                environment.preempts,
-                environment.date,
-                environment.hasPlainRuntimes,
-                environment.faultModel));
     }
 }

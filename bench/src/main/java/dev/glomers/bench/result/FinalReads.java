@@ -7,7 +7,6 @@ import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Operation;
 import dev.glomers.checkers.picture.Scene;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,8 +19,6 @@ import java.util.stream.Collectors;
  */
 public final class FinalReads {
     private static final Keyword SEEK_TO_BEGINNING = Keyword.of("seek-to-beginning?");
-    private static final long RECOVERY_NANOS =
-            Duration.ofSeconds(Workloads.RECOVERY_SECONDS).toNanos();
 
     private FinalReads() {}
 
@@ -94,7 +91,7 @@ public final class FinalReads {
     /** The reads at the end of a history, if they follow the pause in which nodes recover from faults. */
     private static List<Op> afterRecovery(List<Op> invocations) {
         for (int i = invocations.size() - 1; i > 0 && invocations.get(i).f().equals("read"); i--) {
-            if (invocations.get(i).timeNanos() - invocations.get(i - 1).timeNanos() >= RECOVERY_NANOS) {
+            if (invocations.get(i).timeNanos() - invocations.get(i - 1).timeNanos() >= Workloads.RECOVERY_NANOS) {
                 return invocations.subList(i, invocations.size());
             }
         }

@@ -12,7 +12,6 @@ import dev.glomers.checkers.picture.Operation;
 import dev.glomers.checkers.picture.Scene;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.wire.ErrorCode;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -30,8 +29,6 @@ public final class IdleNodes {
     /** Fewer requests can all fail by chance. */
     private static final int MIN_REQUESTS = 3;
 
-    private static final long RECOVERY_NANOS =
-            Duration.ofSeconds(Workloads.RECOVERY_SECONDS).toNanos();
     private static final Keyword ERROR = Keyword.of("error");
     /** A node that works sends these errors, because of its data or its role. */
     private static final List<Keyword> REGULAR_ERRORS = Stream.of(
@@ -120,7 +117,7 @@ public final class IdleNodes {
 
     private static boolean isDuring(FaultInterval fault, Operation request) {
         return request.last().timeNanos() >= fault.startNanos()
-                && request.invocation().timeNanos() - RECOVERY_NANOS <= fault.stopNanos(Long.MAX_VALUE);
+                && request.invocation().timeNanos() - Workloads.RECOVERY_NANOS <= fault.stopNanos(Long.MAX_VALUE);
     }
 
     private List<Operation> requestsTo(String node) {

@@ -50,8 +50,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProgramRun {
     private static final String END_OF_WORK = "end-of-work";
-    private static final long RECOVERY_NANOS =
-            Duration.ofSeconds(Workloads.RECOVERY_SECONDS).toNanos();
 
     private final WorkloadRun run;
     private final Faults faults;
@@ -228,9 +226,11 @@ final class ProgramRun {
         runUntil(deadlineNanos, () -> nodes.stream().noneMatch(ProgramNode::isBusy));
         if (nodes.stream().anyMatch(ProgramNode::isWaiting) && nodes.stream().noneMatch(ProgramNode::isBusy)) {
             run.recorder().line("Waiting for recovery...");
-            runUntil(loop.nowNanos() + RECOVERY_NANOS, () -> false);
+            runUntil(loop.nowNanos() + Workloads.RECOVERY_NANOS, () -> false);
             loop.schedule(0, () -> nodes.forEach(ProgramNode::announceHealing));
-            runUntil(deadlineNanos + RECOVERY_NANOS, () -> nodes.stream().noneMatch(ProgramNode::isRunning));
+            runUntil(
+                    deadlineNanos + Workloads.RECOVERY_NANOS,
+                    () -> nodes.stream().noneMatch(ProgramNode::isRunning));
         }
     }
 

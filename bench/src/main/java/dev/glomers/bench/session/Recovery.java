@@ -47,11 +47,7 @@ public final class Recovery {
         this.plan = plan;
         this.workload = workload;
         long wantedNanos = limitNanos(plan, workload);
-        this.limitNanos = isHasty
-                ? Math.min(
-                        wantedNanos,
-                        Duration.ofSeconds(Workloads.RECOVERY_SECONDS).toNanos())
-                : wantedNanos;
+        this.limitNanos = isHasty ? Math.min(wantedNanos, Workloads.RECOVERY_NANOS) : wantedNanos;
         this.finalReads = new FinalReadRetries(plan, workload, limitNanos, checks);
         this.serverErrors = new ServerErrorRetries(plan, workload, limitNanos);
         this.outages = new OutageRetries(

@@ -9,6 +9,8 @@ public final class Workloads {
     /** How long the nodes have to recover from all faults before the final ops. */
     public static final int RECOVERY_SECONDS = 10;
 
+    public static final long RECOVERY_NANOS = RECOVERY_SECONDS * 1_000_000_000L;
+
     /** The workloads that Maelstrom does not have. They are YAML files, which are read like those of users. */
     public static final List<String> OURS =
             List.of("bank", "fifo-queue", "leader", "lock", "log", "lww-map", "names", "or-set", "queue");

@@ -11,6 +11,7 @@ import dev.glomers.bench.process.program.NodeCommand;
 import dev.glomers.bench.process.races.Preemptions;
 import dev.glomers.bench.process.tracer.JvmStarts;
 import dev.glomers.bench.process.tracer.Monitoring;
+import dev.glomers.bench.process.tracer.NamespaceSupport;
 import dev.glomers.bench.process.tracer.NetworkAccess;
 import dev.glomers.bench.process.tracer.NodeCpu;
 import dev.glomers.bench.process.tracer.SocketUse;
@@ -117,7 +118,7 @@ class DeliveryIT {
             network.attach("c1", packet -> {});
             List<TestNode> nodes = new ArrayList<>();
             try (TemporaryDirectory temporary = new TemporaryDirectory()) {
-                TracedProgram.writeHosts(temporary, ADDRESSES.hosts(), NetworkAccess.isolated());
+                TracedProgram.writeHosts(temporary, ADDRESSES.hosts(), isolated());
                 for (String id : NODES) {
                     delivered.put(id, new ArrayList<>());
                     List<String> log = Collections.synchronizedList(new ArrayList<>());
@@ -178,14 +179,14 @@ class DeliveryIT {
                             Optional.empty(),
                             new TracedProgram.Settings(
                                     kind == Kind.TRACED_EARLY,
-                                    NetworkAccess.isolated(),
+                                    isolated(),
                                     Optional.empty(),
                                     false,
                                     Optional.empty(),
                                     new JvmStarts(true),
                                     StartDate.USUAL,
                                     FaultModel.LATEST),
-                            new Monitoring("n0", Duration.ofMinutes(1), Optional.empty()),
+                            new Monitoring("n0", Duration.ofMinutes(1), Optional.empty(), Optional.empty()),
                             new TracedProgram.Observers(
                                     new NodeCpu(),
                                     new SocketUse(),
@@ -259,5 +260,9 @@ class DeliveryIT {
                 delivered.getOrDefault(packet.dest(), journal).add(new String(packet.json(), UTF_8));
             }
         }
+    }
+
+    private static NetworkAccess isolated() {
+        return new NetworkAccess(NamespaceSupport.ofThisMachine().best(), NetworkAccess.Policy.REFUSE);
     }
 }

@@ -14,10 +14,9 @@ import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.PlanBuilder;
 import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.plan.TestSettings;
 import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.sim.Latency;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.checkers.edn.Keyword;
@@ -69,10 +68,7 @@ final class RolesIT {
                 .role(first)
                 .role(second)
                 .concurrency(4)
-                .settings(TestSettings.DEFAULT
-                        .withRate(30)
-                        .withTimeLimitSeconds(2)
-                        .withLatency(new Latency(Latency.Distribution.CONSTANT, 5)))
+                .options(Map.of(TestOption.RATE, "30", TestOption.TIME_LIMIT, "2", TestOption.LATENCY, "5"))
                 .seed(1);
     }
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -46,7 +47,7 @@ class TopologyTest {
                 "total | 1 | n0="
             })
     void smallOnesAreAsDrawn(String name, int n, String expected) {
-        assertEquals(expected, shown(Topology.of(name).orElseThrow(), n));
+        assertEquals(expected, shown(Topology.valueOf(name.toUpperCase(Locale.ROOT)), n));
     }
 
     /** The resource is what maelstrom.workload.broadcast/topology gave, run in Clojure, at the release tag 0.2.4. */
@@ -56,7 +57,7 @@ class TopologyTest {
         for (String line : resource().split("\n", -1)) {
             if (!line.isEmpty()) {
                 String[] words = line.split(" ", 3);
-                Topology topology = Topology.of(words[0]).orElseThrow();
+                Topology topology = Topology.valueOf(words[0].toUpperCase(Locale.ROOT));
                 assertEquals(words[2], shown(topology, Integer.parseInt(words[1])), line);
                 lines++;
             }

@@ -19,9 +19,6 @@ import java.util.Optional;
  */
 public record Monitoring(
         String nodeId, Duration computeLimit, Optional<SyscallRecords> records, Optional<Path> usedFiles) {
-    public Monitoring(String nodeId, Duration computeLimit, Optional<SyscallRecords> records) {
-        this(nodeId, computeLimit, records, Optional.empty());
-    }
 
     /** Returns the tracer's options for the next life of the node. */
     List<String> tracerFlags(TemporaryDirectory temporary) throws IOException {

@@ -9,10 +9,6 @@ import java.util.Locale;
  * the test.
  */
 public record NetworkAccess(Namespace namespace, Policy policy) {
-    /** Isolates a node as well as this machine allows. */
-    public static NetworkAccess isolated() {
-        return new NetworkAccess(NamespaceSupport.ofThisMachine().best(), Policy.REFUSE);
-    }
 
     public enum Namespace {
         /** The node uses this machine's network on purpose. */

@@ -24,8 +24,7 @@ record ServiceLevel(double throughput, List<Period> outages, Period measured) {
     /** A wait that ends with a response is an outage only from this multiple of the median latency on. */
     private static final int MIN_STALL_IN_LATENCIES = 5;
 
-    private static final long REST_NANOS =
-            Duration.ofSeconds(Workloads.RECOVERY_SECONDS).toNanos();
+    private static final long REST_NANOS = Workloads.RECOVERY_NANOS;
 
     /** Empty if the clients sent requests for no time at all. */
     static Optional<ServiceLevel> of(List<Request> all, int clients) {
