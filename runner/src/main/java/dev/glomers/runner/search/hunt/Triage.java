@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * Sorts the failures of a hunt into those that the user knows, those that the hunt has already found, and new ones. A
- * test is known only if all of its failures are. Thread-safe.
+ * test is known only if all of its failures are. The lock of {@link HuntState} guards it.
  */
 final class Triage {
     /** A message with random words would otherwise make a new failure of each test. */
@@ -51,7 +51,7 @@ final class Triage {
         this.wanted = wanted;
     }
 
-    synchronized void add(HuntFailure find) {
+    void add(HuntFailure find) {
         for (String signature : find.signatures()) {
             found.add(List.of(find.cell(), signature));
             if (find.known() == null) {
@@ -61,11 +61,18 @@ final class Triage {
     }
 
     /** Whether a failure has been found, and the user has accepted it each time. */
-    synchronized boolean isKnown(String cell, String signature) {
+    boolean isKnown(String cell, String signature) {
         return found.contains(List.of(cell, signature)) && !reported.contains(List.of(cell, signature));
     }
 
-    synchronized Decision decide(TestFailure test) {
+    /** Whether the test has failed, and the user accepts all of its failures. */
+    boolean isKnown(HuntTestResult test) {
+        return test.failed()
+                .flatMap(failing -> decide(failing.failure()).known())
+                .isPresent();
+    }
+
+    Decision decide(TestFailure test) {
         List<Signature> unknown = test.signatures().stream()
                 .filter(signature -> whyKnown.apply(test, signature).isEmpty())
                 .toList();
