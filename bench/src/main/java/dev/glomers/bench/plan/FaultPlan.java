@@ -1,5 +1,8 @@
 package dev.glomers.bench.plan;
 
+import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultScopes;
 import dev.glomers.bench.nemesis.FaultTiming;
@@ -71,39 +74,14 @@ public record FaultPlan(
     }
 
     public FaultPlan withKinds(List<Fault> others) {
-        return new FaultPlan(
-                others,
-                intervalSeconds,
-                timing,
-                backlog,
-                disk,
-                scopes,
-                warmup,
-                leaderLog,
-                script,
-                ledger,
-                avoided,
-                firstWrites);
+        return copy(this, set(FaultPlan::kinds).to(others));
     }
 
     public FaultPlan withIntervalSeconds(double seconds) {
-        return new FaultPlan(
-                kinds, seconds, timing, backlog, disk, scopes, warmup, leaderLog, script, ledger, avoided, firstWrites);
+        return copy(this, set(FaultPlan::intervalSeconds).to(seconds));
     }
 
     public FaultPlan withTiming(FaultTiming other) {
-        return new FaultPlan(
-                kinds,
-                intervalSeconds,
-                other,
-                backlog,
-                disk,
-                scopes,
-                warmup,
-                leaderLog,
-                script,
-                ledger,
-                avoided,
-                firstWrites);
+        return copy(this, set(FaultPlan::timing).to(other));
     }
 }

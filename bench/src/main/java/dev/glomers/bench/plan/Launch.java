@@ -1,5 +1,8 @@
 package dev.glomers.bench.plan;
 
+import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import dev.glomers.bench.process.image.Container;
 import dev.glomers.bench.process.os.UserAccount;
 import dev.glomers.bench.process.program.NodeCommand;
@@ -117,16 +120,7 @@ public sealed interface Launch {
                 throw new IllegalArgumentException(
                         "Expected " + TestOption.USER.expected() + ", but found \"" + userAndGroup + "\".");
             }
-            return new AsProcess(
-                    program,
-                    arguments,
-                    directory,
-                    environment,
-                    namedIn,
-                    Optional.of(userAndGroup),
-                    container,
-                    supervision,
-                    inherited);
+            return copy(this, set(AsProcess::user).to(Optional.of(userAndGroup)));
         }
 
         /** The absolute path of the program; or its name, if it is looked up in the PATH. */
@@ -137,60 +131,30 @@ public sealed interface Launch {
         }
 
         public AsProcess withDirectory(Path workingDirectory) {
-            return new AsProcess(
-                    program,
-                    arguments,
-                    Optional.of(workingDirectory),
-                    environment,
-                    namedIn,
-                    user,
-                    container,
-                    supervision,
-                    inherited);
+            return copy(this, set(AsProcess::directory).to(Optional.of(workingDirectory)));
         }
 
         /** Returns this launch with one more environment variable. */
         public AsProcess withVariable(String name, String value) {
             SortedMap<String, String> variables = new TreeMap<>(environment);
             variables.put(name, value);
-            return new AsProcess(
-                    program, arguments, directory, variables, namedIn, user, container, supervision, inherited);
+            return copy(this, set(AsProcess::environment).to(variables));
         }
 
         public AsProcess withArguments(List<String> others) {
-            return new AsProcess(
-                    program, others, directory, environment, namedIn, user, container, supervision, inherited);
+            return copy(this, set(AsProcess::arguments).to(others));
         }
 
         public AsProcess withNamedIn(Path usersDirectory) {
-            return new AsProcess(
-                    program,
-                    arguments,
-                    directory,
-                    environment,
-                    usersDirectory,
-                    user,
-                    container,
-                    supervision,
-                    inherited);
+            return copy(this, set(AsProcess::namedIn).to(usersDirectory));
         }
 
         public AsProcess withSupervision(Supervision other) {
-            return new AsProcess(
-                    program, arguments, directory, environment, namedIn, user, container, other, inherited);
+            return copy(this, set(AsProcess::supervision).to(other));
         }
 
         public AsProcess inheriting(SortedMap<String, String> variables) {
-            return new AsProcess(
-                    program,
-                    arguments,
-                    directory,
-                    environment,
-                    namedIn,
-                    user,
-                    container,
-                    supervision,
-                    Optional.of(variables));
+            return copy(this, set(AsProcess::inherited).to(Optional.of(variables)));
         }
 
         /** The command of a process outside of an image, without its supervision. */

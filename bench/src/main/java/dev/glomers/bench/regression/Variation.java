@@ -1,5 +1,8 @@
 package dev.glomers.bench.regression;
 
+import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.UnshrunkTest;
 import dev.glomers.bench.nemesis.Fault;
@@ -176,16 +179,13 @@ record Variation(TestPlan plan, Optional<Scenario> scenario, List<String> change
     }
 
     private static MessageRule moved(MessageRule rule, LongUnaryOperator later) {
-        return new MessageRule(
-                rule.line(),
-                rule.src(),
-                rule.dest(),
-                rule.type(),
-                rule.number(),
-                rule.delaysNanos(),
-                rule.fromNanos() == 0 ? 0 : later.applyAsLong(rule.fromNanos()),
-                rule.untilNanos() == MessageRule.FOREVER ? MessageRule.FOREVER : later.applyAsLong(rule.untilNanos()),
-                rule.share());
+        long from = rule.fromNanos() == 0 ? 0 : later.applyAsLong(rule.fromNanos());
+        long until =
+                rule.untilNanos() == MessageRule.FOREVER ? MessageRule.FOREVER : later.applyAsLong(rule.untilNanos());
+        return copy(
+                rule,
+                set(MessageRule::fromNanos).to(from),
+                set(MessageRule::untilNanos).to(until));
     }
 
     /** Gives each of several equal nodes the part of another, together with its clients. */

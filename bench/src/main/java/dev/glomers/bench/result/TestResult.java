@@ -1,5 +1,8 @@
 package dev.glomers.bench.result;
 
+import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import dev.glomers.bench.check.evidence.TestChecks;
 import dev.glomers.bench.check.evidence.VerdictBasis;
 import dev.glomers.bench.explain.Explanation;
@@ -293,34 +296,27 @@ public record TestResult(
 
     /** The same result with what else was observed, and with more warnings before its own. */
     public TestResult with(List<Explanation> moreObserved, List<Warning> moreWarnings) {
-        return new TestResult(
-                scene,
-                verdict,
-                Stream.concat(observed.stream(), moreObserved.stream()).toList(),
-                Stream.concat(moreWarnings.stream(), warnings.stream()).toList(),
-                evidence,
-                metrics,
-                coverage,
-                basis,
-                isReplayable);
+        List<Explanation> allObserved =
+                Stream.concat(observed.stream(), moreObserved.stream()).toList();
+        List<Warning> allWarnings =
+                Stream.concat(moreWarnings.stream(), warnings.stream()).toList();
+        return copy(
+                this,
+                set(TestResult::observed).to(allObserved),
+                set(TestResult::warnings).to(allWarnings));
     }
 
     /** The same result, as if the harness had observed nothing beside the verdict. */
     public TestResult withoutObserved() {
-        return new TestResult(scene, verdict, List.of(), warnings, evidence, metrics, coverage, basis, isReplayable);
+        return copy(this, set(TestResult::observed).to(List.of()));
     }
 
     /** The same result after its pictures were drawn, which can add to the verdict. */
     public TestResult withAnalysis(Verdict whole, List<String> costs, Optional<VerdictBasis> found) {
-        return new TestResult(
-                scene,
-                Optional.of(whole),
-                observed,
-                warnings,
-                evidence,
-                metrics.withCosts(costs),
-                coverage,
-                found,
-                isReplayable);
+        return copy(
+                this,
+                set(TestResult::verdict).to(Optional.of(whole)),
+                set(TestResult::metrics).to(metrics.withCosts(costs)),
+                set(TestResult::basis).to(found));
     }
 }

@@ -1,5 +1,8 @@
 package dev.glomers.bench.scenario;
 
+import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import dev.glomers.bench.sim.Packet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,23 +62,29 @@ public record MessageRule(
 
     /** The same rule for the messages from these senders to these receivers. */
     public MessageRule between(List<String> senders, List<String> receivers) {
-        return new MessageRule(line, senders, receivers, type, number, delaysNanos, fromNanos, untilNanos, share);
+        return copy(
+                this, set(MessageRule::src).to(senders), set(MessageRule::dest).to(receivers));
     }
 
     /** The same rule for all such messages in a period. */
     public MessageRule during(long from, long until) {
-        return new MessageRule(line, src, dest, type, OptionalInt.empty(), delaysNanos, from, until, share);
+        return copy(
+                this,
+                set(MessageRule::number).to(OptionalInt.empty()),
+                set(MessageRule::fromNanos).to(from),
+                set(MessageRule::untilNanos).to(until));
     }
 
     /** The same rule with one copy of each message, and another delay. */
     public MessageRule taking(long delayNanos) {
-        return new MessageRule(line, src, dest, type, number, List.of(delayNanos), fromNanos, untilNanos, share);
+        return copy(this, set(MessageRule::delaysNanos).to(List.of(delayNanos)));
     }
 
     MessageRule renamed(UnaryOperator<String> names) {
         List<String> senders = src.stream().map(names).toList();
         List<String> receivers = dest.stream().map(names).toList();
-        return new MessageRule(line, senders, receivers, type, number, delaysNanos, fromNanos, untilNanos, share);
+        return copy(
+                this, set(MessageRule::src).to(senders), set(MessageRule::dest).to(receivers));
     }
 
     /** The message, if the rule is for a single one. */

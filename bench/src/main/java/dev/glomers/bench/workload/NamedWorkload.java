@@ -1,5 +1,8 @@
 package dev.glomers.bench.workload;
 
+import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import dev.glomers.checkers.text.Sentences;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,13 +75,11 @@ public record NamedWorkload(
     }
 
     public NamedWorkload withFlag(String other) {
-        return new NamedWorkload(
-                name, other, definition, source, selfTest, servers, clientProgram, functions, jarDirectory);
+        return copy(this, set(NamedWorkload::flag).to(other));
     }
 
     public NamedWorkload withJarDirectory(Path directory) {
-        return new NamedWorkload(
-                name, flag, definition, source, selfTest, servers, clientProgram, functions, Optional.of(directory));
+        return copy(this, set(NamedWorkload::jarDirectory).to(Optional.of(directory)));
     }
 
     /** The service that runs the user's client program or functions, and so is no part of the system under test. */

@@ -1,5 +1,8 @@
 package dev.glomers.bench.workload;
 
+import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import dev.glomers.bench.client.OnError;
 import dev.glomers.bench.client.WorkloadClient;
 import dev.glomers.bench.client.http.mock.MockServer;
@@ -92,7 +95,7 @@ public record Workload(
     }
 
     public Workload withReusableClients() {
-        return new Workload(client, true, onError, timeout, generator, finalGenerator, rule, checker, mocks, tolerance);
+        return copy(this, set(Workload::reusableClients).to(true));
     }
 
     /**
@@ -108,64 +111,30 @@ public record Workload(
     }
 
     private Workload withOnError(Function<String, OnError> meaning) {
-        return new Workload(
-                client, reusableClients, meaning, timeout, generator, finalGenerator, rule, checker, mocks, tolerance);
+        return copy(this, set(Workload::onError).to(meaning));
     }
 
     public Workload withTimeout(Duration perReply) {
-        return new Workload(
-                client, reusableClients, onError, perReply, generator, finalGenerator, rule, checker, mocks, tolerance);
+        return copy(this, set(Workload::timeout).to(perReply));
     }
 
     public Workload withFinalGenerator(Generator last) {
-        return new Workload(
-                client,
-                reusableClients,
-                onError,
-                timeout,
-                generator,
-                Optional.of(last),
-                rule,
-                checker,
-                mocks,
-                tolerance);
+        return copy(this, set(Workload::finalGenerator).to(Optional.of(last)));
     }
 
     public Workload withRule(OpRule observed) {
-        return new Workload(
-                client,
-                reusableClients,
-                onError,
-                timeout,
-                generator,
-                finalGenerator,
-                observed,
-                checker,
-                mocks,
-                tolerance);
+        return copy(this, set(Workload::rule).to(observed));
     }
 
     public Workload withChecker(Checker other) {
-        return new Workload(
-                client, reusableClients, onError, timeout, generator, finalGenerator, rule, other, mocks, tolerance);
+        return copy(this, set(Workload::checker).to(other));
     }
 
     public Workload withMocks(Map<String, MockServer> servers) {
-        return new Workload(
-                client,
-                reusableClients,
-                onError,
-                timeout,
-                generator,
-                finalGenerator,
-                rule,
-                checker,
-                servers,
-                tolerance);
+        return copy(this, set(Workload::mocks).to(servers));
     }
 
     public Workload withTolerance(Tolerance other) {
-        return new Workload(
-                client, reusableClients, onError, timeout, generator, finalGenerator, rule, checker, mocks, other);
+        return copy(this, set(Workload::tolerance).to(other));
     }
 }

@@ -1,5 +1,8 @@
 package dev.glomers.runner.archive;
 
+import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.glomers.bench.check.evidence.BasisText;
@@ -82,57 +85,15 @@ public record CellRecord(
         }
     }
 
-    /** A cell without a basis. */
-    public CellRecord(
-            String id,
-            String name,
-            SortedMap<String, String> parameters,
-            CellStatus status,
-            Grade grade,
-            List<ExpectationResult> expectations,
-            SortedMap<String, Double> metrics,
-            @Nullable Long seed,
-            String engine,
-            String harness,
-            List<String> argv,
-            @Nullable Integer exitCode,
-            Instant start,
-            Duration duration,
-            String explanation,
-            List<CellWarning> warnings,
-            int tries) {
-        this(
-                id,
-                name,
-                parameters,
-                status,
-                grade,
-                expectations,
-                metrics,
-                seed,
-                engine,
-                harness,
-                argv,
-                exitCode,
-                start,
-                duration,
-                explanation,
-                warnings,
-                tries,
-                null,
-                null,
-                null);
-    }
-
     /** This cell with the basis of its verdict, if the verdict is valid. */
     public CellRecord withBasis(Optional<VerdictBasis> known) {
         VerdictBasis found = status == CellStatus.VALID ? known.orElse(null) : null;
-        return with(found, replay, maelstromVerdict);
+        return copy(this, set(CellRecord::basis).toNullable(found));
     }
 
     /** This cell with what a second run has shown. */
     public CellRecord withReplay(@Nullable ReplayRecord second) {
-        return with(basis, second, maelstromVerdict);
+        return copy(this, set(CellRecord::replay).toNullable(second));
     }
 
     /** This cell with the verdict in results.edn, unless the simulator wrote that. */
@@ -143,32 +104,7 @@ public record CellRecord(
                     case INVALID -> CellStatus.INVALID;
                     case UNKNOWN -> CellStatus.UNKNOWN;
                 });
-        return with(basis, replay, verdict.orElse(null));
-    }
-
-    private CellRecord with(
-            @Nullable VerdictBasis newBasis, @Nullable ReplayRecord newReplay, @Nullable CellStatus newVerdict) {
-        return new CellRecord(
-                id,
-                name,
-                parameters,
-                status,
-                grade,
-                expectations,
-                metrics,
-                seed,
-                engine,
-                harness,
-                argv,
-                exitCode,
-                start,
-                duration,
-                explanation,
-                warnings,
-                tries,
-                newBasis,
-                newReplay,
-                newVerdict);
+        return copy(this, set(CellRecord::maelstromVerdict).toNullable(verdict.orElse(null)));
     }
 
     /** The line that says what a valid verdict rests on; empty without a basis. */
@@ -207,7 +143,10 @@ public record CellRecord(
                 Duration.ZERO,
                 explanation,
                 List.of(),
-                1);
+                1,
+                null,
+                null,
+                null);
     }
 
     /** The id, with names as the user wrote them. */

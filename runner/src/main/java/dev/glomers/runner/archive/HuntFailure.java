@@ -1,5 +1,8 @@
 package dev.glomers.runner.archive;
 
+import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.glomers.bench.explain.Signature;
 import java.util.Collections;
@@ -120,22 +123,7 @@ public record HuntFailure(
     }
 
     public HuntFailure withFaults(Map<String, List<String>> needed) {
-        return new HuntFailure(
-                cell,
-                failure,
-                signatures,
-                needed,
-                seed,
-                status,
-                explanation,
-                otherExplanations,
-                argv,
-                isVirtual,
-                conditions,
-                known,
-                small,
-                again,
-                replay);
+        return copy(this, set(HuntFailure::faults).to(needed));
     }
 
     /** Says how often the failure repeated; empty if that was not tried. */
@@ -163,22 +151,12 @@ public record HuntFailure(
     /** The same play as the find of these signatures. */
     public HuntFailure about(
             String newFailure, List<String> newSignatures, String newExplanation, Map<String, String> ofOthers) {
-        return new HuntFailure(
-                cell,
-                newFailure,
-                newSignatures,
-                faults,
-                seed,
-                status,
-                newExplanation,
-                ofOthers,
-                argv,
-                isVirtual,
-                conditions,
-                known,
-                small,
-                again,
-                replay);
+        return copy(
+                this,
+                set(HuntFailure::failure).to(newFailure),
+                set(HuntFailure::signatures).to(newSignatures),
+                set(HuntFailure::explanation).to(newExplanation),
+                set(HuntFailure::otherExplanations).to(ofOthers));
     }
 
     /** This find with the failures of another one of the same play. */
@@ -219,60 +197,18 @@ public record HuntFailure(
     }
 
     public HuntFailure asKnown(@Nullable String reason) {
-        return new HuntFailure(
-                cell,
-                failure,
-                signatures,
-                faults,
-                seed,
-                status,
-                explanation,
-                otherExplanations,
-                argv,
-                isVirtual,
-                conditions,
-                reason,
-                small,
-                again,
-                replay);
+        return copy(this, set(HuntFailure::known).toNullable(reason));
     }
 
     public HuntFailure with(@Nullable Small newSmall, @Nullable Again newAgain) {
-        return new HuntFailure(
-                cell,
-                failure,
-                signatures,
-                faults,
-                seed,
-                status,
-                explanation,
-                otherExplanations,
-                argv,
-                isVirtual,
-                conditions,
-                known,
-                newSmall,
-                newAgain,
-                replay);
+        return copy(
+                this,
+                set(HuntFailure::small).toNullable(newSmall),
+                set(HuntFailure::again).toNullable(newAgain));
     }
 
     public HuntFailure withReplay(ReplayRecord second) {
-        return new HuntFailure(
-                cell,
-                failure,
-                signatures,
-                faults,
-                seed,
-                status,
-                explanation,
-                otherExplanations,
-                argv,
-                isVirtual,
-                conditions,
-                known,
-                small,
-                again,
-                second);
+        return copy(this, set(HuntFailure::replay).to(second));
     }
 
     /** Whether the seed should reproduce the failure, and no second run has shown otherwise. */

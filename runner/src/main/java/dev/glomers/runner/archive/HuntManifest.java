@@ -1,5 +1,8 @@
 package dev.glomers.runner.archive;
 
+import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -70,12 +73,11 @@ public record HuntManifest(
 
     /** The same hunt with its budget in CPU time, or in wall time. */
     public HuntManifest withCpuBudget(boolean isCpu) {
-        return new HuntManifest(run, method, seeds, budgetMs, isCpu, spent, outcome, known, warnings, checklist, scope);
+        return copy(this, set(HuntManifest::isCpuBudget).to(isCpu));
     }
 
     public HuntManifest withScope(HuntScope newScope) {
-        return new HuntManifest(
-                run, method, seeds, budgetMs, isCpuBudget, spent, outcome, known, warnings, checklist, newScope);
+        return copy(this, set(HuntManifest::scope).to(newScope));
     }
 
     /** Differences that prevent this hunt from being resumed as another one. */
@@ -102,41 +104,32 @@ public record HuntManifest(
     }
 
     HuntManifest withRun(RunManifest newRun) {
-        return new HuntManifest(
-                newRun, method, seeds, budgetMs, isCpuBudget, spent, outcome, known, warnings, checklist, scope);
+        return copy(this, set(HuntManifest::run).to(newRun));
     }
 
     /** The seeds and the time limit may be higher than before. */
     HuntManifest resumed(RunManifest.Resumption resumption, long newSeeds, long newBudgetMs) {
-        return new HuntManifest(
-                run.withResumption(resumption),
-                method,
-                newSeeds,
-                newBudgetMs,
-                isCpuBudget,
-                spent,
-                null,
-                List.of(),
-                warnings,
-                checklist,
-                scope);
+        return copy(
+                this,
+                set(HuntManifest::run).to(run.withResumption(resumption)),
+                set(HuntManifest::seeds).to(newSeeds),
+                set(HuntManifest::budgetMs).to(newBudgetMs),
+                set(HuntManifest::outcome).toNullable(null),
+                set(HuntManifest::known).to(List.of()));
     }
 
     HuntManifest withWarnings(String cell, List<String> texts) {
         Map<String, List<String>> all = new TreeMap<>(warnings);
         all.put(cell, texts);
-        return new HuntManifest(
-                run, method, seeds, budgetMs, isCpuBudget, spent, outcome, known, all, checklist, scope);
+        return copy(this, set(HuntManifest::warnings).to(all));
     }
 
     HuntManifest withSpent(TimeSpent time) {
-        return new HuntManifest(
-                run, method, seeds, budgetMs, isCpuBudget, time, outcome, known, warnings, checklist, scope);
+        return copy(this, set(HuntManifest::spent).to(time));
     }
 
     HuntManifest withChecklist(List<HuntItem> items) {
-        return new HuntManifest(
-                run, method, seeds, budgetMs, isCpuBudget, spent, outcome, known, warnings, items, scope);
+        return copy(this, set(HuntManifest::checklist).to(items));
     }
 
     /** What the same warning of another test has in common with this one: its first line, apart from numbers and plurals. */
@@ -161,18 +154,11 @@ public record HuntManifest(
     }
 
     HuntManifest ended(Instant end, HuntOutcome newOutcome, List<KnownFailure> newKnown) {
-        return new HuntManifest(
-                run.withEnd(end),
-                method,
-                seeds,
-                budgetMs,
-                isCpuBudget,
-                spent,
-                newOutcome,
-                newKnown,
-                warnings,
-                checklist,
-                scope);
+        return copy(
+                this,
+                set(HuntManifest::run).to(run.withEnd(end)),
+                set(HuntManifest::outcome).to(newOutcome),
+                set(HuntManifest::known).to(newKnown));
     }
 
     /** What counts against the budget, over all sessions. It includes replays and tests that were cut off, but no shrinking. */

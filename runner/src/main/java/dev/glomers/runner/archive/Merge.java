@@ -1,5 +1,8 @@
 package dev.glomers.runner.archive;
 
+import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import dev.glomers.runner.archive.RunManifest.Shard;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -207,24 +210,19 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
         boolean haveOneClock = shards.stream().allMatch(shard -> shard.clock() == first.clock());
-        return new RunManifest(
-                first.experiment(),
-                RunManifest.RunId.at(start),
-                first.question(),
-                first.source(),
-                first.engine(),
-                "merged from %s shards".formatted(shards.size()),
-                first.harness(),
-                provenance(shards),
-                first.seed(),
-                undivided(first.argv()),
-                shardOf(first).whole().stream().map(planned::get).toList(),
-                null,
-                start,
-                null,
-                List.of(),
-                haveOneClock ? first.clock() : null,
-                first.experimentWarnings());
+        return copy(
+                first,
+                set(RunManifest::runId).to(RunManifest.RunId.at(start)),
+                set(RunManifest::engineReason).to("merged from %s shards".formatted(shards.size())),
+                set(RunManifest::provenance).to(provenance(shards)),
+                set(RunManifest::argv).to(undivided(first.argv())),
+                set(RunManifest::plan)
+                        .to(shardOf(first).whole().stream().map(planned::get).toList()),
+                set(RunManifest::shard).toNullable(null),
+                set(RunManifest::start).to(start),
+                set(RunManifest::end).toNullable(null),
+                set(RunManifest::resumptions).to(List.of()),
+                set(RunManifest::clock).toNullable(haveOneClock ? first.clock() : null));
     }
 
     private static Shard shardOf(RunManifest run) {

@@ -1,5 +1,8 @@
 package dev.glomers.runner.archive;
 
+import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.glomers.checkers.text.Cut;
 import java.nio.file.Path;
@@ -94,50 +97,9 @@ public record RunManifest(
         }
     }
 
-    /** A run that does not record its clock. */
-    public RunManifest(
-            String experiment,
-            String runId,
-            String question,
-            String source,
-            String engine,
-            String engineReason,
-            String harness,
-            SortedMap<String, String> provenance,
-            long seed,
-            List<String> argv,
-            List<PlannedCell> plan,
-            @Nullable Shard shard,
-            Instant start,
-            @Nullable Instant end,
-            List<Resumption> resumptions) {
-        this(
-                experiment,
-                runId,
-                question,
-                source,
-                engine,
-                engineReason,
-                harness,
-                provenance,
-                seed,
-                argv,
-                plan,
-                shard,
-                start,
-                end,
-                resumptions,
-                null,
-                List.of());
-    }
-
     /** The same run with its clock. An unknown clock is not recorded. */
     public RunManifest withClock(RunClock known) {
-        return with(known == RunClock.UNKNOWN ? null : known, experimentWarnings);
-    }
-
-    public RunManifest withExperimentWarnings(List<String> warnings) {
-        return with(clock, warnings);
+        return copy(this, set(RunManifest::clock).toNullable(known == RunClock.UNKNOWN ? null : known));
     }
 
     /** Whether the cell with this id is a setting of a matrix, and yet had a seed of its own. */
@@ -146,91 +108,31 @@ public record RunManifest(
     }
 
     RunManifest withRunId(String freeRunId) {
-        return with(provenance, freeRunId, end, resumptions);
+        return copy(this, set(RunManifest::runId).to(freeRunId));
     }
 
     /** Sets the end. It is never before the start, even if the clock was set back. */
     RunManifest withEnd(Instant newEnd) {
-        return with(provenance, runId, newEnd.isBefore(start) ? start : newEnd, resumptions);
+        return copy(this, set(RunManifest::end).to(newEnd.isBefore(start) ? start : newEnd));
     }
 
     RunManifest withResumption(Resumption resumption) {
         List<Resumption> all = new ArrayList<>(resumptions);
         all.add(resumption);
-        return with(provenance, runId, null, all);
+        return copy(
+                this,
+                set(RunManifest::end).toNullable(null),
+                set(RunManifest::resumptions).to(all));
     }
 
     RunManifest withPlan(List<PlannedCell> newPlan) {
-        return new RunManifest(
-                experiment,
-                runId,
-                question,
-                source,
-                engine,
-                engineReason,
-                harness,
-                provenance,
-                seed,
-                argv,
-                newPlan,
-                shard,
-                start,
-                end,
-                resumptions,
-                clock,
-                experimentWarnings);
+        return copy(this, set(RunManifest::plan).to(newPlan));
     }
 
     RunManifest withProvenance(SortedMap<String, String> facts) {
         SortedMap<String, String> all = new TreeMap<>(provenance);
         all.putAll(facts);
-        return with(all, runId, end, resumptions);
-    }
-
-    private RunManifest with(@Nullable RunClock newClock, List<String> warnings) {
-        return new RunManifest(
-                experiment,
-                runId,
-                question,
-                source,
-                engine,
-                engineReason,
-                harness,
-                provenance,
-                seed,
-                argv,
-                plan,
-                shard,
-                start,
-                end,
-                resumptions,
-                newClock,
-                warnings);
-    }
-
-    private RunManifest with(
-            SortedMap<String, String> newProvenance,
-            String newRunId,
-            @Nullable Instant newEnd,
-            List<Resumption> newResumptions) {
-        return new RunManifest(
-                experiment,
-                newRunId,
-                question,
-                source,
-                engine,
-                engineReason,
-                harness,
-                newProvenance,
-                seed,
-                argv,
-                plan,
-                shard,
-                start,
-                newEnd,
-                newResumptions,
-                clock,
-                experimentWarnings);
+        return copy(this, set(RunManifest::provenance).to(all));
     }
 
     /** What keeps cells of two runs out of one table: {@code engine: there embedded, here docker}. */

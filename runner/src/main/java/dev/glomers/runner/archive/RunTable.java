@@ -137,7 +137,10 @@ public record RunTable(RunSummary summary, List<String> columns, List<String[]> 
                 Duration.ZERO,
                 "",
                 List.of(),
-                1);
+                1,
+                null,
+                null,
+                null);
     }
 
     private static @Nullable Long seed(String field) {

@@ -1,5 +1,8 @@
 package dev.glomers.runner.engine;
 
+import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.SessionObserver;
 import dev.glomers.bench.session.output.TestStatus;
@@ -61,34 +64,23 @@ public record Attempt(
     }
 
     public Attempt whenEnded(Runnable action) {
-        return new Attempt(
-                label, runId, directory, console, limit, action, search, isReplay, recordsSyscalls, onStatus);
+        return copy(this, set(Attempt::ended).to(action));
     }
 
     public Attempt onlyForFailures(Search forFailures) {
-        return new Attempt(
-                label,
-                runId,
-                directory,
-                console,
-                limit,
-                ended,
-                Optional.of(forFailures),
-                isReplay,
-                recordsSyscalls,
-                onStatus);
+        return copy(this, set(Attempt::search).to(Optional.of(forFailures)));
     }
 
     public Attempt asReplay() {
-        return new Attempt(label, runId, directory, console, limit, ended, search, true, recordsSyscalls, onStatus);
+        return copy(this, set(Attempt::isReplay).to(true));
     }
 
     public Attempt withSyscallRecords(boolean records) {
-        return new Attempt(label, runId, directory, console, limit, ended, search, isReplay, records, onStatus);
+        return copy(this, set(Attempt::recordsSyscalls).to(records));
     }
 
     public Attempt withStatusListener(Consumer<TestStatus> listener) {
-        return new Attempt(label, runId, directory, console, limit, ended, search, isReplay, recordsSyscalls, listener);
+        return copy(this, set(Attempt::onStatus).to(listener));
     }
 
     /** The store of the newest test: {@code store/<workload>/<timestamp>/}. Ignores links such as {@code latest}. */

@@ -1,5 +1,8 @@
 package dev.glomers.runner.experiment;
 
+import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.SavedTests;
@@ -69,39 +72,6 @@ public record Cell(
         origins = Collections.unmodifiableSortedMap(known);
     }
 
-    /** A cell as its experiment describes it. */
-    public Cell(
-            Path experiment,
-            String id,
-            String name,
-            String workload,
-            NodeSpec node,
-            SortedMap<String, String> options,
-            SortedMap<String, String> parameters,
-            Optional<Long> seed,
-            Optional<Duration> timeout,
-            List<Expectation> expectations,
-            List<PublishedRecord> records,
-            SortedMap<String, Location> origins,
-            List<Tunable> tunables) {
-        this(
-                experiment,
-                id,
-                name,
-                workload,
-                node,
-                options,
-                parameters,
-                seed,
-                timeout,
-                expectations,
-                records,
-                origins,
-                tunables,
-                UnjudgedLimits.NONE,
-                Optional.empty());
-    }
-
     /**
      * The test of this cell with a seed, for any engine. The node must have been built.
      *
@@ -156,48 +126,8 @@ public record Cell(
         return Stream.concat(ofNode.stream(), unjudged.warnings().stream()).toList();
     }
 
-    Cell with(
-            String newId,
-            NodeSpec newNode,
-            SortedMap<String, String> newOptions,
-            SortedMap<String, String> newParameters,
-            Optional<Long> newSeed,
-            List<Expectation> newExpectations) {
-        return new Cell(
-                experiment,
-                newId,
-                name,
-                workload,
-                newNode,
-                newOptions,
-                newParameters,
-                newSeed,
-                timeout,
-                newExpectations,
-                records,
-                origins,
-                tunables,
-                unjudged,
-                pairing);
-    }
-
     Cell withPairing(Optional<Pairing> newPairing) {
-        return new Cell(
-                experiment,
-                id,
-                name,
-                workload,
-                node,
-                options,
-                parameters,
-                seed,
-                timeout,
-                expectations,
-                records,
-                origins,
-                tunables,
-                unjudged,
-                newPairing);
+        return copy(this, set(Cell::pairing).to(newPairing));
     }
 
     /** The cell with a seed of its own, as all cells had up to version 1.3. */
@@ -206,7 +136,7 @@ public record Cell(
     }
 
     public Cell with(NodeSpec other) {
-        return with(id, other, options, parameters, seed, expectations);
+        return copy(this, set(Cell::node).to(other));
     }
 
     /** A shorter test, for quick answers while somebody writes a node. Faults come more often, so that it has some. */
@@ -229,23 +159,11 @@ public record Cell(
     /** The cell with options from the command line. Its limits and its published records only fit its own conditions. */
     public Cell underConditions(Map<TestOption, String> values) {
         UnjudgedLimits left = UnjudgedLimits.of(expectations, parameters, values);
-        Cell changed = withOptions(values);
-        return new Cell(
-                experiment,
-                id,
-                name,
-                workload,
-                node,
-                changed.options,
-                changed.parameters,
-                seed,
-                timeout,
-                left.removedFrom(expectations),
-                left.changes().isEmpty() ? records : List.of(),
-                origins,
-                tunables,
-                left,
-                pairing);
+        return copy(
+                withOptions(values),
+                set(Cell::expectations).to(left.removedFrom(expectations)),
+                set(Cell::records).to(left.changes().isEmpty() ? records : List.of()),
+                set(Cell::unjudged).to(left));
     }
 
     /** The cell with other values of some options. It keeps its id. */
@@ -257,7 +175,8 @@ public record Cell(
             newParameters.put(option.label(), value);
         });
         newOptions.remove(TestOption.NEMESIS.label(), "none");
-        return with(id, node, newOptions, newParameters, seed, expectations);
+        return copy(
+                this, set(Cell::options).to(newOptions), set(Cell::parameters).to(newParameters));
     }
 
     public Cell withoutLimits() {
@@ -270,20 +189,24 @@ public record Cell(
 
     private Cell with(Predicate<Expectation> kept) {
         List<Expectation> some = expectations.stream().filter(kept).toList();
-        return with(id, node, options, parameters, seed, some);
+        return copy(this, set(Cell::expectations).to(some));
     }
 
     public Cell expecting(Expectation more) {
         List<Expectation> all = new ArrayList<>(expectations);
         all.add(more);
-        return with(id, node, options, parameters, seed, all);
+        return copy(this, set(Cell::expectations).to(all));
     }
 
     /** The cell without {@code repeat} and {@code seed}. */
     public Cell withoutRepetition() {
         SortedMap<String, String> rest = new TreeMap<>(parameters);
         rest.keySet().removeAll(CellGroup.REPETITION);
-        return with(CellGroup.idWithoutRepetition(id, parameters), node, options, rest, Optional.empty(), expectations);
+        return copy(
+                this,
+                set(Cell::id).to(CellGroup.idWithoutRepetition(id, parameters)),
+                set(Cell::parameters).to(rest),
+                set(Cell::seed).to(Optional.empty()));
     }
 
     /**
@@ -295,20 +218,17 @@ public record Cell(
         SortedMap<String, String> all = new TreeMap<>(parameters);
         tunables.forEach(tunable -> all.remove(tunable.name()));
         all.putAll(varying);
-        return new Cell(
-                experiment,
-                idOf("", varying, workload),
-                "",
-                workload,
-                Tunable.set(node, values),
-                options,
-                all,
-                Optional.of(fixedSeed),
-                timeout.or(() -> Optional.of(WHILE_TUNING)),
-                expectations,
-                records,
-                origins,
-                List.of());
+        return copy(
+                this,
+                set(Cell::id).to(idOf("", varying, workload)),
+                set(Cell::name).to(""),
+                set(Cell::node).to(Tunable.set(node, values)),
+                set(Cell::parameters).to(all),
+                set(Cell::seed).to(Optional.of(fixedSeed)),
+                set(Cell::timeout).to(timeout.or(() -> Optional.of(WHILE_TUNING))),
+                set(Cell::tunables).to(List.of()),
+                set(Cell::unjudged).to(UnjudgedLimits.NONE),
+                set(Cell::pairing).to(Optional.empty()));
     }
 
     /**

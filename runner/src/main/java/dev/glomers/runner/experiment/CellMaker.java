@@ -271,7 +271,9 @@ final class CellMaker {
                 expectations(its, parameters),
                 its.records(),
                 origins,
-                tunables(its, node.get(), parameters)));
+                tunables(its, node.get(), parameters),
+                UnjudgedLimits.NONE,
+                Optional.empty()));
     }
 
     /** What can be tuned in a cell. Our programs check the first and the last value of each range, and all others. */

@@ -1,5 +1,8 @@
 package dev.glomers.runner.experiment;
 
+import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.runner.support.WriteCoverage;
 import java.nio.file.Path;
@@ -28,19 +31,21 @@ public record Experiment(
     public static final String NODE = Parameters.NODE;
 
     public Experiment only(List<Cell> some) {
-        return new Experiment(
-                name, file, source, question, memory, raceTests, hasSubmissions, coverage, some, warnings);
+        return copy(this, set(Experiment::cells).to(some));
     }
 
     public Experiment with(String newName, String newQuestion, List<Cell> some) {
-        return new Experiment(
-                newName, file, source, newQuestion, memory, raceTests, hasSubmissions, coverage, some, warnings);
+        return copy(
+                this,
+                set(Experiment::name).to(newName),
+                set(Experiment::question).to(newQuestion),
+                set(Experiment::cells).to(some));
     }
 
     /** The same experiment with one more warning, the first in the list. */
     public Experiment withWarning(Problem warning) {
         List<Problem> all = Stream.concat(Stream.of(warning), warnings.stream()).toList();
-        return new Experiment(name, file, source, question, memory, raceTests, hasSubmissions, coverage, cells, all);
+        return copy(this, set(Experiment::warnings).to(all));
     }
 
     /**

@@ -1,5 +1,8 @@
 package dev.glomers.runner.experiment;
 
+import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import dev.glomers.runner.archive.CellGroup;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -86,13 +89,11 @@ public final class FurtherRepeats {
             place++;
         }
         parts.add(place, REPEAT + "=" + number);
-        return plain.with(
-                String.join(",", parts),
-                plain.node(),
-                plain.options(),
-                parameters,
-                Optional.empty(),
-                plain.expectations());
+        return copy(
+                plain,
+                set(Cell::id).to(String.join(",", parts)),
+                set(Cell::parameters).to(parameters),
+                set(Cell::seed).to(Optional.empty()));
     }
 
     private static boolean isBeforeRepeat(String part) {

@@ -1,5 +1,8 @@
 package dev.glomers.runner.experiment;
 
+import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import dev.glomers.bench.plan.TestOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -112,7 +115,11 @@ public record OwnNodes(Experiment experiment, List<LeftOut> leftOut) {
         words.addAll(node.arguments());
         parameters.put("command", String.join(" ", words));
         String newId = id.isEmpty() ? cell.workload() : String.join(",", id);
-        return cell.with(newId, node, cell.options(), parameters, cell.seed(), cell.expectations());
+        return copy(
+                cell,
+                set(Cell::id).to(newId),
+                set(Cell::node).to(node),
+                set(Cell::parameters).to(parameters));
     }
 
     private static boolean isOfHarness(Cell cell, String parameter) {

@@ -1,5 +1,8 @@
 package dev.glomers.runner.experiment;
 
+import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import dev.glomers.bench.jepsen.StoredRun;
 import dev.glomers.bench.jepsen.TestContext;
 import dev.glomers.bench.plan.OptionRules;
@@ -84,6 +87,6 @@ public final class RecordedFaults {
     public static Cell withScript(Cell cell, String script) {
         SortedMap<String, String> options = new TreeMap<>(cell.options());
         options.put(TestOption.NEMESIS_SCRIPT.label(), script);
-        return cell.with(cell.id(), cell.node(), options, cell.parameters(), cell.seed(), cell.expectations());
+        return copy(cell, set(Cell::options).to(options));
     }
 }

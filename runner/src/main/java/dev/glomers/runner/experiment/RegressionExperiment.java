@@ -145,7 +145,9 @@ public final class RegressionExperiment {
                 List.of(new Expectation.Verdict(CellStatus.VALID)),
                 List.of(),
                 new TreeMap<>(),
-                List.of());
+                List.of(),
+                UnjudgedLimits.NONE,
+                Optional.empty());
     }
 
     /** @param script builds the node; empty if nothing does */

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * @param changes how the test differs from its cell: {@code time-limit 5 instead of 20}
  */
 public record UnjudgedLimits(List<Expectation> limits, List<String> changes) {
-    static final UnjudgedLimits NONE = new UnjudgedLimits(List.of(), List.of());
+    public static final UnjudgedLimits NONE = new UnjudgedLimits(List.of(), List.of());
 
     /** These options decide what is checked or logged, or when Glomers gives up, but not what the nodes face. */
     private static final List<TestOption> NO_CONDITIONS = List.of(

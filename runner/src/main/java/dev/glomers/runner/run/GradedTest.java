@@ -63,7 +63,10 @@ record GradedTest(
                         duration,
                         grading.explanation(),
                         List.copyOf(warnings),
-                        tries)
+                        tries,
+                        null,
+                        null,
+                        null)
                 .withStatedVerdict(result.stated());
     }
 }

@@ -26,6 +26,8 @@ final class MergeTest {
                 new Shard(index, 2, List.of()),
                 whole.start(),
                 null,
+                List.of(),
+                null,
                 List.of());
     }
 

@@ -30,6 +30,8 @@ final class RunClockTest {
                 new Shard(shard, 2, List.of()),
                 Instant.EPOCH,
                 null,
+                List.of(),
+                null,
                 List.of());
     }
 

@@ -158,7 +158,10 @@ public final class SampleCells {
                 duration,
                 explanation,
                 warnings,
-                1);
+                1,
+                null,
+                null,
+                null);
     }
 
     private List<String> argv() {

@@ -46,6 +46,8 @@ public final class SampleHunts {
                 shard,
                 start,
                 null,
+                List.of(),
+                null,
                 List.of());
         return HuntManifest.begun(run, HuntManifest.SEEDS, 100, 60_000);
     }

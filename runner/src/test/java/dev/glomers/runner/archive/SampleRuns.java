@@ -51,6 +51,8 @@ public final class SampleRuns {
                 null,
                 SampleCells.START,
                 null,
+                List.of(),
+                null,
                 List.of());
     }
 

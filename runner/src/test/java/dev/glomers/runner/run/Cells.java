@@ -3,6 +3,7 @@ package dev.glomers.runner.run;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
 import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.experiment.UnjudgedLimits;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,8 @@ public final class Cells {
                 List.of(expectations),
                 List.of(),
                 new TreeMap<>(),
-                List.of());
+                List.of(),
+                UnjudgedLimits.NONE,
+                Optional.empty());
     }
 }

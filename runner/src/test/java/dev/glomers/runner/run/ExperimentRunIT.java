@@ -124,6 +124,8 @@ final class ExperimentRunIT {
                         null,
                         start,
                         null,
+                        List.of(),
+                        null,
                         List.of()));
     }
 

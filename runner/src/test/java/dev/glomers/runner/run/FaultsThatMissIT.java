@@ -104,6 +104,8 @@ class FaultsThatMissIT {
                 null,
                 START,
                 null,
+                List.of(),
+                null,
                 List.of());
         RunWriter writer = Archive.open(folder).startRun(manifest);
         Clock clock = Clock.fixed(START, ZoneOffset.UTC);

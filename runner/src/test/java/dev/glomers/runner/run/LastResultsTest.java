@@ -8,6 +8,7 @@ import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.SampleRuns;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.experiment.UnjudgedLimits;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +37,9 @@ final class LastResultsTest {
                         List.of(),
                         List.of(),
                         new TreeMap<>(),
-                        List.of()))
+                        List.of(),
+                        UnjudgedLimits.NONE,
+                        Optional.empty()))
                 .toList();
     }
 
@@ -76,7 +79,9 @@ final class LastResultsTest {
                             cell.expectations(),
                             cell.records(),
                             cell.origins(),
-                            List.of());
+                            List.of(),
+                            UnjudgedLimits.NONE,
+                            Optional.empty());
                 })
                 .toList();
         assertEquals(Set.of(), LastResults.of(archive, "broadcast", others).failed());

@@ -74,6 +74,8 @@ final class NodeBuildsIT {
                         null,
                         Instant.parse("2026-01-01T00:00:00Z"),
                         null,
+                        List.of(),
+                        null,
                         List.of()));
     }
 

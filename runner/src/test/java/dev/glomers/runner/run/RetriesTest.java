@@ -15,6 +15,7 @@ import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.Schemas;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.experiment.UnjudgedLimits;
 import dev.glomers.runner.run.RunEvent.RunBegan;
 import dev.glomers.runner.run.RunEvent.RunEnded;
 import dev.glomers.runner.run.RunOptions.Retries;
@@ -51,7 +52,9 @@ final class RetriesTest {
             List.of(),
             List.of(),
             new TreeMap<>(),
-            List.of());
+            List.of(),
+            UnjudgedLimits.NONE,
+            Optional.empty());
 
     @TempDir
     private Path folder;
@@ -73,6 +76,8 @@ final class RetriesTest {
                 List.of(CELL.planned()),
                 null,
                 START,
+                null,
+                List.of(),
                 null,
                 List.of());
         RunWriter writer = Archive.open(folder).startRun(manifest);

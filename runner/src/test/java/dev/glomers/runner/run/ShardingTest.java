@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.experiment.UnjudgedLimits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +35,9 @@ final class ShardingTest {
                 List.of(),
                 List.of(),
                 Collections.emptySortedMap(),
-                List.of());
+                List.of(),
+                UnjudgedLimits.NONE,
+                Optional.empty());
     }
 
     private static Duration estimate(Cell cell) {

@@ -1,5 +1,8 @@
 package dev.glomers.bench.process.program;
 
+import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import dev.glomers.bench.process.image.Container;
 import dev.glomers.bench.sim.Addresses;
 import java.io.IOException;
@@ -78,78 +81,30 @@ public record NodeCommand(
     /** Returns this command with these environment variables, and with another working directory if one is given. */
     public NodeCommand in(Optional<Path> otherDirectory, SortedMap<String, String> otherEnvironment) {
         Path resolved = otherDirectory.map(namedIn::resolve).orElse(directory);
-        return new NodeCommand(
-                program,
-                arguments,
-                starter,
-                namedIn,
-                resolved,
-                otherEnvironment,
-                variables,
-                assertions,
-                stopSignal,
-                recorded);
+        return copy(
+                this,
+                set(NodeCommand::directory).to(resolved),
+                set(NodeCommand::environment).to(otherEnvironment));
     }
 
     public NodeCommand startedBy(List<String> words) {
-        return new NodeCommand(
-                program,
-                arguments,
-                List.copyOf(words),
-                namedIn,
-                directory,
-                environment,
-                variables,
-                assertions,
-                stopSignal,
-                recorded);
+        return copy(this, set(NodeCommand::starter).to(List.copyOf(words)));
     }
 
     public NodeCommand stoppedBy(StopSignal signal) {
-        return new NodeCommand(
-                program, arguments, starter, namedIn, directory, environment, variables, assertions, signal, recorded);
+        return copy(this, set(NodeCommand::stopSignal).to(signal));
     }
 
     public NodeCommand inheriting(Optional<SortedMap<String, String>> others) {
-        return new NodeCommand(
-                program,
-                arguments,
-                starter,
-                namedIn,
-                directory,
-                environment,
-                variables,
-                assertions,
-                stopSignal,
-                others);
+        return copy(this, set(NodeCommand::recorded).to(others));
     }
 
     public NodeCommand withAssertionsIn(Path file) {
-        return new NodeCommand(
-                program,
-                arguments,
-                starter,
-                namedIn,
-                directory,
-                environment,
-                variables,
-                Optional.of(file),
-                stopSignal,
-                recorded);
+        return copy(this, set(NodeCommand::assertions).to(Optional.of(file)));
     }
 
     public NodeCommand withVariables(NodeVariables ofNode) {
-        return new NodeCommand(
-                program,
-                arguments,
-                starter,
-                namedIn,
-                directory,
-                environment,
-                Optional.of(ofNode),
-                assertions,
-                stopSignal,
-                recorded);
+        return copy(this, set(NodeCommand::variables).to(Optional.of(ofNode)));
     }
 
     public NodeCommand afterRollingRestarts(int count) {

@@ -70,9 +70,9 @@ record NewRun(
                         shard,
                         start,
                         null,
-                        List.of())
-                .withClock(chosen.clock().clock())
-                .withExperimentWarnings(
-                        experiment.warnings().stream().map(Problem::toString).toList());
+                        List.of(),
+                        null,
+                        experiment.warnings().stream().map(Problem::toString).toList())
+                .withClock(chosen.clock().clock());
     }
 }

@@ -228,7 +228,10 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
                         cell.facts().duration(),
                         result.explanation(),
                         warnings,
-                        1)
+                        1,
+                        null,
+                        null,
+                        null)
                 .withBasis(result.test().basis())
                 .withStatedVerdict(result.stated());
         if (PackedStore.isFor(record)) {
@@ -314,6 +317,8 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
                 cells.stream().map(Cell::planned).toList(),
                 null,
                 now,
+                null,
+                List.of(),
                 null,
                 List.of());
     }

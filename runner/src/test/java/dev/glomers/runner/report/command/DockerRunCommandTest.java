@@ -44,6 +44,8 @@ final class DockerRunCommandTest {
                 null,
                 Instant.EPOCH,
                 null,
+                List.of(),
+                null,
                 List.of());
         CellRecord cell = new CellRecord(
                 "1a",
@@ -62,7 +64,10 @@ final class DockerRunCommandTest {
                 Duration.ZERO,
                 "",
                 List.of(),
-                1);
+                1,
+                null,
+                null,
+                null);
         return RerunCommands.of(cell, manifest, Path.of("/results/echo/1")).stream()
                 .filter(way -> (way.glomers() + way.harness()).contains("docker run"))
                 .toList();

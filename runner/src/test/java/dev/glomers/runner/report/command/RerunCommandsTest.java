@@ -49,6 +49,8 @@ final class RerunCommandsTest {
                 null,
                 MANIFEST.start(),
                 null,
+                List.of(),
+                null,
                 List.of());
     }
 
@@ -74,7 +76,10 @@ final class RerunCommandsTest {
                 Duration.ZERO,
                 "",
                 List.of(),
-                1);
+                1,
+                null,
+                null,
+                null);
     }
 
     private static String harness(List<RerunCommands> ways, String engine) {

@@ -43,6 +43,8 @@ final class ComparabilityTest {
                 null,
                 sample.start(),
                 sample.start(),
+                List.of(),
+                null,
                 List.of());
         return new Run(Path.of("trial"), manifest, List.of(cell.record()));
     }

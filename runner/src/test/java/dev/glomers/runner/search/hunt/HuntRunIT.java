@@ -26,6 +26,7 @@ import dev.glomers.runner.engine.HarnessOutcome;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
 import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.experiment.UnjudgedLimits;
 import dev.glomers.runner.run.Cells;
 import dev.glomers.runner.run.FakeEngine;
 import dev.glomers.runner.search.hunt.HuntRun.HuntPart;
@@ -118,7 +119,9 @@ final class HuntRunIT {
                 List.of(new Expectation.Verdict(expected)),
                 List.of(),
                 Collections.emptySortedMap(),
-                List.of());
+                List.of(),
+                UnjudgedLimits.NONE,
+                Optional.empty());
     }
 
     private static Cell cell(String id) {
@@ -465,7 +468,9 @@ final class HuntRunIT {
                 List.of(new Expectation.Verdict(CellStatus.VALID)),
                 List.of(),
                 Collections.emptySortedMap(),
-                List.of());
+                List.of(),
+                UnjudgedLimits.NONE,
+                Optional.empty());
         HuntRun.Limits limits = new HuntRun.Limits(1, 6, LONG, 100, OptionalInt.empty());
         var unused = new HuntRun(engine, List.of(heavy), limits, HuntPart.WHOLE, HuntManifest.SEEDS, found).execute();
         assertEquals(1, most.get());
