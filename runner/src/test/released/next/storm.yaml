@@ -13,5 +13,5 @@ options:
   time-limit: 3
   nemesis-interval: 1
   nemesis-timing: storm
-  nemesis-avoid: crash of app right after it truncates notes.json.new
+  nemesis-avoid: crash:app:right-after:truncates notes.json.new
   fault-model: 3

@@ -114,7 +114,7 @@ final class ArchitectureIT {
             // The names and values of options, faults and workloads.
             "plan.{NetworkMode,OptionDomain,OptionType,StartDate,TestOption,Validity}",
             "nemesis.{Fault,FaultReach,FaultScopes,FaultTiming,FaultTrait}",
-            "nemesis.{avoid.FaultPattern,coverage.InjectionCounts,point.ShortHash}",
+            "nemesis.{avoid.FaultPattern,avoid.FormerPatterns,coverage.InjectionCounts,point.ShortHash}",
             "sim.{DiskOptions,FaultModel,Latency}",
             "workload.{CheckScope,Topology,WorkloadOptions,Workloads}",
             // What a test has recorded.

@@ -38,7 +38,7 @@ public final class ClockJump implements NodeFault {
     @Override
     public Optional<String> variant(FaultParameters parameters) {
         return parameters.number(OFFSET_MS).stream()
-                .mapToObj(millis -> millis < 0 ? "a step back" : "a step ahead")
+                .mapToObj(millis -> millis < 0 ? "step-back" : "step-ahead")
                 .findFirst();
     }
 

@@ -36,9 +36,9 @@ public final class DiskError implements NodeFault {
     @Override
     public Optional<String> variant(FaultParameters parameters) {
         if (parameters.number(WRITE_PERCENT).isPresent()) {
-            return Optional.of("failing writes");
+            return Optional.of("failing-writes");
         }
-        return parameters.number(SYNC_PERCENT).isPresent() ? Optional.of("failing syncs") : Optional.empty();
+        return parameters.number(SYNC_PERCENT).isPresent() ? Optional.of("failing-syncs") : Optional.empty();
     }
 
     /** Most programs stop at a failed write, which would hide how they treat a failed sync. */

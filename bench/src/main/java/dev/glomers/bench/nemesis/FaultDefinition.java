@@ -61,7 +61,7 @@ public interface FaultDefinition {
         return List.of();
     }
 
-    /** Names the form that these parameters give the fault, if its forms expose different bugs: {@code a step back}. */
+    /** Names the form that these parameters give the fault, if its forms expose different bugs: {@code step-back}. */
     default Optional<String> variant(FaultParameters parameters) {
         return Optional.empty();
     }

@@ -129,9 +129,9 @@ record OptionType(
             LINE.normal());
 
     static final OptionType PATTERNS = new OptionType(
-            "what a hunt has avoided, such as crash of db right after it truncates FORMAT",
+            "what a hunt has avoided, such as crash:db:right-after:truncates FORMAT",
             "CAUSES",
-            new OptionDomain.Text(".+ of .+"),
+            new OptionDomain.Text(".+(:| of ).+"),
             value -> !value.isEmpty() && FaultPattern.parseAll(value).isPresent(),
             value -> "",
             value -> FaultPattern.textOf(FaultPattern.parseAll(value).orElseThrow()));

@@ -81,7 +81,7 @@ final class TestPlanTest {
                         case NEMESIS -> "kill,partition";
                         case NEMESIS_TIMING -> "messages";
                         case NEMESIS_TARGETS -> "kill: app";
-                        case NEMESIS_AVOID -> "crash of db right after it truncates FORMAT";
+                        case NEMESIS_AVOID -> "crash:db:right-after:truncates FORMAT";
                         case NEMESIS_LEDGER -> "bxkq2mmza1";
                         case NEMESIS_SCRIPT -> "2500 kill n0; 4000 start n0";
                         case FILE_SYSTEM -> "posix";

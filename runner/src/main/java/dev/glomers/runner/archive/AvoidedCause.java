@@ -1,5 +1,6 @@
 package dev.glomers.runner.archive;
 
+import dev.glomers.bench.nemesis.avoid.FaultPattern;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +28,10 @@ public record AvoidedCause(String cell, String signature, String cause, long tes
                         .thenComparingLong(each -> -each.tests)
                         .thenComparing(AvoidedCause::cause))
                 .toList();
+    }
+
+    public String describe() {
+        return FaultPattern.parse(cause).map(FaultPattern::describe).orElse(cause);
     }
 
     private AvoidedCause in(long count) {

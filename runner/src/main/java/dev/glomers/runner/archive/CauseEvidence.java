@@ -1,13 +1,15 @@
 package dev.glomers.runner.archive;
 
+import dev.glomers.bench.nemesis.avoid.FaultPattern;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * What one test of a hunt shows about the causes of failures. A cause is the text of a pattern of faults.
+ * What one test of a hunt shows about the causes of failures. A cause is the key of a pattern of faults.
  *
  * @param survived for each pattern that the test's faults have matched, how often the node went on to serve requests
  * @param avoided the causes that the test has avoided, by the signature of their failure
@@ -19,6 +21,12 @@ public record CauseEvidence(Map<String, Integer> survived, List<Suspects> failur
         survived = Collections.unmodifiableMap(new TreeMap<>(survived));
         failures = List.copyOf(failures);
         avoided = Collections.unmodifiableMap(new TreeMap<>(avoided));
+    }
+
+    public Map<FaultPattern, Integer> survivedByPattern() {
+        Map<FaultPattern, Integer> counts = new LinkedHashMap<>();
+        survived.forEach((key, count) -> FaultPattern.parse(key).ifPresent(pattern -> counts.put(pattern, count)));
+        return counts;
     }
 
     /**

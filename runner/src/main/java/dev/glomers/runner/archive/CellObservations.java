@@ -3,9 +3,12 @@ package dev.glomers.runner.archive;
 import dev.glomers.checkers.Obligation;
 import dev.glomers.checkers.Observation;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Counts the observations of one cell's tests while their rows are read. */
@@ -15,10 +18,15 @@ public final class CellObservations {
             "a test reached the limit of real time without a verdict",
             "raise timeout in the experiment, or hunt with fewer --jobs");
 
+    private static final Set<Obligation.Kind> OF_PAIRS = EnumSet.range(Obligation.Kind.SELF_RACE, Obligation.Kind.PAIR);
+
     private final Map<Observation, Count> counts = new LinkedHashMap<>();
 
     /** Earlier releases recorded only the faults that a test had missed. These are the lists of their tests with evidence. */
     private final Map<List<String>, Count> formerMisses = new LinkedHashMap<>();
+
+    /** For each reason why a test of pairs had no verdict, the items that such tests have left open. */
+    private final Map<Observation, Set<Observation>> openBehind = new LinkedHashMap<>();
 
     /** How many tests have made an observation, and the lowest of their seeds. */
     public record Count(int tests, long firstSeed) {
@@ -39,6 +47,21 @@ public final class CellObservations {
         if (isFormer && test.evidence().testsWithoutEvidence() == 0) {
             formerMisses.merge(test.missedFaults(), once, Count::plus);
         }
+        List<Observation> open = test.observations().stream()
+                .filter(each -> each.outcome() == Observation.Outcome.NOT_TESTED)
+                .toList();
+        boolean hasPairs = test.observations().stream()
+                .anyMatch(each -> OF_PAIRS.contains(each.obligation().kind()));
+        for (Observation each : open) {
+            if (hasPairs && each.obligation().equals(Obligation.VERDICT)) {
+                openBehind.computeIfAbsent(each, first -> new LinkedHashSet<>()).addAll(open);
+            }
+        }
+    }
+
+    /** The observations of which any one explains this missing verdict. It is among them. */
+    public Set<Observation> explaining(Observation missingVerdict) {
+        return openBehind.getOrDefault(missingVerdict, Set.of(missingVerdict));
     }
 
     /** Comes after all whole tests, one of which may have repeated this one. */

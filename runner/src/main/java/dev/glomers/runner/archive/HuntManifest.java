@@ -132,18 +132,13 @@ public record HuntManifest(
         return copy(this, set(HuntManifest::checklist).to(items));
     }
 
-    /** What the same warning of another test has in common with this one: its first line, apart from numbers and plurals. */
-    public static String gist(String warning) {
-        return warning.replaceAll("(?s)\\d[\\d.,]*|s\\b|\n.*", "");
-    }
-
     /** Each warning once, after the first cell that has it. */
     public List<String> describeWarnings() {
-        Map<String, String> examples = new LinkedHashMap<>();
-        Map<String, Set<String>> cells = new TreeMap<>();
+        Map<Gist, String> examples = new LinkedHashMap<>();
+        Map<Gist, Set<String>> cells = new LinkedHashMap<>();
         warnings.forEach((cell, texts) -> texts.forEach(text -> {
-            examples.putIfAbsent(gist(text), cell + ", " + text);
-            cells.computeIfAbsent(gist(text), first -> new TreeSet<>()).add(cell);
+            examples.putIfAbsent(Gist.of(text), cell + ", " + text);
+            cells.computeIfAbsent(Gist.of(text), first -> new TreeSet<>()).add(cell);
         }));
         List<String> described = new ArrayList<>();
         examples.forEach((gist, example) -> {

@@ -7,10 +7,14 @@ import dev.glomers.runner.archive.HuntItem.Status;
 import dev.glomers.runner.archive.HuntManifest.HuntStop;
 import dev.glomers.runner.support.WriteCoverage;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +30,11 @@ public final class HuntVerdict {
     private final HuntRecord hunt;
     private final @Nullable HuntStop stop;
     private final List<HuntItem> items;
+
+    /** The observation from which an item has its reason. */
+    private final Map<HuntItem, Observation> sources = new LinkedHashMap<>();
+
+    private final Set<HuntItem> awaitingTests = new LinkedHashSet<>();
 
     public enum Result {
         /** Each item that is owed is passed or known. */
@@ -67,6 +76,16 @@ public final class HuntVerdict {
                         && !failed.contains(item.cell())
                         && !hadNoSeeds())
                 .toList();
+    }
+
+    /** Empty if the item's reason is about the hunt as a whole. */
+    public Optional<Observation> sourceOf(HuntItem item) {
+        return Optional.ofNullable(sources.get(item));
+    }
+
+    /** Whether {@linkplain #howToContinue more tests} are the remedy for this gap. */
+    public boolean awaitsTests(HuntItem item) {
+        return awaitingTests.contains(item);
     }
 
     /** A shard gets no seed if there are more shards than seeds. */
@@ -145,7 +164,7 @@ public final class HuntVerdict {
             }
             boolean isCutShort = stop == null || stop == HuntStop.INTERRUPTED;
             return isCutShort && item.status() != Status.NOT_TESTED
-                    ? item.as(Status.NOT_TESTED, "the hunt did not run to its end", howToContinue())
+                    ? needingMoreTests(item, "the hunt did not run to its end")
                     : item;
         }
 
@@ -182,16 +201,23 @@ public final class HuntVerdict {
             return hunt.manifest().seeds() == 1 && hasOnlyKnownFailures();
         }
 
-        private String usualAdvice(Observation seen) {
-            if (seen.outcome() == Observation.Outcome.SUSPECT) {
-                return "examine that test, since no other one can clear the suspicion";
+        private HuntItem needingMoreTests(HuntItem item, String reason) {
+            HuntItem gap = item.as(Status.NOT_TESTED, reason, howToContinue());
+            awaitingTests.add(gap);
+            return gap;
+        }
+
+        private HuntItem notTested(HuntItem item, Observation seen) {
+            Function<String, HuntItem> withAdvice = advice -> item.as(Status.NOT_TESTED, seen.reason(), advice);
+            if (!seen.advice().isEmpty()) {
+                return withAdvice.apply(seen.advice());
             }
             return switch (seen.obligation().kind()) {
                 case REQUEST, SELF_RACE, RESTART, PAIR ->
-                    "correct the request or the system, or leave the request out with weight: 0";
-                case VERDICT -> "see what a test lacks with glomers run";
-                case FAULT, FINAL_READ, RETRY -> howToContinue();
-                case OPERATION, FIELD -> "";
+                    withAdvice.apply("correct the request or the system, or leave the request out with weight: 0");
+                case VERDICT -> withAdvice.apply("see what a test lacks with glomers run");
+                case FAULT, FINAL_READ, RETRY -> needingMoreTests(item, seen.reason());
+                case OPERATION, FIELD -> withAdvice.apply("");
             };
         }
 
@@ -199,22 +225,24 @@ public final class HuntVerdict {
             HuntItem item = HuntItem.open(cell, obligation);
             Observation seen = decisive.get(obligation);
             if (seen == null) {
-                return item.as(
-                        Status.NOT_TESTED,
-                        tally.played() == 0 ? "no test has finished" : "no test with evidence has covered this",
-                        howToContinue());
+                return needingMoreTests(
+                        item, tally.played() == 0 ? "no test has finished" : "no test with evidence has covered this");
             }
             CellObservations.Count count = Objects.requireNonNull(counts.get(seen));
-            String advice = seen.advice().isEmpty() ? usualAdvice(seen) : seen.advice();
-            return switch (seen.outcome()) {
-                case NOT_TESTED -> item.as(Status.NOT_TESTED, seen.reason(), advice);
+            String ifSuspect = seen.advice().isEmpty()
+                    ? "examine that test, since no other one can clear the suspicion"
+                    : seen.advice();
+            HuntItem decided = switch (seen.outcome()) {
+                case NOT_TESTED -> notTested(item, seen);
                 case PASSED -> item.as(Status.PASSED, "observed in " + Plural.of(count.tests(), "test"), "");
                 case KNOWN -> item.as(Status.KNOWN, seen.reason(), "");
                 case SUSPECT ->
-                    item.as(Status.NOT_TESTED, seen.reason() + " (seed " + count.firstSeed() + ")", advice)
+                    item.as(Status.NOT_TESTED, seen.reason() + " (seed " + count.firstSeed() + ")", ifSuspect)
                             .asOwed();
                 case FAILED -> item.as(Status.FAILED, seen.reason(), "").asOwed();
             };
+            sources.put(decided, seen);
+            return decided;
         }
     }
 }

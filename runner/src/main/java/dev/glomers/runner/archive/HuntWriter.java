@@ -96,9 +96,8 @@ public final class HuntWriter {
     /** Adds the warnings that do not just repeat those of the cell's earlier tests. */
     public synchronized void addWarnings(String cell, List<String> warnings) {
         List<String> earlier = manifest.warnings().getOrDefault(cell, List.of());
-        Map<String, String> distinct = new LinkedHashMap<>();
-        Stream.concat(earlier.stream(), warnings.stream())
-                .forEach(text -> distinct.putIfAbsent(HuntManifest.gist(text), text));
+        Map<Gist, String> distinct = new LinkedHashMap<>();
+        Stream.concat(earlier.stream(), warnings.stream()).forEach(text -> distinct.putIfAbsent(Gist.of(text), text));
         List<String> all = distinct.values().stream().limit(MAX_WARNINGS).toList();
         if (!all.equals(earlier)) {
             manifest = manifest.withWarnings(cell, all);

@@ -79,8 +79,16 @@ final class CellGroupTest {
 
     @Test
     void anExpectedAnomalyThatShowsIsAPass() {
+        SampleCells expecting = SampleCells.cell("a").expect(CellStatus.INVALID);
+        assertFalse(CellGroup.passes(expecting.record()), "valid, so the anomaly is missing");
+        assertTrue(CellGroup.passes(
+                expecting.ended(CellStatus.INVALID, 1, "a stale read").record()));
+    }
+
+    @Test
+    void anUnexpectedAnomalyOrAMissedLimitIsNoPass() {
         CellRecord cell = SampleCells.cell("a")
-                .ended(CellStatus.INVALID, 1, "as it should be")
+                .ended(CellStatus.INVALID, 1, "a stale read")
                 .record();
         assertFalse(CellGroup.passes(cell), "nothing is expected, so it should be valid");
         CellRecord missed =

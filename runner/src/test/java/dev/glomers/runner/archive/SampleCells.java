@@ -106,7 +106,11 @@ public final class SampleCells {
 
     /** Expects the verdict to be valid. */
     public SampleCells expectValid() {
-        expectations.add(() -> new ExpectationResult("verdict", "valid", status.label(), status == CellStatus.VALID));
+        return expect(CellStatus.VALID);
+    }
+
+    public SampleCells expect(CellStatus verdict) {
+        expectations.add(() -> new ExpectationResult("verdict", verdict.label(), status.label(), status == verdict));
         return this;
     }
 

@@ -76,7 +76,7 @@ final class HuntAvoidanceIT {
         HuntRecord hunt = hunt(1, "results", "-j 1 --seeds 10");
 
         String cause = "crash of node right after it truncates FORMAT";
-        assertTrue(causes(hunt).contains(cause), screen);
+        assertTrue(causes(hunt).contains("crash:node:right-after:truncates FORMAT"), screen);
         assertTrue(count(hunt, "crashed") <= 3, screen);
         assertTrue(count(hunt, "lost-element") > 0, screen);
         assertTrue(screen.contains(cause), screen);
@@ -96,7 +96,7 @@ final class HuntAvoidanceIT {
 
         HuntRecord whole = hunt(1, "whole", "-j 1 --seeds 12");
         assertTrue(count(whole, "lost-element") > 0, screen);
-        assertTrue(causes(whole).contains("power-failure of node that undoes changes of FORMAT"), screen);
+        assertTrue(causes(whole).contains("power-failure:node:undoing:FORMAT"), screen);
 
         hunt(0, "resumed", "-j 1 --seeds 2");
         assertEquals(testsOf(whole), testsOf(hunt(1, "resumed", "-j 3 --seeds 12 --resume")));

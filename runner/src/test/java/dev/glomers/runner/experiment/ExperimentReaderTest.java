@@ -110,7 +110,7 @@ final class ExperimentReaderTest {
                         : option.defaultValue();
         String example = switch (option) {
             case NEMESIS_SCRIPT -> "2500 kill n0";
-            case NEMESIS_AVOID -> "crash of db right after it truncates FORMAT";
+            case NEMESIS_AVOID -> "crash:db:right-after:truncates FORMAT";
             case NEMESIS_LEDGER -> "bxkq2";
             default -> "1";
         };

@@ -3,6 +3,8 @@ package dev.glomers.bench.nemesis.avoid;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultTrait;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -10,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A fault in some circumstance, such as {@code crash of store right after it truncates FORMAT}. Plans, archives and screens
- * all have this text.
+ * A fault in some circumstance, which files and options write as {@code crash:db:right-after:truncates FORMAT}. People read
+ * its {@link #describe description}, on which nothing depends.
  *
  * @param fault the name of a fault, or {@link #CRASH}
  * @param role empty only for {@link Circumstance#ANYWHERE}
@@ -22,37 +24,34 @@ public record FaultPattern(String fault, String role, Circumstance circumstance,
     static final String CRASH = "crash";
 
     private static final String SEPARATOR = "; ";
-    private static final Pattern TEXT = Pattern.compile("(\\S+) of (\\S+)(.*)");
+    private static final Pattern KEY = Pattern.compile("([^\\s:]+):([^\\s:]+):([a-z-]+)(?::([\\w ./*:-]{1,100}))?");
 
-    /** The narrowest comes first. */
+    /** The narrowest comes first. Files have their labels. */
     public enum Circumstance {
         /** A file may keep a part of a write. */
-        TEARING(" that may tear "),
+        TEARING,
         /** A file loses any unsynced change. */
-        UNDOING(" that undoes changes of "),
+        UNDOING,
         /** The direction of a clock jump, or the calls that get I/O errors. */
-        VARIANT(" with "),
+        VARIANT,
         /** This is the node's last change of any file. */
-        RIGHT_AFTER(" right after it "),
+        RIGHT_AFTER,
         /** This is the last change of its file, and the node has served no request since. */
-        WINDOW(" in the work after it "),
+        WINDOW,
         /** Another fault affects the node. */
-        DURING(" during "),
-        FIRST_START(" before it has ever served a request"),
-        START(" before it serves requests after a start"),
-        ANY_TIME(" at any time"),
+        DURING,
+        FIRST_START,
+        START,
+        ANY_TIME,
         /** The whole kind of fault. */
-        ANYWHERE("");
+        ANYWHERE;
 
-        private final String words;
-
-        Circumstance(String words) {
-            this.words = words;
+        String label() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
-        private boolean fits(String text) {
-            boolean hasDetail = words.endsWith(" ");
-            return this != ANYWHERE && text.matches(words + (hasDetail ? "[\\w ./*:-]{1,100}" : ""));
+        private boolean hasDetail() {
+            return compareTo(DURING) <= 0;
         }
     }
 
@@ -62,15 +61,15 @@ public record FaultPattern(String fault, String role, Circumstance circumstance,
 
     /** Empty if the text is malformed. */
     public static Optional<FaultPattern> parse(String text) {
-        Matcher parts = TEXT.matcher(text);
+        Matcher parts = KEY.matcher(FormerPatterns.toKey(text));
         if (!parts.matches()) {
             return Fault.of(text).map(FaultPattern::anywhere);
         }
-        String rest = parts.group(3);
+        String detail = Objects.requireNonNullElse(parts.group(4), "");
         return Stream.of(Circumstance.values())
-                .filter(each -> each.fits(rest))
-                .map(each ->
-                        new FaultPattern(parts.group(1), parts.group(2), each, rest.substring(each.words.length())))
+                .filter(each -> each != Circumstance.ANYWHERE && each.label().equals(parts.group(3)))
+                .filter(each -> each.hasDetail() == !detail.isEmpty())
+                .map(each -> new FaultPattern(parts.group(1), parts.group(2), each, detail))
                 .filter(pattern -> Stream.of(Fault.values())
                         .filter(kind -> kind.has(FaultTrait.CAN_SPARE_NODES))
                         .anyMatch(pattern::isOf))
@@ -107,8 +106,27 @@ public record FaultPattern(String fault, String role, Circumstance circumstance,
                         .anyMatch(kind -> kind.needsRestart() || !kind.has(FaultTrait.NEEDS_MACHINE));
     }
 
+    /** Such as {@code crash of db right after it truncates FORMAT}. */
+    public String describe() {
+        String subject = fault + " of " + role;
+        return switch (circumstance) {
+            case TEARING -> subject + " that may tear " + detail;
+            case UNDOING -> subject + " that undoes changes of " + detail;
+            case VARIANT -> subject + (isOf(Fault.CLOCK_JUMP) ? " with a " : " with ") + detail.replace('-', ' ');
+            case RIGHT_AFTER -> subject + " right after it " + detail;
+            case WINDOW -> subject + " in the work after it " + detail;
+            case DURING -> subject + " during " + detail;
+            case FIRST_START -> subject + " before it has ever served a request";
+            case START -> subject + " before it serves requests after a start";
+            case ANY_TIME -> subject + " at any time";
+            case ANYWHERE -> fault;
+        };
+    }
+
+    /** The key that {@link #parse} reads. */
     @Override
     public String toString() {
-        return isWholeKind() ? fault : fault + " of " + role + circumstance.words + detail;
+        String ending = detail.isEmpty() ? "" : ":" + detail;
+        return isWholeKind() ? fault : fault + ":" + role + ":" + circumstance.label() + ending;
     }
 }

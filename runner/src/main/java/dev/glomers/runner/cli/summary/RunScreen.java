@@ -15,8 +15,8 @@ import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.EvidenceExpectation;
 import dev.glomers.runner.archive.FileToRead;
+import dev.glomers.runner.archive.Gist;
 import dev.glomers.runner.archive.Grade;
-import dev.glomers.runner.archive.HuntManifest;
 import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.cli.common.ExitCode;
@@ -214,8 +214,8 @@ public record RunScreen(Terminal terminal, Run run) {
     }
 
     /** A warning is the same if it only names other nodes or numbers. */
-    private static String gist(String warning) {
-        return HuntManifest.gist(warning.replaceAll("\\bn\\d+((, | and )n\\d+)*( was| were)?", ""));
+    private static Gist gist(String warning) {
+        return Gist.of(warning.replaceAll("\\bn\\d+((, | and )n\\d+)*( was| were)?", ""));
     }
 
     private void printVerdict() {

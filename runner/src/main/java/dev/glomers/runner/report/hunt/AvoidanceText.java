@@ -20,7 +20,7 @@ public final class AvoidanceText {
             String failure = '"' + each.signature() + '"' + (hunt.cells().size() > 1 ? " of " + each.cell() : "");
             byFailure
                     .computeIfAbsent(failure, first -> new ArrayList<>())
-                    .add(each.cause() + " (" + Plural.of(each.tests(), "test") + ")");
+                    .add(each.describe() + " (" + Plural.of(each.tests(), "test") + ")");
         }
         List<String> lines = new ArrayList<>();
         byFailure.forEach(

@@ -7,9 +7,9 @@ import dev.glomers.checkers.text.Plural;
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.runner.archive.CellObservations;
 import dev.glomers.runner.archive.ControlRecord;
+import dev.glomers.runner.archive.Gist;
 import dev.glomers.runner.archive.HuntItem;
 import dev.glomers.runner.archive.HuntItem.Status;
-import dev.glomers.runner.archive.HuntManifest;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.HuntScope;
 import dev.glomers.runner.archive.HuntVerdict;
@@ -135,7 +135,7 @@ public record ChecklistText(HuntRecord hunt, HuntVerdict verdict) {
                 .collect(Collectors.toSet());
         return verdict.gaps().stream()
                 .filter(item -> item.standsForCell() || tested.contains(item.cell()))
-                .sorted(Comparator.comparing(item -> item.advice().equals(verdict.howToContinue())))
+                .sorted(Comparator.comparing(verdict::awaitsTests))
                 .toList();
     }
 
@@ -160,18 +160,16 @@ public record ChecklistText(HuntRecord hunt, HuntVerdict verdict) {
 
     /** Says why tests had no evidence, unless a gap says it already. The most frequent cause comes first. */
     public List<String> withoutEvidence() {
-        List<String> said =
-                shownGaps().stream().map(HuntItem::reason).distinct().toList();
-        Map<String, Cause> causes = new LinkedHashMap<>();
+        List<Observation> said = shownGaps().stream()
+                .flatMap(gap -> verdict.sourceOf(gap).stream())
+                .toList();
+        Map<Gist, Cause> causes = new LinkedHashMap<>();
         for (HuntRecord.Tally cell : hunt.cells()) {
             cell.observations().counts().forEach((seen, count) -> {
                 if (seen.obligation().equals(Obligation.VERDICT)
                         && seen.outcome() == Observation.Outcome.NOT_TESTED
-                        && said.stream().noneMatch(seen.reason()::endsWith)) {
-                    causes.merge(
-                            HuntManifest.gist(seen.reason()),
-                            new Cause(cell.cell().id(), seen, count),
-                            Cause::plus);
+                        && said.stream().noneMatch(cell.observations().explaining(seen)::contains)) {
+                    causes.merge(Gist.of(seen.reason()), new Cause(cell.cell().id(), seen, count), Cause::plus);
                 }
             });
         }

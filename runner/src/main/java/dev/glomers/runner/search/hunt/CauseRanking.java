@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Finds the likely causes of one failure, by spectrum-based fault localization with a weighted form of Ochiai's coefficient. A
@@ -47,7 +46,7 @@ final class CauseRanking {
     private final List<Map<FaultPattern, Double>> failures = new ArrayList<>();
 
     /** A node that goes on after it has lost data does not clear a pattern. */
-    private final Map<String, Integer> survivedWithFailure = new TreeMap<>();
+    private final Map<FaultPattern, Integer> survivedWithFailure = new LinkedHashMap<>();
 
     private boolean isFatal;
     private boolean needsFaults = true;
@@ -71,12 +70,13 @@ final class CauseRanking {
         recurrences += isRecurrence ? 1 : 0;
         isFatal |= suspects.isFatal();
         if (!suspects.isFatal()) {
-            test.survived().forEach((pattern, count) -> survivedWithFailure.merge(pattern, count, Integer::sum));
+            test.survivedByPattern()
+                    .forEach((pattern, count) -> survivedWithFailure.merge(pattern, count, Integer::sum));
         }
     }
 
     /** @param exposures those of all tests so far, by pattern */
-    List<FaultPattern> causes(Map<String, Exposure> exposures) {
+    List<FaultPattern> causes(Map<FaultPattern, Exposure> exposures) {
         if (failures.size() < MAX_FAILURES) {
             causes = needsFaults ? explainAll(exposures) : List.of();
         }
@@ -84,7 +84,7 @@ final class CauseRanking {
     }
 
     /** Takes the best pattern, then the best for the failed tests that lack it, and so on. */
-    private List<FaultPattern> explainAll(Map<String, Exposure> exposures) {
+    private List<FaultPattern> explainAll(Map<FaultPattern, Exposure> exposures) {
         List<FaultPattern> chosen = new ArrayList<>();
         List<Map<FaultPattern, Double>> unexplained = new ArrayList<>(failures);
         while (chosen.size() < MAX_CAUSES) {
@@ -99,7 +99,7 @@ final class CauseRanking {
         return chosen;
     }
 
-    private Optional<FaultPattern> best(List<Map<FaultPattern, Double>> tests, Map<String, Exposure> exposures) {
+    private Optional<FaultPattern> best(List<Map<FaultPattern, Double>> tests, Map<FaultPattern, Exposure> exposures) {
         Map<FaultPattern, Double> weights = new LinkedHashMap<>();
         tests.forEach(suspects -> suspects.forEach((pattern, weight) -> weights.merge(pattern, weight, Double::sum)));
         Optional<FaultPattern> best = Optional.empty();
@@ -109,8 +109,8 @@ final class CauseRanking {
             double weight = suspect.getValue();
             long failed =
                     tests.stream().filter(each -> each.containsKey(pattern)).count();
-            Exposure exposure = exposures.getOrDefault(pattern.toString(), new Exposure(0, 0));
-            int harmless = exposure.survived - survivedWithFailure.getOrDefault(pattern.toString(), 0);
+            Exposure exposure = exposures.getOrDefault(pattern, new Exposure(0, 0));
+            int harmless = exposure.survived - survivedWithFailure.getOrDefault(pattern, 0);
             double score = weight
                     * weight
                     / (failed

@@ -23,7 +23,7 @@ final class CellCauses {
     private final Map<Integer, CauseEvidence> waiting = new TreeMap<>();
 
     private final Map<String, Integer> firstTests = new TreeMap<>();
-    private final Map<String, Exposure> exposures = new TreeMap<>();
+    private final Map<FaultPattern, Exposure> exposures = new LinkedHashMap<>();
     private final Map<String, CauseRanking> rankings = new LinkedHashMap<>();
 
     /** Each change of the decision, by the number of tests on which it rests. */
@@ -46,7 +46,7 @@ final class CellCauses {
     }
 
     private void learn(CauseEvidence evidence) {
-        evidence.survived()
+        evidence.survivedByPattern()
                 .forEach((pattern, count) -> exposures.merge(pattern, new Exposure(1, count), Exposure::plus));
         for (Suspects failure : evidence.failures()) {
             String signature = failure.signature();

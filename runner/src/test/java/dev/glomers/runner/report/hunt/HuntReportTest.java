@@ -212,6 +212,31 @@ final class HuntReportTest {
     }
 
     @Test
+    void warningsThatDifferOnlyInAStatusStayApart() {
+        HuntWriter writer = HuntWriter.start(Archive.open(folder), SampleHunts.manifest(SampleCells.START, null, "a"));
+        List<String> distinct =
+                List.of("seed 1: 1 request got the status 500.", "seed 2: 1 request got the status 503.");
+        writer.addWarnings("a", distinct);
+        writer.addWarnings("a", List.of("seed 3: 404 requests got the status 500."));
+        writer.release();
+        assertEquals(distinct, writer.manifest().warnings().get("a"));
+        assertEquals(2, writer.manifest().describeWarnings().size());
+    }
+
+    @Test
+    void aGapExplainsTheMissingVerdictOfItsOwnTestWhateverTheWords() {
+        Observation gap = Observation.notTested(new Obligation(Obligation.Kind.SELF_RACE, "buy"), "it starved", "");
+        HuntRecord hunt = hunt(
+                List.of(
+                        observing(1, Observation.passed(Obligation.VERDICT)),
+                        observing(2, gap, Observation.notTested(Obligation.VERDICT, "buy was not judged", "")),
+                        observing(3, Observation.notTested(Obligation.VERDICT, "n1 says that it starved", ""))),
+                "a");
+        assertEquals(
+                List.of("No evidence in seed 3: n1 says that it starved."), new ChecklistText(hunt).withoutEvidence());
+    }
+
+    @Test
     void aFewPassesDoNotMakeUpForMostTestsWithoutEvidence() throws IOException {
         Observation starved = Observation.notTested(Obligation.VERDICT, "it starved", "");
         List<HuntRecord.TestRecord> tests = LongStream.rangeClosed(1, 10)

@@ -16,10 +16,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class CellCausesTest {
-    private static final String START = "crash of db before it serves requests after a start";
+    private static final String START = "crash:db:start";
 
     private static String after(String file) {
-        return "crash of db right after it writes " + file;
+        return "crash:db:right-after:writes " + file;
     }
 
     /** A test whose node has survived five kills in its usual work, and then a fault with these patterns has made it fail. */
