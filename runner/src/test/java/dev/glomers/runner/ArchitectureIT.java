@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethodReference;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.glomers.bench.result.EarlyEnd;
@@ -233,6 +234,22 @@ final class ArchitectureIT {
     }
 
     record Indirect(EarlyEnd end) {}
+
+    /** The compiler would accept any other method of the record too. */
+    @Test
+    void copiesSetOnlyTheComponentsOfRecords() {
+        // The compiler repeats each serializable reference of a class in this method.
+        List<JavaMethodReference> references = WITH_BENCH.stream()
+                .flatMap(type -> type.getMethodReferencesFromSelf().stream())
+                .filter(each -> each.getOrigin().getName().equals("$deserializeLambda$"))
+                .toList();
+
+        assertTrue(references.stream()
+                .anyMatch(each -> each.getTargetOwner().getName().startsWith(BENCH)));
+        for (JavaMethodReference each : references) {
+            assertTrue(each.getTargetOwner().tryGetField(each.getName()).isPresent(), each::getDescription);
+        }
+    }
 
     /** One line for each shortest chain of uses that leads from these types out of {@link #FOR_REPORTS}. */
     private static String chainsBeyondReports(JavaClasses roots) {
