@@ -114,9 +114,13 @@ public final class Hunter implements HuntRun.Watcher {
         System.err.println("seed " + find.seed() + " " + find.conditions() + ": " + find.explanation());
     }
 
-    @Override
-    public void played(HuntRecord.TestRecord test, long played, int failed) {
-        tests = played;
+    /** The name of {@link #ended} up to 1.5. Each build declares only one of the two, so neither is marked as an override. */
+    public void played(HuntRecord.TestRecord test, long count, int failed) {
+        ended(test, count, failed);
+    }
+
+    public void ended(HuntRecord.TestRecord test, long count, int failed) {
+        tests = count;
         failure = test.signature().replaceAll("\\s+", " ");
         if (failure.isEmpty()) {
             cpuAtVerdict = null;

@@ -10,9 +10,9 @@
 <header><p><b>Glomers</b> @if(!page.index().isEmpty())<a href="${page.index()}">all runs</a> <span class="quiet">/</span> @endif${report.title()}</p></header>
 <main>
 $unsafe{Chart.shapes()}
-@for(int place = 0; place < report.runs().size(); place++)
-!{RunComparison run = report.runs().get(place);}
-!{String picture = page.picture(place);}
+@for(int index = 0; index < report.runs().size(); index++)
+!{RunComparison run = report.runs().get(index);}
+!{String picture = page.picture(index);}
 !{Conclusion conclusion = report.conclusion(run);}
 <section>
 <div class="conclusion ${conclusion.overall().label()}">
@@ -26,13 +26,13 @@ $unsafe{Chart.shapes()}
 @endif
 </div>
 @if(!picture.isEmpty())
-<figure id="changes-${place}" class="chart">
+<figure id="changes-${index}" class="chart">
 $unsafe{picture}
 <figcaption class="quiet">A dot is a configuration, and opens its tests.</figcaption>
 </figure>
 @endif
 @if(!run.differences().isEmpty())
-@template.differences(run = run, rows = run.differences(), hasPlaces = true)
+@template.differences(run = run, rows = run.differences(), saysWhere = true)
 @endif
 <p>${run.unclear()} ${conclusion.advice()}</p>
 @if(!conclusion.command().isEmpty())
@@ -41,10 +41,10 @@ $unsafe{picture}
 <details>
 <summary>All metrics of each configuration, with links to its tests</summary>
 <div class="tables">
-@for(ComparisonPage.Configuration configuration : page.configurations(place))
+@for(ComparisonPage.Configuration configuration : page.configurations(index))
 <div id="${configuration.anchor()}"><h2>${configuration.name()}</h2>
 @template.runLinks(runs = configuration.tests())
-@template.differences(run = run, rows = configuration.rows(), hasPlaces = false)
+@template.differences(run = run, rows = configuration.rows(), saysWhere = false)
 </div>
 @endfor
 </div>

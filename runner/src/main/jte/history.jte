@@ -24,7 +24,7 @@
 <thead><tr><th scope="col">op</th><th scope="col">s</th><th scope="col">process</th><th scope="col">type</th><th scope="col">f</th><th scope="col">value</th><th scope="col">took</th></tr></thead>
 <tbody>
 @for(HistoryPage.Row row : page.pager().items())
-<tr id="op${row.op().index()}"><th scope="row"><a href="${row.place()}">${row.op().index()}</a></th><td>${row.time()}</td><td>${row.op().process()}</td><td><b class="${row.mark()}">${row.op().type()}</b></td><td>${row.op().f()}</td><td class="value"><div>${row.value()}</div>@if(!row.error().isEmpty())<div class="error">${row.error()}</div>@endif</td><td>${row.took()}</td></tr>
+<tr id="op${row.op().index()}"><th scope="row"><a href="${row.link()}">${row.op().index()}</a></th><td>${row.time()}</td><td>${row.op().process()}</td><td><b class="${row.mark()}">${row.op().type()}</b></td><td>${row.op().f()}</td><td class="value"><div>${row.value()}</div>@if(!row.error().isEmpty())<div class="error">${row.error()}</div>@endif</td><td>${row.took()}</td></tr>
 @endfor
 </tbody>
 </table>

@@ -119,20 +119,20 @@
 <p class="quiet warning">Warning: ${warning}</p>
 @endfor
 </section>
-@if(page.strikes() != null)
-!{var strikes = page.strikes();}
+@if(page.injections() != null)
+!{var injections = page.injections();}
 <section id="strikes">
 <h2>What was tried</h2>
-@for(String line : strikes.describe())
+@for(String line : injections.describe())
 <p>${line}</p>
 @endfor
-@if(!strikes.points().isEmpty())
+@if(!injections.points().isEmpty())
 <div class="scroll" tabindex="0" role="region" aria-label="injection points">
 <table class="plain">
-<thead><tr><th scope="col">injection point</th>@if(strikes.hasSeveralCells())<th scope="col">configuration</th>@endif<th scope="col">tried with</th><th scope="col">never tried with</th></tr></thead>
+<thead><tr><th scope="col">injection point</th>@if(injections.hasSeveralCells())<th scope="col">configuration</th>@endif<th scope="col">tried with</th><th scope="col">never tried with</th></tr></thead>
 <tbody>
-@for(var row : strikes.points())
-<tr><th scope="row">${row.name()}</th>@if(strikes.hasSeveralCells())<td>${row.cell()}</td>@endif<td>${row.struckBy()}</td><td>${row.neverStruckBy()}</td></tr>
+@for(var row : injections.points())
+<tr><th scope="row">${row.name()}</th>@if(injections.hasSeveralCells())<td>${row.cell()}</td>@endif<td>${row.struckBy()}</td><td>${row.neverStruckBy()}</td></tr>
 @endfor
 </tbody>
 </table>

@@ -12,7 +12,7 @@
 </section>
 <ol class="lines">
 @for(LinesPage.Line line : page.pager().items())
-<li id="L${line.number()}"><a href="${page.find().isEmpty() ? "#L" + line.number() : line.place()}">${line.number()}</a><code>${line.text()}</code></li>
+<li id="L${line.number()}"><a href="${page.find().isEmpty() ? "#L" + line.number() : line.link()}">${line.number()}</a><code>${line.text()}</code></li>
 @endfor
 </ol>
 @template.pager(pager = page.pager(), words = page.words())

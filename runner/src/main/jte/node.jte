@@ -32,15 +32,15 @@
 </div>
 <p>${manifest.question()}</p>
 <p class="overview">
-@for(int place = 0; place < page.parts().size(); place++)
-!{NodePage.Part part = page.parts().get(place);}
-<a class="chip ${part.mark().label()}" href="#p${place}"><b>${part.mark().sign()}</b> ${part.name()}</a>
+@for(int index = 0; index < page.parts().size(); index++)
+!{NodePage.Part part = page.parts().get(index);}
+<a class="chip ${part.mark().label()}" href="#p${index}"><b>${part.mark().sign()}</b> ${part.name()}</a>
 @endfor
 </p>
 </section>
-@for(int place = 0; place < page.parts().size(); place++)
-!{NodePage.Part part = page.parts().get(place);}
-<section class="part ${part.mark().label()}" id="p${place}">
+@for(int index = 0; index < page.parts().size(); index++)
+!{NodePage.Part part = page.parts().get(index);}
+<section class="part ${part.mark().label()}" id="p${index}">
 <h2><b class="sign ${part.mark().label()}">${part.mark().sign()}</b> ${part.name()}</h2>
 !{PassRate rate = part.result().rate();}
 <p>@if(part.result().cells().size() > 1 && !rate.isEmpty())Passed ${rate.passes()} of ${rate.total()} times. @endif${CellPage.verdict(part.cell())}@if(!part.all().isEmpty()) <span class="quiet">${part.all().passes()} of ${part.all().total()} nodes passed this.</span>@endif</p>

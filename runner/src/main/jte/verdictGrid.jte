@@ -36,14 +36,14 @@
 !{List<VerdictGrid.Chip> others = slot.others();}
 <span class="chip sum ${slot.mark().label()}"><b>${slot.mark().sign()}</b> <i>${slot.words()}</i></span>
 @for(VerdictGrid.Chip chip : others.subList(0, Math.min(12, others.size())))
-<a class="chip ${chip.mark().label()}" href="${page.link(chip.cell())}" data-cell="${chip.place()}"><b>${chip.mark().sign()}</b> <span>${chip.text()}</span></a>
+<a class="chip ${chip.mark().label()}" href="${page.link(chip.cell())}" data-cell="${chip.index()}"><b>${chip.mark().sign()}</b> <span>${chip.text()}</span></a>
 @endfor
 @if(others.size() > 12)
 <small>and ${others.size() - 12} more, in the table</small>
 @endif
 @else
 @for(VerdictGrid.Chip chip : slot.chips())
-<a class="chip ${chip.mark().label()}" href="${page.link(chip.cell())}" data-cell="${chip.place()}"><b>${chip.mark().sign()}</b> <span>${chip.text()}</span></a>
+<a class="chip ${chip.mark().label()}" href="${page.link(chip.cell())}" data-cell="${chip.index()}"><b>${chip.mark().sign()}</b> <span>${chip.text()}</span></a>
 @endfor
 @endif
 </td>

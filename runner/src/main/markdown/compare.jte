@@ -6,8 +6,8 @@
 !{ComparisonReport page = illustrated.report();}
 # ${page.title()}
 
-@for(int place = 0; place < page.runs().size(); place++)
-!{RunComparison run = page.runs().get(place);}
+@for(int index = 0; index < page.runs().size(); index++)
+!{RunComparison run = page.runs().get(index);}
 !{Conclusion conclusion = page.conclusion(run);}
 **${conclusion.headline()}**
 
@@ -18,8 +18,8 @@
 
 
 @endif
-@if(illustrated.pictures().containsKey(place))
-$unsafe{"!" + Markdown.linkToFile("A dot for each configuration, against the diagonal", illustrated.pictures().get(place))}
+@if(illustrated.pictures().containsKey(index))
+$unsafe{"!" + Markdown.linkToFile("A dot for each configuration, against the diagonal", illustrated.pictures().get(index))}
 
 @endif
 @if(!run.differences().isEmpty())

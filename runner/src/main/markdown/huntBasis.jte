@@ -16,8 +16,8 @@ $unsafe{Markdown.block("yaml", caveat.yaml()).indent(2).stripTrailing()}
 @if(checklist.control().isPresent())
 - ${checklist.control().get().describe()}
 @endif
-@if(page.strikes() != null && page.hunt().news().isEmpty())
-@for(String line : page.strikes().describe())
+@if(page.injections() != null && page.hunt().news().isEmpty())
+@for(String line : page.injections().describe())
 - ${line}
 @endfor
 @endif

@@ -94,12 +94,12 @@ class BrokenNodesIT {
     void itsLastWordsAreShownAndThePathOfItsLogIsThere(@TempDir Path directory) throws IOException {
         BenchRun run = broken(directory, "stuck");
         assertTrue(run.console().contains("\n\nIts last lines on STDERR:\n\n    waiting for a lock\n"), run::toString);
-        assertEquals("waiting for a lock\n", Files.readString(directory.resolve(logPlace(run.console()))));
-        assertEquals("node-logs/n0.log", logPlace(run.text("jepsen.log")), "as the log moves with its store");
+        assertEquals("waiting for a lock\n", Files.readString(directory.resolve(logLocation(run.console()))));
+        assertEquals("node-logs/n0.log", logLocation(run.text("jepsen.log")), "as the log moves with its store");
         assertTrue(broken(directory, "error").console().contains("\n\nIt wrote nothing to STDERR.\n"));
     }
 
-    private static String logPlace(String text) {
+    private static String logLocation(String text) {
         String before = "\nFull STDERR logs are available in ";
         assertTrue(text.contains(before), text);
         return text.substring(text.indexOf(before) + before.length()).split("\n", 2)[0];

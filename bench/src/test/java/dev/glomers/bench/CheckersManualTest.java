@@ -31,7 +31,7 @@ class CheckersManualTest {
         return examples.matcher(Files.readString(HOME.resolve(page))).results().toList();
     }
 
-    /** The same code in spite of another place: no line breaks, no indentation. */
+    /** The same code in spite of another position: no line breaks, no indentation. */
     private static String condensed(String code) {
         return code.replaceAll("\\s+", "");
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clusters of real servers, which talk over TCP and UDP. */
 class ClustersIT {
-    private static BenchRun play(Path directory, String node, String options) {
+    private static BenchRun run(Path directory, String node, String options) {
         return BenchRun.of(
                 directory,
                 "test --clock virtual --node-count 3 --latency 2 " + options + " --bin "
@@ -41,9 +41,9 @@ class ClustersIT {
         // So many faults may leave no majority, so only the warm-up is sure to have ops that succeed.
         String options = "-w lin-kv --concurrency 4n --rate 30 --time-limit 15 --seed 4"
                 + " --nemesis partition,kill,pause,reset --nemesis-interval 3 --nemesis-warmup 3 --fault-model 3";
-        BenchRun first = play(
+        BenchRun first = run(
                 Files.createDirectory(directory.resolve("1")), "../experiments/servers/etcd/adapters/etcd.py", options);
-        BenchRun second = play(
+        BenchRun second = run(
                 Files.createDirectory(directory.resolve("2")), "../experiments/servers/etcd/adapters/etcd.py", options);
 
         assertEquals(0, first.exitCode(), first::toString);
@@ -57,7 +57,7 @@ class ClustersIT {
             throws IOException, InterruptedException {
         needs(Need.NAMESPACES, Need.program("etcd"));
         needs(Need.pythonModule("grpc"));
-        BenchRun run = play(
+        BenchRun run = run(
                 directory,
                 "../experiments/servers/etcd/adapters/etcd-grpc.py",
                 // This seed's partitions leave no majority, so only the warm-up is sure to have ops that succeed.
@@ -77,7 +77,7 @@ class ClustersIT {
     @Tag("long")
     void redisLosesWhatItHasAcknowledged(@TempDir Path directory) {
         needs(Need.NAMESPACES, Need.program("redis-server"));
-        BenchRun run = play(
+        BenchRun run = run(
                 directory,
                 "../experiments/servers/redis/sentinel/redis_sentinel.py",
                 "-w g-set --rate 20 --time-limit 40 --seed 1 --nemesis partition");
@@ -108,7 +108,7 @@ class ClustersIT {
 
     @Test
     void datagramsAreLostAndRepeated(@TempDir Path directory) {
-        BenchRun run = play(
+        BenchRun run = run(
                 directory,
                 "src/test/resources/nodes/gossip-set.py",
                 "-w g-set --rate 20 --time-limit 10 --seed 1 --nemesis loss,duplicate,partition --nemesis-interval 2");

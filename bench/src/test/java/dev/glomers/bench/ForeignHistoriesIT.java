@@ -258,14 +258,14 @@ class ForeignHistoriesIT {
     /** Only the steps of transactions have names. */
     @Test
     void textsInValuesStayTexts() throws IOException {
-        String pairs = """
+        String tuples = """
                 {"process":0,"type":"invoke","f":"add","value":["a","b"]}
                 {"process":0,"type":"ok","f":"add","value":["a","b"]}
                 {"process":0,"type":"invoke","f":"read"}
                 {"process":0,"type":"ok","f":"read","value":[["a","b"]]}
                 """;
-        assertExit(0, check("history.json", pairs, ""));
-        assertExit(1, check("history.json", pairs.replace("[[\"a\",\"b\"]]", "[[\"A\",\"b\"]]"), ""));
+        assertExit(0, check("history.json", tuples, ""));
+        assertExit(1, check("history.json", tuples.replace("[[\"a\",\"b\"]]", "[[\"A\",\"b\"]]"), ""));
     }
 
     @Test

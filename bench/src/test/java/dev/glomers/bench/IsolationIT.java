@@ -65,7 +65,7 @@ class IsolationIT {
     void aNodeThatWaitsForItsOwnServerNeverReachesTheDevelopersServerOnThatPort(String node, String behaviour)
             throws IOException {
         try (OutsideDatabase database = database("tcp")) {
-            BenchRun run = run(node, "", behaviour + " " + database.place());
+            BenchRun run = run(node, "", behaviour + " " + database.location());
             assertEquals(List.of(), database.requests());
             assertEquals(Bench.VALID, run.exitCode(), run::toString);
             assertEquals(List.of(), run.warnings());
@@ -75,9 +75,9 @@ class IsolationIT {
     @Test
     void aNodeThatCrashesBeforeItsOwnServerListensIsNotTakenForAClient() throws IOException {
         try (OutsideDatabase database = database("tcp")) {
-            BenchRun run = run(CLIENT, "", "hasty " + database.place());
+            BenchRun run = run(CLIENT, "", "hasty " + database.location());
             assertEquals(List.of(), database.requests());
-            assertSays(run, database.place() + " before the test's own server listened there");
+            assertSays(run, database.location() + " before the test's own server listened there");
             assertFalse(run.console().contains("network: host"), run::toString);
         }
     }
@@ -85,15 +85,16 @@ class IsolationIT {
     @Test
     void aServerCannotReachTheUnixSocketOfAnotherProgramUnlessTheUserAllowsIt() throws IOException {
         try (OutsideDatabase database = database("unix")) {
-            BenchRun refused = run("node-reaches-this-machine", "", "unix " + database.place());
+            BenchRun refused = run("node-reaches-this-machine", "", "unix " + database.location());
             assertEquals(List.of(), database.requests());
-            assertSays(refused, "tried to reach " + database.place() + ", which failed because the test is isolated");
+            assertSays(
+                    refused, "tried to reach " + database.location() + ", which failed because the test is isolated");
             assertSays(refused, "set network: host");
 
-            BenchRun allowed = run("node-reaches-this-machine", "--network host", "unix " + database.place());
+            BenchRun allowed = run("node-reaches-this-machine", "--network host", "unix " + database.location());
             assertEquals(Bench.VALID, allowed.exitCode(), allowed::toString);
             assertEquals(List.of("FLUSHALL from 198.18.0.1"), database.requests());
-            assertSays(allowed, "With network: host, this test is not isolated: node n0 used " + database.place());
+            assertSays(allowed, "With network: host, this test is not isolated: node n0 used " + database.location());
         }
     }
 
@@ -101,7 +102,7 @@ class IsolationIT {
     void twoTestsWithTheSamePortDoNotMeet() throws IOException {
         // The port is taken on this machine, as it would be by a third test that was not isolated.
         try (OutsideDatabase database = database("tcp")) {
-            String arguments = " " + database.place() + " " + directory.resolve("started");
+            String arguments = " " + database.location() + " " + directory.resolve("started");
             List<CompletableFuture<BenchRun>> tests = List.of("A", "B").stream()
                     .map(name -> CompletableFuture.supplyAsync(
                             () -> run(directory.resolve(name), "two-tests-meet", "", name + arguments)))
@@ -120,29 +121,29 @@ class IsolationIT {
     void aClientOfAnOutsideDatabaseLeavesIsolationWithOneWarning(String transport, String behaviour)
             throws IOException {
         try (OutsideDatabase database = database(transport)) {
-            BenchRun run = run(CLIENT, "", behaviour + " " + database.place());
+            BenchRun run = run(CLIENT, "", behaviour + " " + database.location());
             assertEquals(Bench.VALID, run.exitCode(), run::toString);
             assertEquals(List.of("SET"), database.requests());
             assertEquals(1, run.warnings().size(), run::toString);
             String warning = run.warnings().get(0);
             assertTrue(warning.startsWith("This test left isolation"), warning);
-            assertTrue(warning.contains(database.place()) && warning.contains("network: isolated"), warning);
+            assertTrue(warning.contains(database.location()) && warning.contains("network: isolated"), warning);
         }
     }
 
     @Test
     void aClientStaysIsolatedIfTheUserSaysSo() throws IOException {
         try (OutsideDatabase database = database("tcp")) {
-            BenchRun run = run(CLIENT, "--network isolated", "crashing " + database.place());
+            BenchRun run = run(CLIENT, "--network isolated", "crashing " + database.location());
             assertEquals(List.of(), database.requests());
-            assertSays(run, "Node n0 tried to reach 127.0.0.1:" + database.place() + ", which failed because");
+            assertSays(run, "Node n0 tried to reach 127.0.0.1:" + database.location() + ", which failed because");
         }
     }
 
     @Test
     void aClientThatBeginsToListenReturnsToIsolation() throws IOException {
         try (OutsideDatabase database = database("tcp")) {
-            BenchRun run = run(CLIENT, "", "then-listening " + database.place());
+            BenchRun run = run(CLIENT, "", "then-listening " + database.location());
             assertEquals(List.of("SET"), database.requests());
             assertSays(run, "so the test ran again in isolation");
         }
@@ -151,7 +152,7 @@ class IsolationIT {
     @Test
     void theJavaApiIsolatesNodesToo() throws IOException {
         try (OutsideDatabase database = database("tcp")) {
-            Outcome outcome = Simulation.of("echo", node("node-reaches-this-machine"), "tcp", database.place())
+            Outcome outcome = Simulation.of("echo", node("node-reaches-this-machine"), "tcp", database.location())
                     .nodes(1)
                     .timeLimit(Duration.ofSeconds(1))
                     .run();
@@ -163,7 +164,7 @@ class IsolationIT {
     @Test
     void aScenarioKeepsTheOption() throws IOException {
         try (OutsideDatabase database = database("tcp")) {
-            BenchRun first = run(CLIENT, "--network host --scenario-out run.txt", "crashing " + database.place());
+            BenchRun first = run(CLIENT, "--network host --scenario-out run.txt", "crashing " + database.location());
             assertEquals(Bench.VALID, first.exitCode(), first::toString);
             assertSays(BenchRun.of(directory, "test --scenario run.txt"), "With network: host");
         }
@@ -187,7 +188,7 @@ class IsolationIT {
             List<String> command = new ArrayList<>(List.of("unshare", "--user"));
             command.add(Path.of("bin/bench").toAbsolutePath().toString());
             command.addAll(List.of("test", "-w", "echo", "--node-count", "1", "--time-limit", "1", "--bin"));
-            command.addAll(List.of(node(node).toString(), "--", behaviour, database.place()));
+            command.addAll(List.of(node(node).toString(), "--", behaviour, database.location()));
             Process bench = new ProcessBuilder(command)
                     .directory(directory.toFile())
                     .redirectErrorStream(true)
@@ -205,7 +206,7 @@ class IsolationIT {
     @Tag("long")
     void aBusyNodeWithAServerDoesNotFallBackToTheRealClock(String network) throws IOException {
         try (OutsideDatabase database = database("tcp")) {
-            BenchRun run = run(CLIENT, "--compute-limit 2 --network " + network, "busy " + database.place());
+            BenchRun run = run(CLIENT, "--compute-limit 2 --network " + network, "busy " + database.location());
             assertSays(run, "raise compute-limit");
             // With network: isolated, the real clock is refused, so it is no advice.
             assertEquals(network.equals("auto"), run.console().contains("use --clock real"), run::toString);

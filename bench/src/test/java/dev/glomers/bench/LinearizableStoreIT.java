@@ -23,7 +23,7 @@ class LinearizableStoreIT {
     @ParameterizedTest
     @ValueSource(strings = {"", "partition", "kill", "pause", "loss", "partition kill"})
     void isLinearizableWithEverySeedUnder(String faults) {
-        // Each run is deterministic by itself, so that they can be played side by side.
+        // Each run is deterministic by itself, so that they can be run side by side.
         List<Outcome> failed = LongStream.rangeClosed(1, SEEDS)
                 .parallel()
                 .mapToObj(seed -> simulation(faults, seed).run())

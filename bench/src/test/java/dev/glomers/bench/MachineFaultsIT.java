@@ -16,7 +16,7 @@ class MachineFaultsIT {
     private static final String NODE =
             Path.of("src/test/resources/nodes/file-set.py").toAbsolutePath().toString();
 
-    private static BenchRun play(Path directory, String nemesis, String arguments) {
+    private static BenchRun run(Path directory, String nemesis, String arguments) {
         return BenchRun.of(
                 directory,
                 "test -w g-set --clock virtual --node-count 1 --rate 20 --time-limit 10 --seed 1 --nemesis-interval 2"
@@ -27,7 +27,7 @@ class MachineFaultsIT {
     @CsvSource({"kill, '', true", "power-failure, '', false", "power-failure, ' -- sync', true"})
     void onlyAPowerFailureLosesWhatWasNotSynced(
             String nemesis, String arguments, boolean isValid, @TempDir Path directory) {
-        BenchRun run = play(directory, nemesis, arguments);
+        BenchRun run = run(directory, nemesis, arguments);
 
         assertEquals(isValid ? 0 : 1, run.exitCode(), run::toString);
         assertTrue(run.text("history.txt").contains(":killed"), run::toString);
@@ -35,7 +35,7 @@ class MachineFaultsIT {
 
     @Test
     void nothingCanBeWrittenToAFullDisk(@TempDir Path directory) {
-        BenchRun run = play(directory, "disk-full", "");
+        BenchRun run = run(directory, "disk-full", "");
 
         assertEquals(0, run.exitCode(), run::toString);
         assertTrue(run.text("history.edn").contains("No space left on device"), run::toString);
@@ -58,7 +58,7 @@ class MachineFaultsIT {
 
     @Test
     void theNemesisAlsoSetsTheClockBack(@TempDir Path directory) {
-        BenchRun run = play(directory, "clock-jump", "");
+        BenchRun run = run(directory, "clock-jump", "");
 
         long start = StartDate.USUAL.getEpochSecond();
         assertTrue(run.text("node-logs/n0.log").lines().anyMatch(time -> Long.parseLong(time) < start), run::toString);
@@ -66,7 +66,7 @@ class MachineFaultsIT {
 
     @Test
     void theClockIsAnHourAheadInASavedTestOfAnEarlierRelease(@TempDir Path directory) {
-        BenchRun run = play(directory, "clock-jump", " --fault-model 1");
+        BenchRun run = run(directory, "clock-jump", " --fault-model 1");
 
         List<Long> times =
                 run.text("node-logs/n0.log").lines().map(Long::valueOf).toList();

@@ -36,7 +36,7 @@ final class OutsideDatabase implements AutoCloseable {
     }
 
     /** The port, or the path of the socket. */
-    String place() throws IOException {
+    String location() throws IOException {
         return listener.getLocalAddress() instanceof InetSocketAddress address
                 ? Integer.toString(address.getPort())
                 : listener.getLocalAddress().toString();

@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Tests without ops, but for final ones, end as they end on Maelstrom, where each was tried. */
 class RateZeroTest {
-    private static Outcome.Judged play(String workload) {
+    private static Outcome.Judged run(String workload) {
         return (Outcome.Judged) Simulation.of(workload, () -> node -> answer(node, workload))
                 .rate(0)
                 .nodes(2)
@@ -53,13 +53,13 @@ class RateZeroTest {
         "kafka, :unknown",
     })
     void theVerdictIsTheRealOne(String workload, String valid) {
-        assertEquals(valid, Edn.write(play(workload).verdict().validity().toEdn()));
+        assertEquals(valid, Edn.write(run(workload).verdict().validity().toEdn()));
     }
 
     @ParameterizedTest
     @CsvSource({"echo", "unique-ids", "lin-kv", "txn-list-append", "txn-rw-register"})
     void withoutAnyOpTheFractionIsAWholeOneAndThereIsNoMessagesPerOp(String workload) {
-        Verdict verdict = play(workload).verdict();
+        Verdict verdict = run(workload).verdict();
         assertEquals("{:valid? true, :ok-fraction 1}", Edn.write(EdnPath.at(verdict.toEdn(), "availability")));
         assertEquals("{}", Edn.write(EdnPath.at(verdict.toEdn(), "stats", "by-f")));
         assertEquals(

@@ -26,14 +26,14 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every program that is shipped keeps what it promises in each play of a hunt under some of the faults that it promises
- * to stand. The long tests also play without faults, and under partitions alone. A failure lists the commands that
+ * Every program that is shipped keeps what it promises in each test of a hunt under some of the faults that it promises
+ * to stand. The long tests also run without faults, and under partitions alone. A failure lists the commands that
  * replay it.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class ShippedProgramsIT {
     /** Divisible by four, since {@link #simulation} has four sizes of cluster. */
-    private static final int PLAYS = SeedCount.atLeast(4, 12);
+    private static final int TESTS = SeedCount.atLeast(4, 12);
 
     /** What a program that keeps all in memory, and asks until it is answered, can stand. */
     private static final String ALL_BUT_KILL = "partition-one-way loss duplicate slow pause";
@@ -103,9 +103,9 @@ class ShippedProgramsIT {
 
     @ParameterizedTest
     @MethodSource("shippedUnderFaults")
-    void isRightInEveryPlay(Shipped shipped, Set<String> faults, Hunt hunt) {
+    void isRightInEveryTest(Shipped shipped, Set<String> faults, Hunt hunt) {
         List<Outcome> failed = new ArrayList<>();
-        for (long number = 1; number <= PLAYS; number++) {
+        for (long number = 1; number <= TESTS; number++) {
             Outcome outcome = simulation(shipped, faults, number).hunt(hunt).run();
             if (!isRight(outcome, hunt)) {
                 failed.add(outcome);
@@ -166,7 +166,7 @@ class ShippedProgramsIT {
                 .limit(20)
                 .map(each -> each.replay().orElseThrow())
                 .collect(Collectors.joining("\n"));
-        return failed.size() + " of " + PLAYS + " plays fail; replay with\n" + commands + "\nThe first: "
+        return failed.size() + " of " + TESTS + " plays fail; replay with\n" + commands + "\nThe first: "
                 + failed.get(0);
     }
 

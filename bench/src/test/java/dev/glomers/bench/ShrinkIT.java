@@ -120,12 +120,12 @@ class ShrinkIT {
         assertEquals(
                 2, scenario.lines().filter(line -> line.contains(" client ")).count(), scenario);
         assertTrue(scenario.contains("--bin ./sends-once.sh --node-count 2"), scenario);
-        List<String> play =
+        List<String> run =
                 List.of("test", "--scenario", directory.resolve("shrunk.txt").toString());
-        BenchRun first = BenchRun.of(other, play);
+        BenchRun first = BenchRun.of(other, run);
         assertEquals(Bench.INVALID, first.exitCode(), first::toString);
         String history = first.text("history.edn");
-        assertEquals(history, BenchRun.of(other, play).text("history.edn"));
+        assertEquals(history, BenchRun.of(other, run).text("history.edn"));
     }
 
     @Test

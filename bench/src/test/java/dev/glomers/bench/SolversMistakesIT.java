@@ -32,9 +32,9 @@ final class SolversMistakesIT {
             words.addAll(List.of(options.split(" ", -1)));
         }
         for (String option : DEFAULTS) {
-            List<String> pair = List.of(option.split(" ", -1));
-            if (!words.contains(pair.get(0))) {
-                words.addAll(pair);
+            List<String> tuple = List.of(option.split(" ", -1));
+            if (!words.contains(tuple.get(0))) {
+                words.addAll(tuple);
             }
         }
         words.addAll(List.of("--bin", NODES.resolve(workload + ".py").toString(), "--", mistake));

@@ -18,15 +18,15 @@ class TcpIT {
     @TempDir
     Path directory;
 
-    private BenchRun playAnyOutcome(String node, String events) throws IOException {
+    private BenchRun runAnyOutcome(String node, String events) throws IOException {
         Files.writeString(
                 directory.resolve("scenario.txt"),
                 "test -w echo --node-count 2 --concurrency 1 --bin " + NODES.resolve(node) + "\nseed 1\n\n" + events);
         return BenchRun.of(directory, "test --scenario scenario.txt");
     }
 
-    private BenchRun play(String node, String events) throws IOException {
-        BenchRun run = playAnyOutcome(node, events);
+    private BenchRun run(String node, String events) throws IOException {
+        BenchRun run = runAnyOutcome(node, events);
         assertEquals(0, run.exitCode(), run::toString);
         assertEquals(List.of(), run.warnings());
         return run;
@@ -34,7 +34,7 @@ class TcpIT {
 
     /** Has n0 call these functions of its program at 1 s, and ends the test an hour later. */
     private BenchRun call(String functions, String... faults) throws IOException {
-        return play(
+        return run(
                 "tcp-peers.py",
                 "1000 client 0 echo \"" + functions + "\"\n" + String.join("\n", faults)
                         + "\n3600000 client 0 echo \"\"\n");
@@ -125,7 +125,7 @@ class TcpIT {
 
     @Test
     void aNodeThatAsksForTheTimestampsOfPacketsGetsAWarning() throws IOException {
-        BenchRun run = playAnyOutcome("tcp-peers.py", "1000 client 0 echo \"timestamps\"\n");
+        BenchRun run = runAnyOutcome("tcp-peers.py", "1000 client 0 echo \"timestamps\"\n");
 
         assertEquals(1, run.warnings().size(), run::toString);
         assertTrue(run.console().contains("setsockopt"), run::toString);
@@ -147,7 +147,7 @@ class TcpIT {
 
     @Test
     void aMutedNodeKeepsItsSocketsAndTimers() throws IOException {
-        BenchRun run = playAnyOutcome("tcp-peers.py", "1000 client 0 echo \"muted\"\n9000 client 0 echo \"\"\n");
+        BenchRun run = runAnyOutcome("tcp-peers.py", "1000 client 0 echo \"muted\"\n9000 client 0 echo \"\"\n");
 
         assertTrue(run.warnings().get(0).startsWith("Node n0 was muted"), run::toString);
         assertEquals(List.of("muted: b'abcdefgh' after 1.7 s"), log(run, "n0"));
@@ -167,7 +167,7 @@ class TcpIT {
         } finally {
             loopback.destroyForcibly();
         }
-        BenchRun run = play(
+        BenchRun run = run(
                 "socket-calls.py",
                 "1000 client 0 echo \"1 " + seeds + "\"\n" + seeds * 20_000L + " client 0 echo \"\"\n");
 

@@ -8,7 +8,7 @@ import dev.glomers.checkers.history.History;
  * as lost if a read shows later ones. The verdict is invalid if there are
  *
  * <ul>
- *   <li>{@code :forked} logs: two reads have different entries at the same place
+ *   <li>{@code :forked} logs: two reads have different entries at the same position
  *   <li>{@code :duplicated} entries, or {@code :unexpected} ones, which nobody had appended
  *   <li>{@code :disordered} entries: one is before another that had been acknowledged when it was appended
  *   <li>{@code :lost} entries, which had been acknowledged: a final read lacks them

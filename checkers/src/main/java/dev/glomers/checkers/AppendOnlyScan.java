@@ -36,7 +36,7 @@ final class AppendOnlyScan {
         this.history = history;
         reads = history.clientOps().filter(op -> op.isOk("read")).toList();
         history.clientOps().filter(op -> op.isInvocation("append")).forEach(op -> {
-            // A response may have another value, such as the entry's place.
+            // A response may have another value, such as the entry's position.
             Object entry = Edn.canonical(op.value());
             if (history.end(op) != OpType.FAIL && begun.put(entry, op) != null) {
                 throw op.unexpected("distinct entries");
@@ -84,7 +84,7 @@ final class AppendOnlyScan {
                     .formatted(op.shownProcess(), Edn.write(read.get(same)), same, time(op));
             String before =
                     "%s had read %s at %s.".formatted(reader.shownProcess(), Edn.write(log.get(same)), time(reader));
-            errors.addPair(AppendOnlyChecker.FORKED_LOG, here + before, reader, op);
+            errors.addWithTwoOps(AppendOnlyChecker.FORKED_LOG, here + before, reader, op);
             return false;
         }
         for (Object entry : read.subList(same, read.size())) {
@@ -115,7 +115,7 @@ final class AppendOnlyScan {
                 if (shown.contains(entry)) {
                     String explanation = Edn.write(entry) + " had been acknowledged when " + Edn.write(latest.value())
                             + " was appended at " + time(latest) + ", and is after it in the log.";
-                    errors.addPair(AppendOnlyChecker.REORDERED_ELEMENT, explanation, end, latest);
+                    errors.addWithTwoOps(AppendOnlyChecker.REORDERED_ELEMENT, explanation, end, latest);
                 } else {
                     lost(end, Objects.requireNonNull(reader));
                 }

@@ -68,7 +68,7 @@ public final class Checks {
         parts.put(STATS, stats);
         parts.put(AVAILABILITY, new AvailabilityChecker(availability));
         parts.put(WORKLOAD, workload);
-        return new CrashSafeChecker(requiringPairs(new Parts(parts))).withWarnings(workload.warnings());
+        return new CrashSafeChecker(requiringInvocations(new Parts(parts))).withWarnings(workload.warnings());
     }
 
     private record Parts(Map<String, Checker> parts) implements CheckerWrapper {
@@ -88,7 +88,7 @@ public final class Checks {
     }
 
     /** Wraps a checker that needs an invocation for each completion: see {@link History#requirePairs}. */
-    public static Checker requiringPairs(Checker checker) {
+    public static Checker requiringInvocations(Checker checker) {
         return CheckerWrapper.around(checker, (inner, history) -> {
             history.requirePairs();
             return inner.check(history);

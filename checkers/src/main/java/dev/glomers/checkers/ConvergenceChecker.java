@@ -81,7 +81,7 @@ public record ConvergenceChecker(boolean isInOrder, Optional<Duration> maxStalen
     }
 
     private static void disputed(Op first, Op other, Errors errors) {
-        errors.addPair(
+        errors.addWithTwoOps(
                 DIVERGENCE,
                 "The final reads differ: process %s read %s at %s, and process %s read %s at %s."
                         .formatted(
@@ -145,7 +145,7 @@ public record ConvergenceChecker(boolean isInOrder, Optional<Duration> maxStalen
         String got = describe(read, key, register) + " in a final read, but ";
         if (register.wasWritten(comparable(value))) {
             register.overwriteInSameProcess(comparable(value), read)
-                    .ifPresent(overwrite -> errors.addPair(
+                    .ifPresent(overwrite -> errors.addWithTwoOps(
                             STALE_READ,
                             got + overwrite(overwrite) + ", after it had written " + OpText.value(value) + " itself.",
                             read,
@@ -165,7 +165,7 @@ public record ConvergenceChecker(boolean isInOrder, Optional<Duration> maxStalen
                     long ageNanos =
                             register.began(read).timeNanos() - overwrite.end().timeNanos();
                     if (ageNanos > limit.toNanos()) {
-                        errors.addPair(
+                        errors.addWithTwoOps(
                                 STALENESS_EXCEEDED,
                                 "%s, but %s, %s ms before the read began. The limit is %s ms."
                                         .formatted(

@@ -93,14 +93,14 @@ public final class CrudChecker implements Checker {
         boolean isFound = read.value() != null && Edn.display(read.value()).equals(item.name);
         if (!isFound && item.deletionSent == null) {
             String found = read.value() == null ? "nothing" : OpText.value(read.value());
-            errors.addPair(
+            errors.addWithTwoOps(
                     LOST_ELEMENT,
                     item.story() + ", but a read of its id " + item.id() + " at " + OpText.time(read) + " found "
                             + found + ".",
                     item.created,
                     read);
         } else if (isFound && item.deleted != null) {
-            errors.addPair(
+            errors.addWithTwoOps(
                     RESURRECTED_ELEMENT,
                     item.name + " was deleted at " + OpText.time(item.deleted) + ", but a read at " + OpText.time(read)
                             + " still found it.",
@@ -121,7 +121,7 @@ public final class CrudChecker implements Checker {
             if (namesake != null
                     && namesake.outlives(item.created)
                     && !namesake.id().equals(item.id())) {
-                errors.addPair(
+                errors.addWithTwoOps(
                         DUPLICATE_VALUE,
                         namesake.story() + " with the id " + namesake.id() + ", and again at "
                                 + OpText.time(item.created) + " with the id " + item.id() + ".",
@@ -130,7 +130,7 @@ public final class CrudChecker implements Checker {
             }
             Item other = byId.put(item.id(), item);
             if (other != null && other.outlives(item.created) && !other.name.equals(item.name)) {
-                errors.addPair(
+                errors.addWithTwoOps(
                         DUPLICATE_ID,
                         other.story() + " with the id " + item.id() + ", and " + item.name + " got the same id at "
                                 + OpText.time(item.created) + ".",
@@ -153,9 +153,10 @@ public final class CrudChecker implements Checker {
             }
             boolean isListed = listed.containsKey(item.name);
             if (!isListed && item.created.index() < began && item.outlives(list)) {
-                errors.addPair(LOST_ELEMENT, item.story() + ", but " + theList + " lacks it.", item.created, list);
+                errors.addWithTwoOps(
+                        LOST_ELEMENT, item.story() + ", but " + theList + " lacks it.", item.created, list);
             } else if (isListed && item.deleted != null && item.deleted.index() < began) {
-                errors.addPair(
+                errors.addWithTwoOps(
                         RESURRECTED_ELEMENT,
                         item.name + " was deleted at " + OpText.time(item.deleted) + ", but " + theList
                                 + " still has it.",

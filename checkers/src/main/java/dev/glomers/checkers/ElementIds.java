@@ -25,27 +25,27 @@ public final class ElementIds {
         if (number != NONE) {
             return number;
         }
-        int place = place(element);
-        if (place == NONE) {
+        int slot = slot(element);
+        if (slot == NONE) {
             others.put(element, size);
         } else {
-            if (place >= direct.length) {
-                direct = Arrays.copyOf(direct, Math.max(2 * direct.length, place + 1));
+            if (slot >= direct.length) {
+                direct = Arrays.copyOf(direct, Math.max(2 * direct.length, slot + 1));
             }
-            direct[place] = size + 1;
+            direct[slot] = size + 1;
         }
         return size++;
     }
 
     public int get(@Nullable Object element) {
-        int place = place(element);
-        if (place == NONE) {
+        int slot = slot(element);
+        if (slot == NONE) {
             return others.getOrDefault(element, NONE);
         }
-        return place < direct.length ? direct[place] - 1 : NONE;
+        return slot < direct.length ? direct[slot] - 1 : NONE;
     }
 
-    private static int place(@Nullable Object element) {
+    private static int slot(@Nullable Object element) {
         if (element instanceof Long value && value >= 0 && value < MAX_DIRECT) {
             return value.intValue() + 1;
         }

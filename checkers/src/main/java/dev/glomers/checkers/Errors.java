@@ -67,7 +67,7 @@ public final class Errors {
     }
 
     /** Adds an anomaly whose entry in the results is the list of its two ops. */
-    public void addPair(AnomalyKind kind, String explanation, Op first, Op second) {
+    public void addWithTwoOps(AnomalyKind kind, String explanation, Op first, Op second) {
         add(kind, explanation, List.of(OpEdn.toTagged(first), OpEdn.toTagged(second)), first, second);
     }
 

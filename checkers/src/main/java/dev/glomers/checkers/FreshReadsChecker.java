@@ -40,7 +40,7 @@ public record FreshReadsChecker(Duration limit) implements Checker {
             if (read.value() != null && writes.stream().noneMatch(write -> haveSameForm(write.value(), read.value()))) {
                 return incomparable(read, overwrite.get());
             }
-            errors.addPair(
+            errors.addWithTwoOps(
                     ConvergenceChecker.STALENESS_EXCEEDED,
                     explanation(read, began, overwrite.get()),
                     read,

@@ -61,7 +61,7 @@ public record IndependentChecker(Checker checker) implements CheckerWrapper {
         boolean hasKey = false;
         for (Op op : history) {
             if (op.isClient() && op.type() == OpType.INVOKE) {
-                if (!hasPair(op)) {
+                if (!hasTuple(op)) {
                     return false;
                 }
                 hasKey |= pair(op).get(1) == null || op.f().equals("cas") && pair(op).get(1) instanceof List;
@@ -70,14 +70,14 @@ public record IndependentChecker(Checker checker) implements CheckerWrapper {
         return hasKey;
     }
 
-    private static boolean hasPair(Op op) {
+    private static boolean hasTuple(Op op) {
         return op.value() instanceof List<?> pair && pair.size() == 2;
     }
 
     /** The same ops without their keys. */
     public static History withoutKeys(History history) {
         return new History(history.ops().stream()
-                .map(op -> op.isClient() && hasPair(op) ? op.withValue(pair(op).get(1)) : op)
+                .map(op -> op.isClient() && hasTuple(op) ? op.withValue(pair(op).get(1)) : op)
                 .toList());
     }
 

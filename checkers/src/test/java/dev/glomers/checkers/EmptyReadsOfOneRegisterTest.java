@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class EmptyReadsOfOneRegisterTest {
-    private static final Checker REGISTER = Checks.requiringPairs(Linearizability.of(Models.casRegister()));
+    private static final Checker REGISTER = Checks.requiringInvocations(Linearizability.of(Models.casRegister()));
 
     @Test
     void onlyStrictRejectsAnEmptyReadAfterAWrite() {

@@ -147,13 +147,13 @@ class JepsenAgreementIT {
         return Objects.requireNonNull(map.get(Keyword.of(key)), key);
     }
 
-    /** The results, without the order of multisets and pairs, which in Jepsen is that of a hash map. */
+    /** The results, without the order of multisets and tuples, which in Jepsen is that of a hash map. */
     private static Map<Object, @Nullable Object> comparable(Map<?, ?> results) {
         Map<Object, @Nullable Object> comparable = new LinkedHashMap<>(results);
         comparable.computeIfPresent(FORKS, (key, forks) -> {
-            List<TreeSet<Long>> pairs = new ArrayList<>();
-            ((List<?>) forks).forEach(pair -> pairs.add(indices((List<?>) pair)));
-            return new LinkedHashSet<>(pairs);
+            List<TreeSet<Long>> tuples = new ArrayList<>();
+            ((List<?>) forks).forEach(tuple -> tuples.add(indices((List<?>) tuple)));
+            return new LinkedHashSet<>(tuples);
         });
         for (String multiset : List.of("lost", "unexpected", "duplicated", "recovered", "final-queue")) {
             comparable.computeIfPresent(

@@ -49,15 +49,15 @@ final class RandomSetHistory {
     }
 
     private void step(List<Integer> clients) {
-        int place = random.nextInt(clients.size());
-        int process = clients.get(place);
+        int index = random.nextInt(clients.size());
+        int process = clients.get(index);
         Op invocation = open.remove(process);
         if (invocation == null) {
             invoke(process);
         } else {
             OpType type = complete(invocation);
             if (type == OpType.INFO) {
-                clients.set(place, nextProcess++);
+                clients.set(index, nextProcess++);
             }
         }
     }

@@ -56,7 +56,7 @@ class SetWithRemovalCheckerTest {
                 "(-add 1-X                            ; ; [1] ;                       | :unexpected (1)",
                 "(-add 1-)  ; (-remove 1-)              ; [1] ; []                    | :disputed (1)",
             })
-    void eachElementIsInItsPlace(String test, String error) {
+    void eachElementIsInItsPosition(String test, String error) {
         String[] parts = test.replaceAll("[()]", "|").split(";", -1);
         String end = " ".repeat(100) + "|-final-read => ";
         Verdict verdict = check("0: " + parts[0] + "\n1: " + " ".repeat(40) + parts[1] + "\n2: " + end
@@ -108,8 +108,8 @@ class SetWithRemovalCheckerTest {
     /**
      * A test of three replicas with two clients each, with lost replies, and requests that are carried out much later.
      */
-    private record Play(List<Op> ops, List<Long> end) {
-        static Play of(Random random) {
+    private record Run(List<Op> ops, List<Long> end) {
+        static Run of(Random random) {
             List<Replica> replicas = List.of(new Replica(), new Replica(), new Replica());
             List<Op> ops = new ArrayList<>();
             Map<Integer, Op> running = new TreeMap<>();
@@ -153,7 +153,7 @@ class SetWithRemovalCheckerTest {
             running.values().forEach(op -> replicas.get(op.process() % 3).apply(op));
             replicas.forEach(each -> replicas.forEach(each::merge));
             replicas.forEach(each -> replicas.forEach(each::merge));
-            return new Play(ops, replicas.get(0).elements());
+            return new Run(ops, replicas.get(0).elements());
         }
 
         /** The verdict if all nodes show this at the end. */
@@ -172,15 +172,15 @@ class SetWithRemovalCheckerTest {
         int lost = 0;
         int returned = 0;
         for (long seed = 0; seed < 2000; seed++) {
-            Play play = Play.of(new Random(seed));
-            Verdict verdict = play.withEnd(play.end);
-            assertEquals(Validity.VALID, verdict.validity(), () -> verdict.explain() + play.ops);
+            Run run = Run.of(new Random(seed));
+            Verdict verdict = run.withEnd(run.end);
+            assertEquals(Validity.VALID, verdict.validity(), () -> verdict.explain() + run.ops);
             for (long element = 0; element < 8; element++) {
-                List<Long> wrong = new ArrayList<>(play.end);
+                List<Long> wrong = new ArrayList<>(run.end);
                 if (!wrong.remove(element)) {
                     wrong.add(element);
                 }
-                String found = Edn.write(play.withEnd(wrong).toEdn());
+                String found = Edn.write(run.withEnd(wrong).toEdn());
                 lost += found.contains(":lost (" + element + ")") ? 1 : 0;
                 returned += found.contains(":returned (" + element + ")") ? 1 : 0;
             }

@@ -13,7 +13,7 @@ public final class WriteAheadLog {
     private static final String STARTED = "started";
 
     /** Where a node keeps what it acknowledges. */
-    public enum Place {
+    public enum Medium {
         /** The log keeps nothing, and costs nothing. */
         MEMORY,
         STORAGE
@@ -23,8 +23,8 @@ public final class WriteAheadLog {
     private final boolean isRestart;
 
     /** Create it once, when the node starts. */
-    public WriteAheadLog(Node node, Place place) {
-        storage = place == Place.STORAGE ? Optional.of(node.storage()) : Optional.empty();
+    public WriteAheadLog(Node node, Medium medium) {
+        storage = medium == Medium.STORAGE ? Optional.of(node.storage()) : Optional.empty();
         isRestart = storage.flatMap(it -> it.read(STARTED)).isPresent();
         if (!isRestart) {
             storage.ifPresent(it -> {

@@ -42,11 +42,11 @@ class HostileMessagesIT {
     /** Different from all ids that clients and nodes use. */
     private static final long ID = 815_000_000_000L;
 
-    private record Play(Scenario scenario, Subjects.Asked asked) {
-        static Play of(String command) throws ProgramArgumentException {
+    private record Run(Scenario scenario, Subjects.Asked asked) {
+        static Run of(String command) throws ProgramArgumentException {
             List<String> words = List.of(command.split(" ", -1));
             Subjects.Asked asked = Subjects.asked(words.get(0));
-            return new Play(new Scenario(Programs.parse(words), asked.requests()), asked);
+            return new Run(new Scenario(Programs.parse(words), asked.requests()), asked);
         }
 
         /** All damaged requests. */
@@ -64,7 +64,7 @@ class HostileMessagesIT {
     @ParameterizedTest
     @MethodSource("commands")
     void malformedRequestsAreRefusedAndChangeNothing(String command) throws ProgramArgumentException {
-        Play play = Play.of(command);
+        Run run = Run.of(command);
         List<String> lines = new ArrayList<>(List.of(
                 line(CLIENT, "{\"type\":\"no_such_thing\",\"msg_id\":" + ID + "}"),
                 line(
@@ -72,10 +72,8 @@ class HostileMessagesIT {
                         "{\"type\":\"init\",\"node_id\":\"n1\",\"node_ids\":[\"n0\",\"n1\",\"n2\"],\"msg_id\":" + ID
                                 + "}"),
                 "{\"src\":\"" + CLIENT + "\",\"dest\":1,\"body\":{\"type\":\"read\",\"msg_id\":" + ID + "}}"));
-        play.requests().stream()
-                .filter(play.asked::mustRefuse)
-                .forEach(damage -> lines.add(line(CLIENT, damage.body())));
-        VirtualNetwork hurt = play.scenario.play(
+        run.requests().stream().filter(run.asked::mustRefuse).forEach(damage -> lines.add(line(CLIENT, damage.body())));
+        VirtualNetwork hurt = run.scenario.play(
                 AT_MS,
                 network -> lines.forEach(each -> {
                     List<String> said = inject(network, "n1", each);
@@ -92,17 +90,17 @@ class HostileMessagesIT {
                             answers.get(0).path("in_reply_to").asLong(0),
                             () -> each + " was answered with " + said);
                 }));
-        assertSame(play.scenario.play(), hurt);
+        assertSame(run.scenario.play(), hurt);
     }
 
     @ParameterizedTest
     @MethodSource("commands")
     void damagedRequestsThatLookValidDoNotStopTheNode(String command) throws ProgramArgumentException {
-        Play play = Play.of(command);
-        List<Damage> damages = play.requests().stream()
-                .filter(each -> !play.asked.mustRefuse(each))
+        Run run = Run.of(command);
+        List<Damage> damages = run.requests().stream()
+                .filter(each -> !run.asked.mustRefuse(each))
                 .toList();
-        VirtualNetwork hurt = play.scenario.play(AT_MS, network -> {
+        VirtualNetwork hurt = run.scenario.play(AT_MS, network -> {
             for (int i = 0; i < damages.size(); i++) {
                 network.inject("n1", line(CLIENT, damages.get(i).body().replace(String.valueOf(ID), "" + (ID + i))));
             }
@@ -114,14 +112,14 @@ class HostileMessagesIT {
                 .filter(id -> id >= ID && id < ID + damages.size())
                 .toList();
         assertEquals(answered.stream().distinct().toList(), answered, "the requests that were answered");
-        assertLivesOn(play.scenario.play(), hurt, AT_MS, () -> "after damaged requests");
+        assertLivesOn(run.scenario.play(), hurt, AT_MS, () -> "after damaged requests");
     }
 
     @ParameterizedTest
     @MethodSource("commands")
     void otherMalformedLinesChangeNothing(String command) throws ProgramArgumentException {
-        Play play = Play.of(command);
-        VirtualNetwork twin = play.scenario.play();
+        Run run = Run.of(command);
+        VirtualNetwork twin = run.scenario.play();
         List<String> lines = new ArrayList<>(List.of(
                 "", " ", "\u0000", "\uFEFF{}", "nonsense", "{", "[]", "null", "7", "{}", "{\"src\":\"c1\"}", "{}{}"));
         for (String wrong : List.of("null", "1", "[]", "{}", "[".repeat(300))) {
@@ -141,7 +139,7 @@ class HostileMessagesIT {
             }
         }
         lines.add(line(CLIENT, "{\"type\":\"error\",\"in_reply_to\":1}"));
-        VirtualNetwork hurt = play.scenario.play(
+        VirtualNetwork hurt = run.scenario.play(
                 AT_MS, network -> lines.forEach(each -> assertRefused(each, inject(network, "n1", each))));
         assertSame(twin, hurt);
     }
@@ -152,8 +150,8 @@ class HostileMessagesIT {
     @MethodSource("commands")
     @Tag("release")
     void damagedMessagesOfNodesAreRefusedOrDoNotStopTheNode(String command) throws ProgramArgumentException {
-        Play play = Play.of(command);
-        VirtualNetwork twin = play.scenario.play();
+        Run run = Run.of(command);
+        VirtualNetwork twin = run.scenario.play();
         /** A message of each kind that nodes sent each other, by its time in milliseconds. */
         samples(twin).forEach((saidAt, sample) -> {
             ObjectNode body = sample.body().deepCopy();
@@ -163,7 +161,7 @@ class HostileMessagesIT {
             for (String src : List.of(sample.src(), CLIENT, "n77", sample.dest())) {
                 List<String> refused = new ArrayList<>();
                 for (List<Damage> together : played(Damage.of(body), src, sample)) {
-                    VirtualNetwork hurt = play.scenario.play(
+                    VirtualNetwork hurt = run.scenario.play(
                             saidAt,
                             network -> together.stream()
                                     .map(damage -> line(src, damage.body()))
@@ -174,7 +172,7 @@ class HostileMessagesIT {
                 }
                 assertSame(
                         twin,
-                        play.scenario.play(
+                        run.scenario.play(
                                 saidAt, network -> refused.forEach(each -> inject(network, sample.dest(), each))));
             }
         });

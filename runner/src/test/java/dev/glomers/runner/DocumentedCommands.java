@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 /**
  * A block of commands in a document.
  *
- * @param place the page and the line
+ * @param location the page and the line
  * @param whyNotRun from a comment above the block that readers don't see: {@code <!-- not run: WHY -->}
  */
-public record DocumentedCommands(String place, Optional<String> whyNotRun, String script) {
+public record DocumentedCommands(String location, Optional<String> whyNotRun, String script) {
     /** The reason above blocks that only the tests with Docker run. */
     public static final String NEEDS_DOCKER = "it needs a Docker daemon";
 

@@ -191,14 +191,14 @@ final class LaunchersIT {
     @Tag("long")
     void thePackageRunsAnywhereAndItsProgramsAreNodes() throws IOException, InterruptedException {
         String version = System.getProperty("glomers.version");
-        Path place = Files.createDirectories(folder.resolve("some where/josé"));
+        Path directory = Files.createDirectories(folder.resolve("some where/josé"));
         said(
                 "tar",
                 "-xzf",
                 PROJECT.resolve("runner/target/glomers-" + version + ".tar.gz").toString(),
                 "-C",
-                place.toString());
-        Path home = place.resolve("glomers-" + version);
+                directory.toString());
+        Path home = directory.resolve("glomers-" + version);
         Path glomers = Files.createSymbolicLink(tools.resolve("my glomers"), home.resolve("bin/glomers"));
         assertEquals("glomers " + version + "\n", said(glomers.toString(), "--version"));
         // The bench in Maelstrom's place, so that nodes are processes.

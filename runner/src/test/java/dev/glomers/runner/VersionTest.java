@@ -50,8 +50,8 @@ public final class VersionTest {
             IN_DOCUMENTS
                     .matcher(Files.readString(page))
                     .results()
-                    .filter(place -> !place.group(1).equals(version))
-                    .forEach(place -> others.add(PROJECT.relativize(page) + ": " + place.group()));
+                    .filter(position -> !position.group(1).equals(version))
+                    .forEach(position -> others.add(PROJECT.relativize(page) + ": " + position.group()));
         }
         assertEquals(List.of(), others, "expected " + version);
     }

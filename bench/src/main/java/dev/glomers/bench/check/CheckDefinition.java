@@ -158,11 +158,11 @@ public final class CheckDefinition {
         return assumptions.apply(history);
     }
 
-    /** Reports a mistake at this place if no system can satisfy these values of its options. */
-    public void refuseContradiction(Map<CheckerOption, String> values, Yaml.Place place) {
+    /** Reports a mistake at this position if no system can satisfy these values of its options. */
+    public void refuseContradiction(Map<CheckerOption, String> values, Yaml.Position position) {
         contradiction
                 .apply(new CheckSettings(values, CheckOptions.DEFAULT))
-                .ifPresent(found -> place.refuse(found, expectedOptions, ""));
+                .ifPresent(found -> position.refuse(found, expectedOptions, ""));
     }
 
     /** Empty if the check is not about stored data. */
@@ -202,7 +202,7 @@ public final class CheckDefinition {
         Checker chosen = CheckerWrapper.choosing(history -> {
             Map<CheckerOption, String> all = new LinkedHashMap<>(assumed(history));
             all.putAll(settings.values());
-            return new CrashSafeChecker(Checks.requiringPairs(create(new CheckSettings(all, settings.common()))));
+            return new CrashSafeChecker(Checks.requiringInvocations(create(new CheckSettings(all, settings.common()))));
         });
         Checker judge = CheckerWrapper.around(
                 chosen, (inner, history) -> hasResults.test(history) ? inner.check(history) : Verdict.unknown(problem));

@@ -56,7 +56,7 @@ public final class Checkers extends FormerCheckers {
         return WorkloadFactory.create(
                         workload, WorkloadOptions.forChecker(options.consistencyModels(), options.strict()))
                 .map(Workload::checker)
-                .map(Checks::requiringPairs)
+                .map(Checks::requiringInvocations)
                 .orElseThrow(() -> new IllegalArgumentException("expected one of the workloads "
                         + String.join(", ", workloads()) + ", found \"" + workload + "\""));
     }

@@ -60,7 +60,7 @@ public final class GuessMismatches {
         return switch (ObjectModel.of(label)) {
             case STACK -> Optional.of("queues have push and pop, too");
             case MUTEX -> severalLocks().or(this::reentrantLock);
-            case TEXT -> listInPlaceOfText();
+            case TEXT -> listInsteadOfText();
             default -> Optional.empty();
         };
     }
@@ -143,7 +143,7 @@ public final class GuessMismatches {
         return Optional.empty();
     }
 
-    private Optional<String> listInPlaceOfText() {
+    private Optional<String> listInsteadOfText() {
         if (values.has("append") && results("get").anyMatch(Collection.class::isInstance)) {
             return Optional.of("a get returned a list, not a string");
         }

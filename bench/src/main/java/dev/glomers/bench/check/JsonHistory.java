@@ -3,7 +3,7 @@ package dev.glomers.bench.check;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnException;
 import dev.glomers.checkers.edn.EdnLimits;
-import dev.glomers.checkers.edn.Place;
+import dev.glomers.checkers.edn.TextPosition;
 import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.history.HistoryFile.HistoryText;
 import dev.glomers.checkers.history.StoreFile;
@@ -50,7 +50,7 @@ final class JsonHistory {
                 JsonParser parser = MAPPER.createParser(in)) {
             transcribe(parser, name, edn);
         } catch (JacksonException e) {
-            throw new EdnException(new Place(name, 1, 1), "JSON", e.getOriginalMessage());
+            throw new EdnException(new TextPosition(name, 1, 1), "JSON", e.getOriginalMessage());
         }
         return HistoryFile.readWithAssumptions(new StringReader(edn.toString()), name);
     }
@@ -71,15 +71,15 @@ final class JsonHistory {
         } catch (StreamConstraintsException e) {
             // These errors have no location, and their messages end with the name of a Java method.
             String limit = e.getOriginalMessage().replaceFirst(", from `.*`", "");
-            throw new EdnException(place(name, parser.currentLocation()), "JSON within the parser's limits", limit);
+            throw new EdnException(position(name, parser.currentLocation()), "JSON within the parser's limits", limit);
         } catch (JacksonException e) {
             TokenStreamLocation location = Objects.requireNonNullElse(e.getLocation(), parser.currentLocation());
-            throw new EdnException(place(name, location), "JSON", e.getOriginalMessage());
+            throw new EdnException(position(name, location), "JSON", e.getOriginalMessage());
         }
     }
 
-    private static Place place(String name, TokenStreamLocation location) {
-        return new Place(name, location.getLineNr(), location.getColumnNr());
+    private static TextPosition position(String name, TokenStreamLocation location) {
+        return new TextPosition(name, location.getLineNr(), location.getColumnNr());
     }
 
     /**

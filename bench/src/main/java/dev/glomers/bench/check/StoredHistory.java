@@ -7,7 +7,7 @@ import dev.glomers.checkers.IndependentChecker;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnException;
 import dev.glomers.checkers.edn.Keyword;
-import dev.glomers.checkers.edn.Place;
+import dev.glomers.checkers.edn.TextPosition;
 import dev.glomers.checkers.history.ClientAssignment;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.HistoryFile;
@@ -87,7 +87,9 @@ public record StoredHistory(
                 : HistoryFile.readWithAssumptions(path, name.toString());
         if (read.history().size() == 0 && !Files.exists(path.resolveSibling("results.edn"))) {
             throw new EdnException(
-                    new Place(name.toString(), 1, 1), "an op, a map such as {:index 0, :time 5, ...}", "none at all");
+                    new TextPosition(name.toString(), 1, 1),
+                    "an op, a map such as {:index 0, :time 5, ...}",
+                    "none at all");
         }
         StoredHistory stored = withFilesAround(path, name, read);
         boolean hasKeys = read.history().clientOps().allMatch(op -> op.isMarked(KEY));
@@ -190,11 +192,11 @@ public record StoredHistory(
 
     /** Whether all results have the form {@code [key value]}, even if the invocations of reads do not. */
     public boolean mayHaveKeys() {
-        return history.clientOps().filter(op -> op.type() == OpType.OK).allMatch(op -> isPair(op.value()));
+        return history.clientOps().filter(op -> op.type() == OpType.OK).allMatch(op -> isTuple(op.value()));
     }
 
-    private static boolean isPair(@Nullable Object value) {
-        return value instanceof List<?> pair && pair.size() == 2;
+    private static boolean isTuple(@Nullable Object value) {
+        return value instanceof List<?> tuple && tuple.size() == 2;
     }
 
     /**

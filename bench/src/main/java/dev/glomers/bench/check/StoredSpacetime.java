@@ -168,8 +168,8 @@ public final class StoredSpacetime {
         for (Map.Entry<String, List<Long>> each : asked.entrySet()) {
             List<Long> messages = sent.getOrDefault(each.getKey(), List.of());
             // If an op has no message, the later ops and messages don't match.
-            int pairs = messages.size() == each.getValue().size() ? messages.size() : Math.min(messages.size(), SURE);
-            for (int i = 0; i < Math.min(pairs, each.getValue().size()); i++) {
+            int matches = messages.size() == each.getValue().size() ? messages.size() : Math.min(messages.size(), SURE);
+            for (int i = 0; i < Math.min(matches, each.getValue().size()); i++) {
                 min = Math.min(min, messages.get(i) - each.getValue().get(i));
             }
         }

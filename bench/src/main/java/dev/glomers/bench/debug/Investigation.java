@@ -82,9 +82,9 @@ public final class Investigation implements AutoCloseable {
 
     /** Where the ops so far first differ from those of the reference. */
     public Optional<HistoryDifference> differenceSoFar() {
-        History played = replay.timeline().history();
-        return HistoryDifference.between(reference.history(), played)
-                .filter(difference -> difference.index() < played.size());
+        History actual = replay.timeline().history();
+        return HistoryDifference.between(reference.history(), actual)
+                .filter(difference -> difference.index() < actual.size());
     }
 
     /** Runs the test to its end, and returns where its history first differs from that of the reference. */
@@ -236,7 +236,7 @@ public final class Investigation implements AutoCloseable {
         return new Guest(replay, id, node, output);
     }
 
-    /** Copies a node's storage, or else this path of the node, to a place that does not exist yet. Counts the files. */
+    /** Copies a node's storage, or else this path of the node, to a location that does not exist yet. Counts the files. */
     public int copy(String id, Optional<String> path, Path to) throws IOException {
         requireNode(reference, id);
         Path from = path.isPresent() ? processes(id).get(0).hostPath(path.get()) : replay.storage(id);

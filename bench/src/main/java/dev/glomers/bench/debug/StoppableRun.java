@@ -47,7 +47,7 @@ public final class StoppableRun implements AutoCloseable {
     public record Finished(TestResult result) implements Stop {}
 
     private final PreparedTest test;
-    private final Thread thread = new Thread(this::play, "replay");
+    private final Thread thread = new Thread(this::runPlan, "replay");
     private final Semaphore mayRun = new Semaphore(0);
     private final Semaphore hasStopped = new Semaphore(0);
 
@@ -168,7 +168,7 @@ public final class StoppableRun implements AutoCloseable {
         return loop;
     }
 
-    private void play() {
+    private void runPlan() {
         try {
             stop = new Finished(Session.run(test.plan(), test.scenario(), new Observer()));
         } catch (RuntimeException | Error e) {

@@ -208,14 +208,14 @@ final class ServerSwarm implements Hunt {
                         HuntTechnique.FRESH_KEYS));
     }
 
-    private static boolean isPair(TestPlan plan) {
+    private static boolean hasTwoNodes(TestPlan plan) {
         return plan.nodes().size() == 2 && plan.victims().roles().containsValue(plan.nodes());
     }
 
     private static TestPlan sparse(TestPlan usual, int position) {
         long usualSeconds = usual.timeLimitSeconds();
-        // A pair can often fail over only once, so it gains more from further openings than from longer tests.
-        boolean isShort = position < 3 || Opening.of(usual.seed()) == Opening.YOUNG || isPair(usual);
+        // Two nodes can often fail over only once, so they gain more from further openings than from longer tests.
+        boolean isShort = position < 3 || Opening.of(usual.seed()) == Opening.YOUNG || hasTwoNodes(usual);
         long growth = isShort ? 1 : position < CYCLE ? 2 : 4;
         long seconds = grownSeconds(usual, growth);
         double minRate = usual.nodes().size() == 1 ? MIN_RATE_OF_ONE_NODE : MIN_RATE;

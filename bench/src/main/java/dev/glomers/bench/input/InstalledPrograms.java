@@ -32,7 +32,7 @@ final class InstalledPrograms {
      * Reverses {@link #makePortable}, and also looks in the PATH for programs that the system's directories lack here.
      *
      * @param name the name of the plan's file in messages
-     * @return a note for each program that was found in another place than the plan names
+     * @return a note for each program that was found in another directory than the plan names
      */
     static List<String> locate(JsonNode plan, SearchPath path, String name) {
         List<String> notes = new ArrayList<>();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Converts the paths in a plan or scenario file, which {@link PathWriter} made relative to the file, to absolute ones.
  *
  * <p>People also move such a file alone, for example from an archive into a directory of tests. So if none of the
- * test's files is where the file says, this class looks in other likely places, and adds a note about what it chose.
+ * test's files is where the file says, this class looks in other likely directories, and adds a note about what it chose.
  */
 final class PathReader {
     private static final Pattern VARIABLE =
@@ -29,7 +29,7 @@ final class PathReader {
     private final String name;
     private final Path directory;
 
-    /** Empty if this reader does not look for files in other places. */
+    /** Empty if this reader does not look for files in other directories. */
     private final Optional<Path> workingDirectory;
 
     private final Optional<Path> origin;
@@ -133,7 +133,7 @@ final class PathReader {
                                 : found.group().substring(1)));
     }
 
-    /** Says which files were found in another place than the file names. */
+    /** Says which files were found in another directory than the file names. */
     List<String> notes() {
         return List.copyOf(notes);
     }

@@ -36,7 +36,7 @@ record SavedRole(
                 Optional.of(role.readiness()));
     }
 
-    /** @param key the place of this role in the file */
+    /** @param key the path of this role in the file */
     Role restore(String key, NamedWorkload workload, Path workingDirectory) {
         Launch restored = JsonMistake.at(key + ".launch", () -> launch.restore(workingDirectory));
         if (restored instanceof Launch.Mock) {

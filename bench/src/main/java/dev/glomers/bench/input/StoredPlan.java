@@ -39,7 +39,7 @@ public final class StoredPlan {
 
     /**
      * Corrects the relative paths of a store's plan after the store has been moved or copied to this directory, away
-     * from its place in the project. Does nothing if the store has no plan, like those of Maelstrom.
+     * from its location in the project. Does nothing if the store has no plan, like those of Maelstrom.
      */
     public static void moved(Path store) throws IOException {
         Path file = store.resolve(SavedStores.PLAN);

@@ -130,7 +130,7 @@ public final class SystemFile {
     private Optional<SystemDescription> description(Problems problems) {
         return root(problems)
                 .flatMap(root -> SystemDescription.of(file, root)
-                        .or(() -> root.place()
+                        .or(() -> root.position()
                                 .refuseWhole(
                                         "neither services nor compose",
                                         "the services of a system",
@@ -154,10 +154,10 @@ public final class SystemFile {
                         + flag + "\"" + (flag.startsWith("--") ? " without a value." : "."));
             }
             String value = arguments.get(i + 1);
-            Yaml.Place place = new Yaml.Place(problems, Location.WHOLE_FILE, flag);
+            Yaml.Position position = new Yaml.Position(problems, Location.WHOLE_FILE, flag);
             settings.put(
                     flag.substring(2),
-                    new Yaml.Scalar(place, value, value.matches("\\d+") ? Yaml.Kind.NUMBER : Yaml.Kind.TEXT));
+                    new Yaml.Scalar(position, value, value.matches("\\d+") ? Yaml.Kind.NUMBER : Yaml.Kind.TEXT));
         }
         return settings;
     }

@@ -114,7 +114,7 @@ public final class TestFlags {
     @Option(names = SecretNames.FLAG, hidden = true)
     private List<Path> valuesFrom = List.of();
 
-    /** Takes the place of the store in {@code bench shrink STORE}. */
+    /** Replaces the store in {@code bench shrink STORE}. */
     @Option(names = "--plan", hidden = true)
     private @Nullable Path plan;
 

@@ -55,19 +55,20 @@ public record UnshrunkTest(List<String> flags) {
     /**
      * Reads the flags of the comment.
      *
-     * @param place the beginning of an error message
+     * @param location the beginning of an error message
      * @throws ScenarioException if they are wrong
      */
-    public static UnshrunkTest parse(String place, String text) {
+    public static UnshrunkTest parse(String location, String text) {
         UnshrunkTest test = new UnshrunkTest(ShellWords.split(text)
                 .filter(words -> !words.isEmpty())
-                .orElseThrow(() -> new ScenarioException(place + "expected flags such as --rate 100 --seed 7 after #: "
-                        + SETTING + ", found \"" + text + "\"")));
+                .orElseThrow(
+                        () -> new ScenarioException(location + "expected flags such as --rate 100 --seed 7 after #: "
+                                + SETTING + ", found \"" + text + "\"")));
         try {
             test.options();
             test.counts();
         } catch (InvalidTestException e) {
-            throw new ScenarioException(place + "in the line \"#: " + SETTING + "\": " + e.getMessage());
+            throw new ScenarioException(location + "in the line \"#: " + SETTING + "\": " + e.getMessage());
         }
         return test;
     }

@@ -79,7 +79,7 @@ public final class NodeLogs {
     }
 
     /** A sentence with the path of a node's log, below the cell's directory. Empty if there is none. */
-    public String place(String node) {
+    public String location(String node) {
         return logs.containsKey(node) ? "Its log is store/node-logs/" + node + ".log." : "";
     }
 }

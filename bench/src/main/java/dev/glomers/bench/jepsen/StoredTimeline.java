@@ -127,7 +127,7 @@ public final class StoredTimeline {
         return Double.isNaN(originSeconds) ? firstSeconds : originSeconds;
     }
 
-    /** Follows jepsen.log, and inserts the entries of the other files at their places. */
+    /** Follows jepsen.log, and inserts the entries of the other files at their positions. */
     private final class Merge {
         private final TimedNodeLogs logs;
         private final Consumer<TimelineEntry> reader;

@@ -68,7 +68,7 @@ record TestLogs(HarnessLog harness, NodeLogs nodes, Optional<Path> store, Option
                 .filter(sent -> Packet.isClient(sent.src()))
                 .flatMap(request -> node(request.dest(), all).problemOf(request, isAnswered).stream())
                 .findFirst()
-                .map(problem -> Sentences.more(problem.text(), nodes.place(problem.node())));
+                .map(problem -> Sentences.more(problem.text(), nodes.location(problem.node())));
     }
 
     private MaelstromNode node(String id, List<NetJournal.Sent> journal) {

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The details of a fault. The value of the op that begins a fault is a target, or a pair of a target and these
+ * The details of a fault. The value of the op that begins a fault is a target, or a tuple of a target and these
  * parameters: {@code [:one {:during-sync 2, :seed 17}]}. Since the op has all of them, a scenario can replay the fault,
  * and the fault keeps its meaning while the shrinker moves and removes other events.
  */
@@ -61,7 +61,7 @@ public record FaultParameters(Map<?, ?> values) {
 
     /** The parameters in the value of an op. */
     public static FaultParameters of(@Nullable Object value) {
-        return isPair(value) && Edn.at(value, 1) instanceof Map<?, ?> map ? new FaultParameters(map) : NONE;
+        return isTuple(value) && Edn.at(value, 1) instanceof Map<?, ?> map ? new FaultParameters(map) : NONE;
     }
 
     /** The value of an op that repeats this fault as it has happened. */
@@ -73,11 +73,11 @@ public record FaultParameters(Map<?, ?> values) {
 
     /** The target in the value of an op. */
     public static @Nullable Object target(@Nullable Object value) {
-        return isPair(value) ? Edn.at(value, 0) : value;
+        return isTuple(value) ? Edn.at(value, 0) : value;
     }
 
-    private static boolean isPair(@Nullable Object value) {
-        return value instanceof List<?> pair && pair.size() == 2 && pair.get(1) instanceof Map;
+    private static boolean isTuple(@Nullable Object value) {
+        return value instanceof List<?> tuple && tuple.size() == 2 && tuple.get(1) instanceof Map;
     }
 
     /** The value of an op with this target. */

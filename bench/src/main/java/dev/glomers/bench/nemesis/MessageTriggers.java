@@ -91,9 +91,9 @@ public final class MessageTriggers implements NetworkLog {
     private void await(Runnable done) {
         hasBegun = true;
         loop.schedule(pauseNanos(), () -> {
-            int place = random.nextInt(types.size() + 1);
+            int index = random.nextInt(types.size() + 1);
             // An empty type means that the first message of a new type triggers the fault.
-            String type = types.stream().skip(place).findFirst().orElse("");
+            String type = types.stream().skip(index).findFirst().orElse("");
             Watch begun = new Watch(type, random.nextBoolean(), done);
             watch = begun;
             loop.schedule(intervalNanos, () -> {
@@ -149,12 +149,12 @@ public final class MessageTriggers implements NetworkLog {
     /** Replaces the target {@code :one} by the message's sender or receiver. */
     private Op aimed(Op op) {
         String node = hit;
-        boolean isPair = op.value() instanceof List<?> pair && ONE.equals(pair.get(0));
+        boolean isTuple = op.value() instanceof List<?> tuple && ONE.equals(tuple.get(0));
         // A corruption must stay within the nodes that may be corrupted.
         boolean corrupts = Fault.begunBy(op.f())
                 .filter(kind -> kind.has(FaultTrait.CORRUPTS_FILES))
                 .isPresent();
-        if (node == null || corrupts || !(isPair || ONE.equals(op.value()))) {
+        if (node == null || corrupts || !(isTuple || ONE.equals(op.value()))) {
             return op;
         }
         Fault fault = Fault.begunBy(op.f()).orElse(null);
@@ -167,7 +167,7 @@ public final class MessageTriggers implements NetworkLog {
         }
         if (fault != null && fault.has(FaultTrait.PARTITIONS)) {
             Optional<Boolean> inbound =
-                    op.value() instanceof List<?> pair ? Optional.of(Partition.isInbound(pair)) : Optional.empty();
+                    op.value() instanceof List<?> tuple ? Optional.of(Partition.isInbound(tuple)) : Optional.empty();
             return (victims.isLimited(fault)
                             ? victims.isolating(fault, List.of(node), inbound.orElse(true), !inbound.orElse(false))
                             : Grudge.ofOne(node, nodes, inbound))
@@ -183,8 +183,8 @@ public final class MessageTriggers implements NetworkLog {
                 return plan;
             }
             return plan.withValue(
-                    plan.value() instanceof List<?> pair
-                            ? Collections.unmodifiableList(Arrays.asList(ONE, pair.get(1)))
+                    plan.value() instanceof List<?> tuple
+                            ? Collections.unmodifiableList(Arrays.asList(ONE, tuple.get(1)))
                             : ONE);
         };
         return context -> faults.next(context).with(aim, rest -> aimed(seed.next(), rest));

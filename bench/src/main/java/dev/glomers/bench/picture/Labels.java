@@ -8,7 +8,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Places texts beside the starts of arrows. Shortens them so that none covers another one. spacetime.js has the same
+ * Puts texts beside the starts of arrows. Shortens them so that none covers another one. spacetime.js has the same
  * rules.
  */
 final class Labels {

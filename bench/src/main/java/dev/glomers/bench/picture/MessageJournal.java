@@ -21,7 +21,7 @@ public final class MessageJournal implements NetworkLog {
     private long startNanos;
     private long bytes;
     private long unseen;
-    /** Each packet knows its place. If a fault duplicates a packet, it arrives twice. */
+    /** Each packet knows its position. If a fault duplicates a packet, it arrives twice. */
     private final List<Message> messages = new ArrayList<>();
 
     /** @param timeNanos the time since the test began */
@@ -78,7 +78,7 @@ public final class MessageJournal implements NetworkLog {
             if (packet.isSegment(Segment.Kind.RESET)) {
                 refuse(message);
             }
-            packet.setPlace(messages.size());
+            packet.setPosition(messages.size());
             messages.add(message);
             events.add(new Event(message, true, message.sentNanos));
         }
@@ -100,7 +100,7 @@ public final class MessageJournal implements NetworkLog {
         if (!begun) {
             return;
         }
-        @Nullable Message message = packet.place() < 0 ? null : messages.get(packet.place());
+        @Nullable Message message = packet.index() < 0 ? null : messages.get(packet.index());
         long timeNanos = nowNanos.getAsLong() - startNanos;
         if (message != null) {
             message.arrivals.add(timeNanos);

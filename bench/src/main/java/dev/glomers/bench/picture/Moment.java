@@ -22,7 +22,7 @@ final class Moment {
     private final long timeNanos;
     private final Kind kind;
     private final int lane;
-    private int place = -1;
+    private int index = -1;
 
     Moment(long timeNanos, Kind kind, int lane) {
         this.timeNanos = timeNanos;
@@ -33,8 +33,8 @@ final class Moment {
     static void number(List<Moment> all) {
         all.sort((a, b) ->
                 a.timeNanos == b.timeNanos ? a.kind.compareTo(b.kind) : Long.compare(a.timeNanos, b.timeNanos));
-        for (int place = 0; place < all.size(); place++) {
-            all.get(place).place = place;
+        for (int index = 0; index < all.size(); index++) {
+            all.get(index).index = index;
         }
     }
 
@@ -51,7 +51,7 @@ final class Moment {
     }
 
     /** The event's position, from 0; -1 for {@link #NEVER}, and before a call of {@link #number}. */
-    int place() {
-        return place;
+    int index() {
+        return index;
     }
 }

@@ -30,7 +30,7 @@ final class RepeatedRounds {
     /** Rows that repeat those before them this many times. {@code to} is the first row after them. */
     record Repeat(int from, int to, int times) {}
 
-    /** @param rowOf the row of the picture for each event, by the event's place */
+    /** @param rowOf the row of the picture for each event, by the event's index */
     RepeatedRounds(List<Arrow> arrows, int[] rowOf) {
         int[] rows = numberRows(numberEvents(arrows, rowOf), rowOf);
         BitSet crossed = crossedBoundaries(arrows, rowOf);
@@ -57,12 +57,12 @@ final class RepeatedRounds {
             if (packet.involvesClient()) {
                 continue;
             }
-            int rowsInFlight = receivingRow(arrow, rowOf) - rowOf[arrow.from().place()];
+            int rowsInFlight = receivingRow(arrow, rowOf) - rowOf[arrow.from().index()];
             List<?> shape = List.of(arrow.src(), arrow.dest(), rowsInFlight, describe(packet));
             int number = known.computeIfAbsent(shape, each -> rowOf.length + 2 * known.size());
-            events[arrow.from().place()] = number;
+            events[arrow.from().index()] = number;
             if (arrow.to() != Moment.NEVER) {
-                events[arrow.to().place()] = number + 1;
+                events[arrow.to().index()] = number + 1;
             }
         }
         return events;
@@ -71,11 +71,11 @@ final class RepeatedRounds {
     /** Gives each row a number, so that rows with the same events have the same number. */
     private static int[] numberRows(int[] events, int[] rowOf) {
         List<Set<Integer>> contents = new ArrayList<>();
-        for (int place = 0; place < rowOf.length; place++) {
-            if (rowOf[place] == contents.size()) {
+        for (int index = 0; index < rowOf.length; index++) {
+            if (rowOf[index] == contents.size()) {
                 contents.add(new TreeSet<>());
             }
-            contents.get(rowOf[place]).add(events[place]);
+            contents.get(rowOf[index]).add(events[index]);
         }
         Map<Set<Integer>, Integer> known = new LinkedHashMap<>();
         return contents.stream()
@@ -87,7 +87,7 @@ final class RepeatedRounds {
     private static BitSet crossedBoundaries(List<Arrow> arrows, int[] rowOf) {
         BitSet crossed = new BitSet();
         for (Arrow arrow : arrows) {
-            crossed.set(rowOf[arrow.from().place()] + 1, receivingRow(arrow, rowOf) + 1);
+            crossed.set(rowOf[arrow.from().index()] + 1, receivingRow(arrow, rowOf) + 1);
         }
         return crossed;
     }
@@ -95,7 +95,7 @@ final class RepeatedRounds {
     /** The row in which an arrow ends. The arrow of a lost message ends in the row in which it starts. */
     private static int receivingRow(Arrow arrow, int[] rowOf) {
         return rowOf[
-                arrow.to() == Moment.NEVER ? arrow.from().place() : arrow.to().place()];
+                arrow.to() == Moment.NEVER ? arrow.from().index() : arrow.to().index()];
     }
 
     private static int[] positions(int rowCount, List<Repeat> repeats) {

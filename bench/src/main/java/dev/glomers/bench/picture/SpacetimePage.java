@@ -85,10 +85,10 @@ final class SpacetimePage {
             add(lanes, lane.name(), lane.kind().name().toLowerCase(Locale.ROOT), lane.node());
         }
         ArrayNode ops = data.putArray("ops");
-        int place = 0;
+        int index = 0;
         for (Bar bar : run.bars) {
-            add(bar, place, ops);
-            place = bar.from().place();
+            add(bar, index, ops);
+            index = bar.from().index();
         }
         ArrayNode ids = data.putArray("parties");
         parties.keySet().forEach(id -> add(ids, id, run.participants.of(id)));
@@ -100,7 +100,7 @@ final class SpacetimePage {
         ArrayNode faults = data.putArray("faults");
         for (Shade shade : run.shades) {
             FaultInterval fault = shade.fault();
-            add(faults, fault.fault().name(), shade.from(), shade.to(), shade.text(), fault.place());
+            add(faults, fault.fault().name(), shade.from(), shade.to(), shade.text(), fault.index());
         }
         ArrayNode outages = data.putArray("outages");
         run.downs.forEach(down -> add(outages, down.lane(), down.what(), down.from(), down.to()));
@@ -115,7 +115,7 @@ final class SpacetimePage {
     private static ArrayNode add(ArrayNode all, Object... fields) {
         ArrayNode array = all.addArray();
         for (Object field : fields) {
-            Object value = field instanceof Moment moment ? moment.place() : field;
+            Object value = field instanceof Moment moment ? moment.index() : field;
             if (value instanceof Integer number) {
                 array.add(number);
             } else {
@@ -125,12 +125,12 @@ final class SpacetimePage {
         return array;
     }
 
-    private static void add(Bar bar, int placeBefore, ArrayNode ops) {
+    private static void add(Bar bar, int indexBefore, ArrayNode ops) {
         Operation operation = bar.operation();
         Op asked = operation.invocation();
         String type =
                 operation.type() == OpType.INVOKE ? "none" : operation.type().label();
-        int from = bar.from().place() - placeBefore;
+        int from = bar.from().index() - indexBefore;
         int length = length(bar.from(), bar.to());
         String extra = operation.last().extra().entrySet().stream()
                 .map(entry -> entry.getKey().name() + " " + Edn.excerpt(entry.getValue(), VALUE))
@@ -143,7 +143,7 @@ final class SpacetimePage {
 
     /** The number of events between the two; 0 if there was no end. */
     private static int length(Moment from, Moment to) {
-        return to.place() < 0 ? 0 : to.place() - from.place();
+        return to.index() < 0 ? 0 : to.index() - from.index();
     }
 
     /** Copies bodies as JSON text: parsing them would take longer than everything else here. */
@@ -156,14 +156,14 @@ final class SpacetimePage {
             max /= 2;
         }
         StringBuilder messages = new StringBuilder((int) Math.min(MAX_LETTERS, letters(lengths, max)));
-        int place = 0;
+        int index = 0;
         for (Arrow arrow : run.arrows) {
             Packet packet = arrow.message().packet();
-            int from = arrow.from().place();
+            int from = arrow.from().index();
             messages.append(messages.isEmpty() ? "[" : ",[").append(party(packet.src()));
-            messages.append(',').append(party(packet.dest())).append(',').append(from - place);
+            messages.append(',').append(party(packet.dest())).append(',').append(from - index);
             messages.append(',').append(length(arrow.from(), arrow.to())).append(',');
-            place = from;
+            index = from;
             String json = new String(packet.json(), StandardCharsets.UTF_8);
             // This can't match in the ids before the body, since quotes are escaped there.
             int begin = json.indexOf(BODY) + BODY.length();
@@ -201,20 +201,21 @@ final class SpacetimePage {
 
     /** Adds the steps with the indices of their ops and messages, and the indices of all messages with the value. */
     private void add(ValueStory story, ObjectNode object) {
-        Map<Packet, Integer> places = new LinkedHashMap<>();
-        for (int place = 0; place < run.arrows.size(); place++) {
-            places.putIfAbsent(run.arrows.get(place).message().packet(), place);
+        Map<Packet, Integer> indexes = new LinkedHashMap<>();
+        for (int index = 0; index < run.arrows.size(); index++) {
+            indexes.putIfAbsent(run.arrows.get(index).message().packet(), index);
         }
         object.put("value", story.value());
         ArrayNode steps = object.putArray("steps");
         for (ValueStory.Step step : story.steps()) {
             int op = step.event() instanceof Op event ? run.barOf(event) : -1;
-            int message =
-                    step.event() instanceof MessageJournal.Message event ? places.getOrDefault(event.packet(), -1) : -1;
+            int message = step.event() instanceof MessageJournal.Message event
+                    ? indexes.getOrDefault(event.packet(), -1)
+                    : -1;
             int log = run.notes.stream().map(Note::line).toList().indexOf(step.event());
             add(steps, step.words(), op, message, step.isStuck() ? 1 : 0, log);
         }
         ArrayNode carriers = object.putArray("messages");
-        story.messages().forEach(each -> carriers.add(places.get(each.packet())));
+        story.messages().forEach(each -> carriers.add(indexes.get(each.packet())));
     }
 }

@@ -118,7 +118,7 @@ final class SpacetimeSheet {
             // An op and its request can share a row, and so can the reply and the end of the op.
             boolean isCovered = taken.containsKey(lane) && !(isClient(lane) && areOne(taken.get(lane), kind));
             boolean isLate = !taken.isEmpty() && moment.timeNanos() - rowNanos > MAX_ROW_NANOS;
-            if (isAlone || isCovered || isLate || sent != null && rowOf[sent.place()] == row) {
+            if (isAlone || isCovered || isLate || sent != null && rowOf[sent.index()] == row) {
                 row++;
                 taken.clear();
             }
@@ -126,13 +126,13 @@ final class SpacetimeSheet {
                 rowNanos = moment.timeNanos();
             }
             taken.put(lane, kind);
-            rowOf[moment.place()] = row;
+            rowOf[moment.index()] = row;
         }
         return rowOf;
     }
 
     private boolean isShown(Arrow arrow) {
-        return !repeatedRounds.isLeftOut(rows[arrow.from().place()]);
+        return !repeatedRounds.isLeftOut(rows[arrow.from().index()]);
     }
 
     private static boolean areOne(@Nullable Kind before, Kind kind) {
@@ -153,7 +153,7 @@ final class SpacetimeSheet {
 
     private double y(Moment moment) {
         int last = rows.length == 0 ? 0 : rows[rows.length - 1] + 1;
-        int row = moment == Moment.NEVER ? last : rows[moment.place()];
+        int row = moment == Moment.NEVER ? last : rows[moment.index()];
         return top + repeatedRounds.shown(row) * (double) ROW;
     }
 
@@ -208,8 +208,8 @@ final class SpacetimeSheet {
         });
     }
 
-    private void lane(int place, double bottom) {
-        svg.add("<path class='$' d='M$ $V$'/>", isNode(place) ? "node" : "lane", x(place), top - ROW / 2.0, bottom);
+    private void lane(int index, double bottom) {
+        svg.add("<path class='$' d='M$ $V$'/>", isNode(index) ? "node" : "lane", x(index), top - ROW / 2.0, bottom);
     }
 
     private void heads(double y) {
@@ -240,16 +240,16 @@ final class SpacetimeSheet {
                 .limit(1)
                 .flatMap(finding -> finding.ops().stream())
                 .toList();
-        int place = blamed.indexOf(bar.operation().last());
+        int index = blamed.indexOf(bar.operation().last());
         OpType type = bar.operation().type();
         String kind = type == OpType.INVOKE ? "none" : type.label();
         double x = x(bar.lane()) - half();
         double top = y(bar.from()) - ROW * 0.42;
         double height = y(bar.to()) + ROW * 0.42 - top;
-        svg.add("<rect class='$$' x='$' y='$' ", kind, place < 0 ? "" : " blamed", x, top);
+        svg.add("<rect class='$$' x='$' y='$' ", kind, index < 0 ? "" : " blamed", x, top);
         svg.add("width='$' height='$' rx='3'/>", 2 * half(), height);
         double width = 2 * half() - 10;
-        List<String> asked = TEXT.wrap(name(place) + EventText.asked(bar.operation(), VALUE), width);
+        List<String> asked = TEXT.wrap(name(index) + EventText.asked(bar.operation(), VALUE), width);
         List<String> got = TEXT.wrap(end(bar), width);
         int room = (int) (height / LINE);
         int forGot = Math.min(got.size(), Math.max(1, room - asked.size()));
@@ -258,12 +258,12 @@ final class SpacetimeSheet {
     }
 
     /** The checker's name for an op of the first finding, such as T1, or else a mark. */
-    private String name(int place) {
-        if (place < 0) {
+    private String name(int index) {
+        if (index < 0) {
             return "";
         }
         boolean isNamed = run.findings.get(0).words().contains("T1");
-        return isNamed ? "T" + (place + 1) + " " : place == 0 ? "✗ " : "• ";
+        return isNamed ? "T" + (index + 1) + " " : index == 0 ? "✗ " : "• ";
     }
 
     private static String end(Bar bar) {
@@ -339,7 +339,7 @@ final class SpacetimeSheet {
 
     private void repeat(Repeat repeat) {
         long end = run.moments.stream()
-                .filter(moment -> rows[moment.place()] < repeat.to())
+                .filter(moment -> rows[moment.index()] < repeat.to())
                 .mapToLong(Moment::timeNanos)
                 .max()
                 .orElse(0);
@@ -355,9 +355,9 @@ final class SpacetimeSheet {
         int row = -1;
         for (Moment moment : run.moments) {
             String time = UnitFormat.millis(moment.timeNanos());
-            if (rows[moment.place()] != row && !time.equals(last) && !repeatedRounds.isLeftOut(rows[moment.place()])) {
+            if (rows[moment.index()] != row && !time.equals(last) && !repeatedRounds.isLeftOut(rows[moment.index()])) {
                 last = time;
-                row = rows[moment.place()];
+                row = rows[moment.index()];
                 svg.text("q e", LEFT - 10, y(moment) + 4, time);
             }
         }

@@ -244,16 +244,16 @@ public final class ValueMessages {
         if (node.isObject()) {
             walkObject(node, field, isOfKey, visitor);
         } else if (node.isArray()) {
-            // In a list of pairs, such as offsets and messages, each place has its own meaning.
-            boolean isPair = node.size() == 2 && field.endsWith(ITEM);
+            // In a list of tuples, such as offsets and messages, each index has its own meaning.
+            boolean isTuple = node.size() == 2 && field.endsWith(ITEM);
             String items = field + ITEM;
-            int place = !isOfKey && node.size() <= MAX_STEP_LENGTH ? placeOfKey(node) : -1;
+            int index = !isOfKey && node.size() <= MAX_STEP_LENGTH ? indexOfKey(node) : -1;
             for (int i = 0; i < node.size(); i++) {
-                if (i != place) {
+                if (i != index) {
                     walk(
                             node.get(i),
-                            isPair || (place == 0 && node.size() > 2) ? field + i : items,
-                            isOfKey || place >= 0,
+                            isTuple || (index == 0 && node.size() > 2) ? field + i : items,
+                            isOfKey || index >= 0,
                             visitor);
                 }
             }
@@ -289,8 +289,8 @@ public final class ValueMessages {
         }
     }
 
-    /** The place of the key in a step such as {@code ["append", 9, 3]}; -1 if it has none. */
-    private int placeOfKey(JsonNode step) {
+    /** The index of the key in a step such as {@code ["append", 9, 3]}; -1 if it has none. */
+    private int indexOfKey(JsonNode step) {
         return step.size() > 0 && isKey(step.get(0)) ? 0 : step.size() > 2 && isKey(step.get(1)) ? 1 : -1;
     }
 

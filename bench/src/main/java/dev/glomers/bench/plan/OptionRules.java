@@ -26,7 +26,7 @@ public final class OptionRules {
                 new Mistake(found, type.expected(), ofScript.orElse(type.fix().apply(found))));
     }
 
-    /** Like {@link #mistake}, for a place where {@link TestOption#withoutUnit} applies. */
+    /** Like {@link #mistake}, for a position where {@link TestOption#withoutUnit} applies. */
     public static Optional<Mistake> mistakeWithUnit(TestOption option, String value) {
         String expected = option.expected() + (option.isTime() ? ", or such a time with its unit, as in 2s" : "");
         return mistake(option, option.withoutUnit(value))

@@ -76,7 +76,7 @@ public record OldFailure(String name, Optional<UnshrunkTest> unshrunk) {
 
     private static PreparedTest noted(PreparedTest test, Variation variation, String label) {
         return variation
-                .inPlaceOf(test)
+                .insteadOf(test)
                 .withNotes(List.of(PASSES + ", but " + label + " does: " + variation.describe() + "."));
     }
 }

@@ -168,7 +168,7 @@ public final class Regression {
 
     private Decision decision(Trial trial) {
         return new Decision(
-                trial.test().inPlaceOf(test).withNotes(warnings),
+                trial.test().insteadOf(test).withNotes(warnings),
                 trial.outcome().with(doubts, List.of()));
     }
 }

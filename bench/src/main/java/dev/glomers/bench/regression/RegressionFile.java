@@ -97,28 +97,30 @@ public record RegressionFile(
                 }
                 continue;
             }
-            String place = name + ":" + number + ": ";
+            String location = name + ":" + number + ": ";
             String value = setting.group(2);
             switch (setting.group(1)) {
-                case "bug" -> bug = checked(place, value, "[a-zA-Z].*", "the name of a failure, such as lost-element");
+                case "bug" ->
+                    bug = checked(location, value, "[a-zA-Z].*", "the name of a failure, such as lost-element");
                 case "variations" ->
-                    variations = Integer.parseInt(checked(place, value, "\\d{1,4}", "a number from 0 to 9999"));
+                    variations = Integer.parseInt(checked(location, value, "\\d{1,4}", "a number from 0 to 9999"));
                 case "build" -> build.add(value);
-                case UnshrunkTest.SETTING -> unshrunk = Optional.of(UnshrunkTest.parse(place, value));
+                case UnshrunkTest.SETTING -> unshrunk = Optional.of(UnshrunkTest.parse(location, value));
                 case WrittenBy.SETTING -> {
                     // A regression test runs its variations in any build.
                 }
                 default ->
-                    throw new ScenarioException(place + "expected bug, variations, unshrunk or build after #:, found "
-                            + Edn.write(setting.group(1)) + "; begin a comment with # and a space");
+                    throw new ScenarioException(
+                            location + "expected bug, variations, unshrunk or build after #:, found "
+                                    + Edn.write(setting.group(1)) + "; begin a comment with # and a space");
             }
         }
         return Optional.of(new RegressionFile(bug, variations, String.join("\n", build), succeeded, unshrunk));
     }
 
-    private static String checked(String place, String value, String form, String expected) {
+    private static String checked(String location, String value, String form, String expected) {
         if (!value.strip().matches(form)) {
-            throw new ScenarioException(place + "expected " + expected + ", found " + Edn.write(value.strip()));
+            throw new ScenarioException(location + "expected " + expected + ", found " + Edn.write(value.strip()));
         }
         return value.strip();
     }

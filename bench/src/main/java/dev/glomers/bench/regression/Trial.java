@@ -124,17 +124,17 @@ record Trial(Variation test, TestResult outcome, Optional<Scenario> effective) {
         effective.ifPresent(script -> script.events().forEach(event -> played.add(event.line())));
         Set<Integer> succeeded = succeeded();
         for (Event event : test.scenario().map(Scenario::events).orElse(List.of())) {
-            String place = " in line " + event.line();
+            String location = " in line " + event.line();
             if (!played.contains(event.line())) {
                 departures.put(
                         event.line(),
                         event.isPreemption()
-                                ? "the preemption" + place + " never happens"
-                                : "the " + event.f() + place + " is left out");
+                                ? "the preemption" + location + " never happens"
+                                : "the " + event.f() + location + " is left out");
             } else if (!event.isFault()
                     && succeededBefore.contains(event.line())
                     && !succeeded.contains(event.line())) {
-                departures.put(event.line(), "the " + event.f() + place + " no longer succeeds");
+                departures.put(event.line(), "the " + event.f() + location + " no longer succeeds");
             }
         }
         idleRules().forEach(line -> departures.put(line, "the rule in line " + line + " matches no message"));

@@ -79,7 +79,7 @@ record Variation(TestPlan plan, Optional<Scenario> scenario, List<String> change
     }
 
     /** This variation in the place of a test, with that test's other settings. */
-    PreparedTest inPlaceOf(PreparedTest test) {
+    PreparedTest insteadOf(PreparedTest test) {
         return new PreparedTest(
                 plan, scenario, test.scenarioOut(), test.isClockAutomatic(), test.notes(), test.recordsSyscalls());
     }

@@ -110,7 +110,7 @@ public record Scenario(
             List<MessageRule> messages) {
         List<Event> events = new ArrayList<>();
         Op fault = null;
-        int place = 0;
+        int index = 0;
         for (Op op : history) {
             // A test repeats its final reads by itself, for as long as it has to.
             if (op.type() == OpType.INVOKE && !ProgramOps.isReported(op) && !RepeatedReads.isRepetition(op)) {
@@ -118,26 +118,26 @@ public record Scenario(
                 events.add(
                         new Event(0, op.timeNanos(), op.process() % clients, op.f(), op.value(), sent.extra(), null));
             } else if (!op.isClient()) {
-                // The nemesis runs one op at a time, so its ops alternate: begun, done. The event has the place of the
+                // The nemesis runs one op at a time, so its ops alternate: begun, done. The event has the index of the
                 // beginning, since clients may have begun ops at the same time.
                 if (fault == null) {
                     fault = op;
-                    place = events.size();
+                    index = events.size();
                 } else {
                     Event event = Event.fault(fault, op);
                     // A fault at a point begins to wait before its op.
                     while (event.point().isPresent()
-                            && place > 0
-                            && events.get(place - 1).timeNanos() > event.timeNanos()) {
-                        place--;
+                            && index > 0
+                            && events.get(index - 1).timeNanos() > event.timeNanos()) {
+                        index--;
                     }
-                    events.add(place, event);
+                    events.add(index, event);
                     fault = null;
                 }
             }
         }
         if (fault != null) {
-            events.add(place, Event.fault(fault, fault));
+            events.add(index, Event.fault(fault, fault));
         }
         boolean haveChanged = events.stream().anyMatch(event -> event.isOf(Fault.MEMBERSHIP));
         return new Scenario("run", flags, OptionalLong.of(seed), haveChanged ? List.of() : members, events, messages);

@@ -1,6 +1,6 @@
 package dev.glomers.bench.scenario;
 
-import dev.glomers.checkers.edn.Place;
+import dev.glomers.checkers.edn.TextPosition;
 
 /** Thrown if a scenario can't be read or played. The message is for the user, and names the line. */
 public final class ScenarioException extends IllegalArgumentException {
@@ -11,11 +11,11 @@ public final class ScenarioException extends IllegalArgumentException {
         super(message);
     }
 
-    public ScenarioException(Place place, String message) {
-        super(place + ": " + message);
+    public ScenarioException(TextPosition position, String message) {
+        super(position + ": " + message);
     }
 
-    ScenarioException(Place place, String message, Throwable cause) {
-        super(place + ": " + message, cause);
+    ScenarioException(TextPosition position, String message, Throwable cause) {
+        super(position + ": " + message, cause);
     }
 }

@@ -2,7 +2,7 @@ package dev.glomers.bench.scenario;
 
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnException;
-import dev.glomers.checkers.edn.Place;
+import dev.glomers.checkers.edn.TextPosition;
 import dev.glomers.checkers.text.Cut;
 import java.io.StringReader;
 import java.math.BigDecimal;
@@ -77,7 +77,7 @@ final class ScenarioLine {
         return peek(0);
     }
 
-    /** Returns the word so many places after the next one. */
+    /** Returns the word so many positions after the next one. */
     String peek(int ahead) {
         return next + ahead < words.size() ? words.get(next + ahead) : "";
     }
@@ -196,7 +196,7 @@ final class ScenarioLine {
     /** Creates an error at the next word. */
     ScenarioException error(String message) {
         int start = isAtEnd() ? text.stripTrailing().length() : starts.get(next);
-        return new ScenarioException(new Place(source, number, start + 1), message);
+        return new ScenarioException(new TextPosition(source, number, start + 1), message);
     }
 
     /** Creates an error at the previous word. */

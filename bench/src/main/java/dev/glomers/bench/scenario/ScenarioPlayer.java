@@ -16,7 +16,7 @@ import dev.glomers.bench.workload.generator.Plan;
 import dev.glomers.bench.workload.generator.Step;
 import dev.glomers.bench.workload.generator.Threads;
 import dev.glomers.checkers.edn.Edn;
-import dev.glomers.checkers.edn.Place;
+import dev.glomers.checkers.edn.TextPosition;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.node.Timer;
 import java.util.ArrayList;
@@ -105,7 +105,7 @@ public final class ScenarioPlayer {
     }
 
     private ScenarioException error(int line, String message) {
-        return new ScenarioException(new Place(scenario.name(), line, 1), message);
+        return new ScenarioException(new TextPosition(scenario.name(), line, 1), message);
     }
 
     /**
@@ -281,7 +281,7 @@ public final class ScenarioPlayer {
                 .mapToInt(Event::line)
                 .findFirst()
                 .orElse(0);
-        return new ScenarioException(new Place(scenario.name(), line, 1), message, cause);
+        return new ScenarioException(new TextPosition(scenario.name(), line, 1), message, cause);
     }
 
     private String examples(Generator usual) {

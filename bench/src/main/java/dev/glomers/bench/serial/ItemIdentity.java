@@ -13,8 +13,8 @@ final class ItemIdentity {
 
     private ItemIdentity() {}
 
-    /** The values that the items have in one place, in two versions of a list. */
-    private record Column(List<Object> place, List<Object> before, List<Object> now) {
+    /** The values that the items have at one path, in two versions of a list. */
+    private record Column(List<Object> path, List<Object> before, List<Object> now) {
         boolean keepsPositions() {
             int size = Math.min(before.size(), now.size());
             return before.subList(0, size).equals(now.subList(0, size));
@@ -33,14 +33,14 @@ final class ItemIdentity {
         if (now.isEmpty()) {
             return item -> item;
         }
-        List<List<Object>> places = Ids.placesIn(now.get(0));
-        List<Column> columns = places.stream()
-                .map(place -> new Column(place, distinctValues(before, place), distinctValues(now, place)))
+        List<List<Object>> paths = Ids.pathsIn(now.get(0));
+        List<Column> columns = paths.stream()
+                .map(path -> new Column(path, distinctValues(before, path), distinctValues(now, path)))
                 .filter(column -> column.before.size() == before.size()
                         && column.now.size() == now.size()
                         && column.countKept() > 0)
                 .toList();
-        if (now.size() == 1 && 2 * columns.size() <= places.size()) {
+        if (now.size() == 1 && 2 * columns.size() <= paths.size()) {
             // No field of a single item has a duplicate, so it is an old item only if most of them agree.
             return item -> item;
         }
@@ -48,12 +48,12 @@ final class ItemIdentity {
                 columns.stream().filter(column -> !column.keepsPositions()).toList();
         Optional<Column> id = (2 * moved.size() > columns.size() ? moved : columns)
                 .stream().max(Comparator.comparing(Column::countKept));
-        return item -> id.flatMap(column -> Ids.at(item, column.place)).orElse(item);
+        return item -> id.flatMap(column -> Ids.at(item, column.path)).orElse(item);
     }
 
-    private static List<Object> distinctValues(List<?> items, List<Object> place) {
+    private static List<Object> distinctValues(List<?> items, List<Object> path) {
         return items.stream()
-                .flatMap(item -> Ids.at(item, place).stream())
+                .flatMap(item -> Ids.at(item, path).stream())
                 .distinct()
                 .toList();
     }

@@ -7,7 +7,7 @@ import dev.glomers.bench.support.Nearest;
 import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
-import dev.glomers.checkers.edn.Place;
+import dev.glomers.checkers.edn.TextPosition;
 import dev.glomers.checkers.serial.Pair;
 import dev.glomers.checkers.serial.Side;
 import java.util.ArrayList;
@@ -78,7 +78,7 @@ public final class PairEvents {
                 Event event = events.get(i);
                 Optional<String> problem = problem(event, i, graph);
                 if (problem.isPresent()) {
-                    throw new ScenarioException(new Place(scenario.name(), event.line(), 1), problem.get());
+                    throw new ScenarioException(new TextPosition(scenario.name(), event.line(), 1), problem.get());
                 }
             }
         }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class ResourceIds {
     private final RequestGraph graph;
     private final RoundClient client;
-    private final Map<String, Optional<List<Object>>> places = new TreeMap<>();
+    private final Map<String, Optional<List<Object>>> paths = new TreeMap<>();
 
     ResourceIds(RequestGraph graph, RoundClient client) {
         this.graph = graph;
@@ -24,41 +24,41 @@ final class ResourceIds {
     }
 
     /**
-     * Learns the place from a request's first result.
+     * Learns the path from a request's first result.
      *
      * @param captured that result, and the request's captures
      */
     void learn(String request, Map<String, @Nullable Object> captured) {
-        if (!places.containsKey(request)
+        if (!paths.containsKey(request)
                 && !graph.get(request).isRead()
                 && captured.get(request) instanceof Map<?, ?> result) {
-            List<List<Object>> all = Ids.placesIn(result);
+            List<List<Object>> all = Ids.pathsIn(result);
             // A write may also use a version or a price, so the reads come first.
             Stream<List<Object>> used = graph.requests().values().stream()
                     .filter(user -> user.needs().contains(request) && client.resolves(user.name(), captured))
                     .sorted(Comparator.comparing(RoundClient.Outline::hasFixedUrl)
                             .thenComparing(user -> !user.isRead()))
                     .flatMap(user -> all.stream()
-                            .filter(place -> !client.resolves(
-                                    user.name(), Collections.singletonMap(request, without(result, place)))));
+                            .filter(path -> !client.resolves(
+                                    user.name(), Collections.singletonMap(request, without(result, path)))));
             // A capture from a header has a number as a text.
             List<String> texts = captured.values().stream().map(String::valueOf).toList();
             Stream<List<Object>> ofCaptures = all.stream()
-                    .filter(place ->
-                            texts.contains(String.valueOf(Ids.at(result, place).orElseThrow())));
-            places.put(request, Stream.concat(used, ofCaptures).findFirst());
+                    .filter(path ->
+                            texts.contains(String.valueOf(Ids.at(result, path).orElseThrow())));
+            paths.put(request, Stream.concat(used, ofCaptures).findFirst());
         }
     }
 
     /** Empty if no request uses a field of this one's result. */
-    Optional<List<Object>> placeIn(String request) {
-        return places.getOrDefault(request, Optional.empty());
+    Optional<List<Object>> pathIn(String request) {
+        return paths.getOrDefault(request, Optional.empty());
     }
 
-    private static Map<?, ?> without(Map<?, ?> result, List<Object> place) {
+    private static Map<?, ?> without(Map<?, ?> result, List<Object> path) {
         Map<Object, Object> rest = new LinkedHashMap<>(result);
-        if (rest.remove(place.get(0)) instanceof Map<?, ?> inner) {
-            rest.put(place.get(0), without(inner, place.subList(1, place.size())));
+        if (rest.remove(path.get(0)) instanceof Map<?, ?> inner) {
+            rest.put(path.get(0), without(inner, path.subList(1, path.size())));
         }
         return rest;
     }

@@ -29,11 +29,11 @@ record ReusedIds(Map<Object, RoundRun> earlier, List<Object> later) {
     /** One for each field that may be the write's id, and that no two rounds have shared before the crash. */
     static List<ReusedIds> of(String write, Rounds test) {
         History history = test.actors.history();
-        Optional<List<Object>> known = test.ids.placeIn(write);
+        Optional<List<Object>> known = test.ids.pathIn(write);
         Stream<Function<Op, Optional<Object>>> fields = (known.isPresent()
                         ? known.stream()
-                        : listedPlaces(history, write))
-                .map(place -> op -> Ids.at(op.value(), place));
+                        : listedPaths(history, write))
+                .map(path -> op -> Ids.at(op.value(), path));
         Function<Op, Optional<Object>> location =
                 op -> Optional.ofNullable(op.extra().get(RoundOps.LOCATION));
         int firstCrash = history.nemesisOps().get(0).index();
@@ -42,19 +42,19 @@ record ReusedIds(Map<Object, RoundRun> earlier, List<Object> later) {
                 .toList();
     }
 
-    private static Stream<List<Object>> listedPlaces(History history, String write) {
+    private static Stream<List<Object>> listedPaths(History history, String write) {
         return history.clientOps()
                 .filter(op -> op.f().equals(write) && op.type() == OpType.OK)
                 .limit(1)
-                .flatMap(first -> Ids.placesIn(first.value()).stream()
-                        .filter(place -> history.clientOps()
-                                .anyMatch(op -> op.isMarked(RoundOps.READING) && lists(op.value(), place, first))));
+                .flatMap(first -> Ids.pathsIn(first.value()).stream()
+                        .filter(path -> history.clientOps()
+                                .anyMatch(op -> op.isMarked(RoundOps.READING) && lists(op.value(), path, first))));
     }
 
-    private static boolean lists(@Nullable Object result, List<Object> place, Op write) {
+    private static boolean lists(@Nullable Object result, List<Object> path, Op write) {
         return ResultMap.items(result).stream()
-                        .anyMatch(item -> Ids.at(item, place).equals(Ids.at(write.value(), place)))
-                || ResultMap.fields(result).values().stream().anyMatch(inner -> lists(inner, place, write));
+                        .anyMatch(item -> Ids.at(item, path).equals(Ids.at(write.value(), path)))
+                || ResultMap.fields(result).values().stream().anyMatch(inner -> lists(inner, path, write));
     }
 
     private static Optional<ReusedIds> of(

@@ -231,7 +231,7 @@ final class RoundRun {
         valuesOfSetUp.putIfAbsent(request, fresh);
         RoundClient.Call call = actors.sender(Side.A).prepare(request, fresh, scope.variables);
         actors.await(start(Side.A, request, call, Map.of(RoundOps.SETUP, resource), RoundRun::withoutMarkup, op -> {}));
-        test.ids.placeIn(request).ifPresent(place -> annotate(RoundOps.ID, place));
+        test.ids.pathIn(request).ifPresent(path -> annotate(RoundOps.ID, path));
         scope.variables.putAll(call.captured());
         return !call.captured().isEmpty();
     }

@@ -135,7 +135,7 @@ public final class Session {
         }
         isolation.departure().map(Sentences::text).ifPresent(this::printOnce);
         try (recorder) {
-            Optional<Attempt> again = playOrRetry();
+            Optional<Attempt> again = runOrRetry();
             return again.isPresent() ? again.get() : new Next.Result(findings.judge());
         } catch (NodeFailure failure) {
             return new Next.Result(findings.endedEarly(failure));
@@ -158,7 +158,7 @@ public final class Session {
 
     /**
      * The ops and faults of this session as a scenario, without its preemptions. Unlike {@link #recordScenario}, it needs
-     * no recorder, so messages may get other delays when it is played.
+     * no recorder, so messages may get other delays when it is run.
      */
     public Scenario script(History history) {
         return schedule.script(history);
@@ -190,12 +190,12 @@ public final class Session {
     }
 
     /**
-     * Plays the test, and returns the attempt that has to replace this one, if any. A node that cannot go on ends the
+     * Runs the test, and returns the attempt that has to replace this one, if any. A node that cannot go on ends the
      * event loop with an exception. Only this method decides what follows from that.
      */
-    private Optional<Attempt> playOrRetry() throws NodeFailure, IOException, InterruptedException {
+    private Optional<Attempt> runOrRetry() throws NodeFailure, IOException, InterruptedException {
         try {
-            play();
+            runPlan();
             return withOtherIsolation().or(this::backInVirtualTime);
         } catch (NetworkNeeded e) {
             return Optional.of(attempt.with(isolation.afterRequest(nodes.sockets())));
@@ -239,7 +239,7 @@ public final class Session {
     }
 
     /** Starts the nodes, runs the workload against them, and stops them. */
-    private void play() throws NodeFailure, IOException, InterruptedException {
+    private void runPlan() throws NodeFailure, IOException, InterruptedException {
         nodes.checkPlan();
         if (attempt.hasLeftVirtualTime()) {
             warnings.accept(attempt.endless().orElseThrow().whyReal(recorder));

@@ -16,16 +16,16 @@ import java.util.function.Consumer;
 final class StormWarning implements NetworkLog {
     private static final long MIN_MESSAGES = 10_000;
     /**
-     * To send something to all others and get answers, nodes need 2 messages for each pair. This is five times as much.
+     * To send something to all others and get answers, nodes need 2 messages for each link. This is five times as much.
      */
-    private static final long MESSAGES_PER_PAIR = 10;
+    private static final long MESSAGES_PER_LINK = 10;
 
     /** A storm may begin late, for example with a partition. */
     private static final long MAX_SINCE_CLIENT = 100_000;
 
     private static final long MAX_PER_SECOND = 100_000;
     /** Nodes may tell all others something each millisecond. */
-    private static final long MAX_PER_SECOND_AND_PAIR = 1_000;
+    private static final long MAX_PER_SECOND_AND_LINK = 1_000;
 
     private final Set<String> nodes;
     private final boolean areServers;
@@ -73,7 +73,7 @@ final class StormWarning implements NetworkLog {
             hasBegun = true;
             beginnings.accept(storm());
         }
-        long limit = Math.max(MAX_PER_SECOND, MAX_PER_SECOND_AND_PAIR * nodes.size() * nodes.size());
+        long limit = Math.max(MAX_PER_SECOND, MAX_PER_SECOND_AND_LINK * nodes.size() * nodes.size());
         if (ofSecond.betweenNodes == limit + usual(ofSecond)) {
             EndlessNodes storm = storm();
             // The sender would handle an exception here.
@@ -84,7 +84,7 @@ final class StormWarning implements NetworkLog {
     }
 
     private long usual(Count messages) {
-        return MESSAGES_PER_PAIR * nodes.size() * nodes.size() * messages.ofClients;
+        return MESSAGES_PER_LINK * nodes.size() * nodes.size() * messages.ofClients;
     }
 
     private EndlessNodes storm() {

@@ -9,16 +9,16 @@ final class IcmpRateLimit {
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int BURST = 6;
 
-    /** When each pair of machines may send a whole burst again. */
+    /** When any two machines may send a whole burst again. */
     private final Map<String, Long> refilledNanos = new TreeMap<>();
 
     /** Returns whether the error may be sent now, and if so, counts it. */
     boolean allows(String src, String dest, long nowNanos) {
-        String pair = src + " " + dest;
-        long refilled = Math.max(refilledNanos.getOrDefault(pair, nowNanos), nowNanos) + INTERVAL_NANOS;
+        String link = src + " " + dest;
+        long refilled = Math.max(refilledNanos.getOrDefault(link, nowNanos), nowNanos) + INTERVAL_NANOS;
         boolean isAllowed = refilled - nowNanos <= BURST * INTERVAL_NANOS;
         if (isAllowed) {
-            refilledNanos.put(pair, refilled);
+            refilledNanos.put(link, refilled);
         }
         return isAllowed;
     }

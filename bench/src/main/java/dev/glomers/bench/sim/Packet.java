@@ -29,7 +29,7 @@ public final class Packet {
     private byte @Nullable [] json;
     private @Nullable Message message;
     private @Nullable String type;
-    private int place = -1;
+    private int index = -1;
     private boolean isShared;
     private Segment.@Nullable Kind segmentKind;
     private boolean isUnreadable;
@@ -193,13 +193,13 @@ public final class Packet {
         }
     }
 
-    public int place() {
-        return place;
+    public int index() {
+        return index;
     }
 
-    /** Remembers the packet's place in a journal, which finds it there again without a map. */
-    public void setPlace(int place) {
-        this.place = place;
+    /** Remembers the packet's index in a journal, which finds it there again without a map. */
+    public void setPosition(int index) {
+        this.index = index;
     }
 
     public boolean involvesClient() {

@@ -77,7 +77,7 @@ final class ServiceTree {
                 && SimulatedService.KEYS_OF_IMAGE.stream().anyMatch(keys::has);
         service.jvmCall()
                 .filter(site -> hasImage)
-                .ifPresent(site -> place(site, service.name())
+                .ifPresent(site -> position(site, service.name())
                         .refuse(
                                 "mainClass or jar in a service with an image, which lacks this JVM and its class path",
                                 "",
@@ -92,10 +92,10 @@ final class ServiceTree {
     }
 
     private Yaml.Mapping services(List<SimulatedService> services, CallSite site) {
-        Yaml.Place whole = place(site, "");
+        Yaml.Position whole = position(site, "");
         Map<String, Yaml.Entry> entries = new LinkedHashMap<>();
         for (SimulatedService service : services) {
-            Yaml.Place key = place(service.site(), service.name());
+            Yaml.Position key = position(service.site(), service.name());
             Yaml keys = with(emptyMap(service.site(), service.name()), service.settings());
             if (entries.putIfAbsent(service.name(), new Yaml.Entry(key, keys)) != null) {
                 key.refuse("a second service with this name", "a name of its own", "");
@@ -114,7 +114,7 @@ final class ServiceTree {
 
     private Yaml.Mapping with(Yaml.Mapping map, Setting setting, int depth) {
         String key = setting.path().get(depth);
-        String path = map.place().path().isEmpty() ? key : map.place().path() + "." + key;
+        String path = map.position().path().isEmpty() ? key : map.position().path() + "." + key;
         Yaml value;
         if (depth == setting.path().size() - 1) {
             value = value(setting.value(), setting.site(), path);
@@ -123,7 +123,8 @@ final class ServiceTree {
                     map.get(key).orElse(null) instanceof Yaml.Mapping known ? known : emptyMap(setting.site(), path);
             value = with(inner, setting, depth + 1);
         }
-        return new Yaml.Mapping(map.place(), Map.of(key, new Yaml.Entry(place(setting.site(), path), value))).over(map);
+        return new Yaml.Mapping(map.position(), Map.of(key, new Yaml.Entry(position(setting.site(), path), value)))
+                .over(map);
     }
 
     private Yaml value(Object value, CallSite site, String path) {
@@ -132,27 +133,27 @@ final class ServiceTree {
         }
         if (value instanceof List<?> items) {
             return new Yaml.Sequence(
-                    place(site, path),
+                    position(site, path),
                     items.stream().map(item -> value(item, site, path)).toList());
         }
         Yaml.Kind kind = value instanceof Number
                 ? Yaml.Kind.NUMBER
                 : value instanceof Boolean ? Yaml.Kind.BOOLEAN : Yaml.Kind.TEXT;
-        return new Yaml.Scalar(place(site, path), value.toString(), kind);
+        return new Yaml.Scalar(position(site, path), value.toString(), kind);
     }
 
     private static Yaml.Mapping map(String key, Yaml value) {
-        return new Yaml.Mapping(value.place(), Map.of(key, new Yaml.Entry(value.place(), value)));
+        return new Yaml.Mapping(value.position(), Map.of(key, new Yaml.Entry(value.position(), value)));
     }
 
     private Yaml.Mapping emptyMap(CallSite site, String path) {
-        return new Yaml.Mapping(place(site, path), Map.of());
+        return new Yaml.Mapping(position(site, path), Map.of());
     }
 
-    /** Each place has a location of its own, because only one mistake is kept for each location. */
-    private Yaml.Place place(CallSite site, String path) {
+    /** Each position has a location of its own, because only one mistake is kept for each location. */
+    private Yaml.Position position(CallSite site, String path) {
         sites.add(site);
-        return new Yaml.Place(problems, new Location(sites.size(), 1), path);
+        return new Yaml.Position(problems, new Location(sites.size(), 1), path);
     }
 
     private String message(Problem problem) {

@@ -26,11 +26,11 @@ import tools.jackson.databind.node.ObjectNode;
 final class KafkaClient implements WorkloadClient {
     private static final Schema OFFSET = Schema.named("offset", Schema.INT);
     private static final Schema OFFSETS = Schema.mapOf("key", OFFSET);
-    private static final Schema PAIR = Schema.tuple(
+    private static final Schema ENTRY = Schema.tuple(
             new Schema.Element("offset", OFFSET), new Schema.Element("msg", Schema.named("msg", Schema.ANY)));
 
     private static final Rpc SEND = Rpc.of("send", "offset", OFFSET);
-    private static final Rpc POLL = Rpc.of("poll", "msgs", Schema.mapOf("key", Schema.listOf(PAIR)));
+    private static final Rpc POLL = Rpc.of("poll", "msgs", Schema.mapOf("key", Schema.listOf(ENTRY)));
     private static final Rpc COMMIT = Rpc.of("commit_offsets");
     private static final Rpc LIST_COMMITTED = Rpc.of("list_committed_offsets", "offsets", OFFSETS);
 
@@ -80,10 +80,10 @@ final class KafkaClient implements WorkloadClient {
     private Map<String, Long> moveBehind(Map<?, ?> messages) {
         Map<String, Long> seen = new LinkedHashMap<>();
         messages.forEach((key, value) -> {
-            List<?> pairs = (List<?>) value;
-            long highest = KafkaOp.highest(pairs);
+            List<?> entries = (List<?>) value;
+            long highest = KafkaOp.highest(entries);
             positions.merge((String) key, highest + 1, Math::max);
-            if (pairs != null && !pairs.isEmpty()) {
+            if (entries != null && !entries.isEmpty()) {
                 seen.put((String) key, Math.max(0, highest));
             }
         });

@@ -54,7 +54,7 @@ final class KafkaOp {
         return List.of(List.of(SEND_STEP, send.get(1), List.of(Objects.requireNonNull(offset), send.get(2))));
     }
 
-    /** The value of a completed poll. The messages are lists of pairs of an offset and a message, by key. */
+    /** The value of a completed poll. The messages are lists of entries with an offset and a message, by key. */
     static Object polled(Map<?, ?> messages) {
         return List.of(List.of(POLL_STEP, messages));
     }
@@ -87,7 +87,7 @@ final class KafkaOp {
         SortedMap<Long, Long> highest = new TreeMap<>();
         if (isOk(op, POLL)) {
             ((Map<?, ?>) step(op).get(1))
-                    .forEach((key, pairs) -> putNumbered(highest, (String) key, highest((List<?>) pairs)));
+                    .forEach((key, entries) -> putNumbered(highest, (String) key, highest((List<?>) entries)));
         }
         return highest;
     }
@@ -99,11 +99,11 @@ final class KafkaOp {
         return highest;
     }
 
-    /** The highest offset among pairs of an offset and a message, or {@link #NONE}. */
-    static long highest(@Nullable List<?> pairs) {
+    /** The highest offset among entries with an offset and a message, or {@link #NONE}. */
+    static long highest(@Nullable List<?> entries) {
         long highest = NONE;
-        for (Object pair : pairs == null ? List.of() : pairs) {
-            highest = Math.max(highest, offset(((List<?>) pair).get(0)));
+        for (Object entry : entries == null ? List.of() : entries) {
+            highest = Math.max(highest, offset(((List<?>) entry).get(0)));
         }
         return highest;
     }

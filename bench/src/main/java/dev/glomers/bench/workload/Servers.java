@@ -23,7 +23,7 @@ public record Servers(
         List<DatabaseName> databases,
         boolean getPairs) {
 
-    /** The name of a service or a node in a request, with its place in the workload's file. */
+    /** The name of a service or a node in a request, with its position in the workload's file. */
     public record DatabaseName(String name, Location at, String path) {}
 
     public Servers {

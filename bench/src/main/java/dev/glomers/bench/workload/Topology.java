@@ -32,8 +32,8 @@ public enum Topology {
     public Map<String, List<String>> neighbours(List<String> nodes) {
         Map<String, List<String>> neighbours = new LinkedHashMap<>();
         for (int i = 0; i < nodes.size() && (this != LINE || nodes.size() > 1); i++) {
-            IntStream places = neighbours(i, nodes.size()).filter(place -> place >= 0 && place < nodes.size());
-            neighbours.put(nodes.get(i), places.mapToObj(nodes::get).toList());
+            IntStream indexes = neighbours(i, nodes.size()).filter(index -> index >= 0 && index < nodes.size());
+            neighbours.put(nodes.get(i), indexes.mapToObj(nodes::get).toList());
         }
         return neighbours;
     }
@@ -45,7 +45,7 @@ public enum Topology {
         return json;
     }
 
-    /** The places of a node's neighbours in the list of nodes. Those outside of the list don't exist. */
+    /** The indexes of a node's neighbours in the list of nodes. Those outside of the list don't exist. */
     private IntStream neighbours(int i, int count) {
         return switch (this) {
             case LINE -> IntStream.of(i - 1, i + 1);

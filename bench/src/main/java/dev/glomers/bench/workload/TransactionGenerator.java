@@ -71,24 +71,24 @@ record TransactionGenerator(Seed seed, Limits limits, List<ActiveKey> pool, long
         List<TransactionStep> steps = new ArrayList<>();
         while (steps.size() < length) {
             boolean write = random.nextBoolean();
-            int place = place(random, keys.size());
-            ActiveKey key = keys.get(place);
+            int index = index(random, keys.size());
+            ActiveKey key = keys.get(index);
             if (!write) {
                 steps.add(new TransactionStep.Read(key.key));
             } else if (key.nextValue <= limits.maxWritesPerKey) {
                 steps.add(new TransactionStep.Write(key.key, key.nextValue));
-                keys.set(place, new ActiveKey(key.key, key.nextValue + 1));
+                keys.set(index, new ActiveKey(key.key, key.nextValue + 1));
             } else {
                 // Draw the step again.
-                keys.set(place, new ActiveKey(fresh++, 1));
+                keys.set(index, new ActiveKey(fresh++, 1));
             }
         }
         return new Drawn(steps, new TransactionGenerator(seed.next(), limits, keys, fresh));
     }
 
-    /** Draws a place in the pool, each twice as likely as the one before it: the highest bit of a uniform number. */
-    private static int place(RandomGenerator random, int places) {
-        return Long.SIZE - 1 - Long.numberOfLeadingZeros(random.nextLong(1, 1L << places));
+    /** Draws an index in the pool, each twice as likely as the one before it: the highest bit of a uniform number. */
+    private static int index(RandomGenerator random, int indexes) {
+        return Long.SIZE - 1 - Long.numberOfLeadingZeros(random.nextLong(1, 1L << indexes));
     }
 
     /** A step of a transaction. The workload decides whether a write appends, overwrites or sends. */

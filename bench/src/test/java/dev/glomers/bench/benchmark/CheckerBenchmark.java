@@ -28,7 +28,7 @@ public class CheckerBenchmark {
 
         /** Makes the history. */
         @Setup
-        public void play() {
+        public void run() {
             history = scenario.history(ops);
             checker = scenario.checker();
         }

@@ -28,8 +28,8 @@ final class Logs implements SerialSystem {
 
     private final List<String> keys;
     private final Map<String, List<Object>> logs = new TreeMap<>();
-    /** For each process, the next place in each log that it is assigned to. */
-    private final Map<Integer, Map<String, Integer>> places = new LinkedHashMap<>();
+    /** For each process, the next position in each log that it is assigned to. */
+    private final Map<Integer, Map<String, Integer>> positions = new LinkedHashMap<>();
 
     private long messages;
     private @Nullable Integer lastReader;
@@ -48,7 +48,7 @@ final class Logs implements SerialSystem {
 
     @Override
     public Request next(int process, RandomGenerator random) {
-        if (!places.containsKey(process) || random.nextInt(RARE) == 0) {
+        if (!positions.containsKey(process) || random.nextInt(RARE) == 0) {
             return Request.of(
                     "assign",
                     random.ints(0, keys.size())
@@ -87,22 +87,22 @@ final class Logs implements SerialSystem {
     }
 
     private List<?> assign(int process, List<?> assigned, boolean fromBeginning) {
-        Map<String, Integer> before = places.getOrDefault(process, Map.of());
+        Map<String, Integer> before = positions.getOrDefault(process, Map.of());
         Map<String, Integer> now = new TreeMap<>();
         for (Object key : assigned) {
             int end = fromBeginning ? 0 : log(key).size();
             now.put((String) key, before.getOrDefault(key, end));
         }
-        places.put(process, now);
+        positions.put(process, now);
         return assigned;
     }
 
     private Map<String, Object> poll(int process) {
         Map<String, Object> shown = new TreeMap<>();
-        places.getOrDefault(process, Map.of()).replaceAll((key, place) -> {
-            int end = Math.min(log(key).size(), place + MAX_POLLED);
-            if (end > place) {
-                shown.put(key, List.copyOf(log(key).subList(place, end)));
+        positions.getOrDefault(process, Map.of()).replaceAll((key, position) -> {
+            int end = Math.min(log(key).size(), position + MAX_POLLED);
+            if (end > position) {
+                shown.put(key, List.copyOf(log(key).subList(position, end)));
             }
             return end;
         });
@@ -112,9 +112,9 @@ final class Logs implements SerialSystem {
 
     private List<Object> send(List<?> send) {
         List<Object> log = log(send.get(1));
-        Object place = List.of((long) log.size(), send.get(2));
-        log.add(place);
-        return List.of(SEND, send.get(1), place);
+        Object position = List.of((long) log.size(), send.get(2));
+        log.add(position);
+        return List.of(SEND, send.get(1), position);
     }
 
     private List<Object> log(@Nullable Object key) {

@@ -60,14 +60,14 @@ final class TransactionStore implements SerialSystem {
     public Request next(int process, RandomGenerator random) {
         List<Object> steps = new ArrayList<>();
         for (int left = 1 + random.nextInt(MAX_LENGTH); left > 0; left--) {
-            int place = random.nextInt(KEYS);
+            int index = random.nextInt(KEYS);
             steps.add(
                     random.nextBoolean()
-                            ? Arrays.<@Nullable Object>asList(READ, keys[place], null)
-                            : List.of(write, keys[place], (long) ++writes[place]));
-            if (writes[place] == WRITES) {
-                keys[place] = nextKey++;
-                writes[place] = 0;
+                            ? Arrays.<@Nullable Object>asList(READ, keys[index], null)
+                            : List.of(write, keys[index], (long) ++writes[index]));
+            if (writes[index] == WRITES) {
+                keys[index] = nextKey++;
+                writes[index] = 0;
             }
         }
         return Request.of("txn", steps).meeting(Losses.oneIn(RARE, random));

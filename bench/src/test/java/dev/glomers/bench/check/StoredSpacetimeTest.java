@@ -61,9 +61,9 @@ class StoredSpacetimeTest {
             sent += message.get(2).intValue();
             if (data.get("lanes").get(lane).get(1).stringValue().equals("client")) {
                 requests++;
-                int place = sent;
+                int index = sent;
                 assertTrue(
-                        ops.stream().anyMatch(op -> op[0] == lane && op[1] < place && place < op[2]),
+                        ops.stream().anyMatch(op -> op[0] == lane && op[1] < index && index < op[2]),
                         message::toString);
             }
         }

@@ -34,7 +34,7 @@ class SwarmIT {
                 argv, line -> SavedTests.fromCommandLine(line, HERE).plan());
     }
 
-    private static List<String> play(String hunt, long number, List<String> flags) {
+    private static List<String> run(String hunt, long number, List<String> flags) {
         List<String> argv = new ArrayList<>(TEST);
         argv.addAll(flags);
         TestPlan usual = parse(argv);
@@ -42,8 +42,8 @@ class SwarmIT {
                 Objects.requireNonNull(Hunt.byName().get(hunt)).play(usual, number));
     }
 
-    private static List<String> play(String hunt, long number) {
-        return play(hunt, number, List.of("--nemesis", String.join(",", FAULTS), "--time-limit", "30"));
+    private static List<String> run(String hunt, long number) {
+        return run(hunt, number, List.of("--nemesis", String.join(",", FAULTS), "--time-limit", "30"));
     }
 
     private static String value(List<String> flags, String name) {
@@ -54,7 +54,7 @@ class SwarmIT {
     void aPlayHasOnlyFaultsNodesAndClientsOfTheTest() {
         Set<String> met = new HashSet<>();
         for (long number = 1; number <= 100; number++) {
-            List<String> flags = play("swarm", number);
+            List<String> flags = run("swarm", number);
             assertEquals("5 20", value(flags, "--node-count") + " " + value(flags, "--concurrency"));
             assertTrue(Integer.parseInt(value(flags, "--time-limit")) <= 30);
             List<String> faults = List.of(value(flags, "--nemesis").split(",", -1));
@@ -62,30 +62,30 @@ class SwarmIT {
             met.add(String.join(",", faults));
         }
         assertEquals(7, met.size(), () -> "every subset that has one: " + met);
-        assertTrue(play("swarm", 2, List.of()).stream().noneMatch(Fault.labels()::contains));
+        assertTrue(run("swarm", 2, List.of()).stream().noneMatch(Fault.labels()::contains));
     }
 
     @Test
     void theFlagsOfAPlayMakeTheSamePlay() {
         for (long number = 1; number <= 100; number++) {
-            List<String> flags = play("swarm", number);
-            assertEquals(flags, play("seeds", number, flags));
+            List<String> flags = run("swarm", number);
+            assertEquals(flags, run("seeds", number, flags));
         }
     }
 
     @Test
     void onePlayInFourIsTheUnchangedTest() {
         for (long number = 1; number <= 100; number++) {
-            assertEquals(number % 4 == 1, play("swarm", number).equals(play("seeds", number)));
+            assertEquals(number % 4 == 1, run("swarm", number).equals(run("seeds", number)));
         }
     }
 
     @Test
     void oneTestInFourHasEpisodesAndAimedIsAnotherNameOfTheSwarm() {
         for (long number = 1; number <= 40; number++) {
-            List<String> flags = play("swarm", number);
+            List<String> flags = run("swarm", number);
             assertEquals(number % 4 == 3, flags.contains("episodes"), flags::toString);
-            assertEquals(flags, play("aimed", number));
+            assertEquals(flags, run("aimed", number));
         }
     }
 

@@ -215,13 +215,13 @@ final class SavedTestsTest {
                 "\"servesClients\": true | \"servesClients\": false | roles:",
                 "\"scenario.txt\" | \"gone.txt\" | gone.txt"
             })
-    void anErrorInAPlanNamesItsPlace(String right, String wrong, String place) throws IOException {
+    void anErrorInAPlanNamesItsPlace(String right, String wrong, String location) throws IOException {
         save();
         Path file = store.resolve("plan.json");
         Files.writeString(file, Files.readString(file).replace(right, wrong));
         String message = String.valueOf(assertThrows(InvalidTestException.class, () -> SavedTests.load(store, root))
                 .getMessage());
-        assertTrue(message.contains(store.toString()) && message.contains(place), message);
+        assertTrue(message.contains(store.toString()) && message.contains(location), message);
     }
 
     @Test

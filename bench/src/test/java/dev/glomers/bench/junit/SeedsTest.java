@@ -14,11 +14,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
 class SeedsTest {
-    private static final SortedSet<Long> PLAYED = new TreeSet<>();
+    private static final SortedSet<Long> TESTED = new TreeSet<>();
 
     @Seeds(3)
     void echoIsRightUnderPartitions(long seed) {
-        PLAYED.add(seed);
+        TESTED.add(seed);
         Simulation.of("echo", Echo::new)
                 .timeLimit(Duration.ofSeconds(1))
                 .nemesis("partition")
@@ -28,11 +28,11 @@ class SeedsTest {
     }
 
     @AfterAll
-    static void everySeedWasPlayed() {
+    static void everySeedWasTested() {
         if (System.getProperty("glomers.seed") == null
                 && System.getProperty("glomers.seeds") == null
-                && !PLAYED.isEmpty()) {
-            assertEquals(new TreeSet<>(List.of(1L, 2L, 3L)), PLAYED);
+                && !TESTED.isEmpty()) {
+            assertEquals(new TreeSet<>(List.of(1L, 2L, 3L)), TESTED);
         }
     }
 

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every workload under every fault: two JVMs, whose hash codes differ, play the same history and judge it the same. */
+/** Every workload under every fault: two JVMs, whose hash codes differ, run the same history and judge it the same. */
 class EverySessionIT {
     private static final long SEED = 20261123;
 
@@ -102,7 +102,7 @@ class EverySessionIT {
     static final class OtherJvm {
         private OtherJvm() {}
 
-        /** Plays all sessions. */
+        /** Runs all sessions. */
         public static void main(String[] arguments) throws IOException {
             // Other objects first: identity hash codes shall differ from those of the JVM that compares.
             for (int i = 0; i < 1000; i++) {

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * What the bench plays looks like what Maelstrom plays: for each workload a right node, at the options of a run of the
+ * What the bench runs looks like what Maelstrom runs: for each workload a right node, at the options of a run of the
  * real thing, and the figures of both beside each other.
  */
 class LikenessIT {

@@ -94,8 +94,8 @@ public final class BenchmarkHunt {
             bug,
             hunt,
             chase.found() + "/" + chase.starts().size(),
-            chase.plays(Chase.MEDIAN),
-            chase.plays(Chase.WORST),
+            chase.tests(Chase.MEDIAN),
+            chase.tests(Chase.WORST),
             chase.cpuSeconds(Chase.MEDIAN),
             chase.cpuSeconds(Chase.WORST)
         };

@@ -86,8 +86,8 @@ public final class BenchmarkShrink {
                 .flatMap(List::stream)
                 .map(mutant -> new Candidate(mutant, LongStream.rangeClosed(1, SEEDS)));
         Stream<Candidate> subtle = RealMistakes.all().stream()
-                .filter(each -> each.play() > 0)
-                .map(each -> new Candidate(each.mutant(), LongStream.of(each.play())));
+                .filter(each -> each.test() > 0)
+                .map(each -> new Candidate(each.mutant(), LongStream.of(each.test())));
         return Stream.concat(plain, subtle)
                 .filter(each -> words.isEmpty() || words.stream().anyMatch(each.name()::contains));
     }

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 /**
  * What it took one way to hunt to find one bug, from several starts.
  *
- * @param starts each with plays that no other has, in order
+ * @param starts each with tests that no other has, in order
  */
 record Chase(List<Start> starts) {
     static final double MEDIAN = 0.5;
@@ -22,20 +22,20 @@ record Chase(List<Start> starts) {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     /**
-     * A hunt from its first play to its find, or to the limit.
+     * A hunt from its first test to its find, or to the limit.
      *
-     * @param cpuNanos of the thread that played
+     * @param cpuNanos of the thread that ran
      */
-    record Start(boolean isFound, int plays, long cpuNanos) {
+    record Start(boolean isFound, int tests, long cpuNanos) {
         private static Start of(Mistake bug, Hunt hunt, long first, int limit) {
             long begin = THREADS.getCurrentThreadCpuTime();
-            int plays = 0;
+            int tests = 0;
             boolean isFound = false;
-            while (!isFound && plays < limit) {
-                isFound = bug.isFoundIn(bug.mutant().run(hunt, first + plays));
-                plays++;
+            while (!isFound && tests < limit) {
+                isFound = bug.isFoundIn(bug.mutant().run(hunt, first + tests));
+                tests++;
             }
-            return new Start(isFound, plays, THREADS.getCurrentThreadCpuTime() - begin);
+            return new Start(isFound, tests, THREADS.getCurrentThreadCpuTime() - begin);
         }
     }
 
@@ -52,9 +52,9 @@ record Chase(List<Start> starts) {
         return starts.stream().filter(Start::isFound).count();
     }
 
-    /** Plays until found, for this share of the starts; with a {@code >} if it was not. */
-    String plays(double quantile) {
-        return shown(quantile, Comparator.comparingInt(Start::plays), start -> String.valueOf(start.plays));
+    /** Runs until found, for this share of the starts; with a {@code >} if it was not. */
+    String tests(double quantile) {
+        return shown(quantile, Comparator.comparingInt(Start::tests), start -> String.valueOf(start.tests));
     }
 
     /** The same for seconds of CPU. */

@@ -6,22 +6,22 @@ import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.checkers.history.OpType;
 
 /**
- * A mutant whose mistake somebody has made, and told of. Few plays show it.
+ * A mutant whose mistake somebody has made, and told of. Few tests show it.
  *
- * @param play the number of one that does, when one seed is played after the other in the fault model 3; 0 if none is known
+ * @param test the number of one that does, when one seed is run after the other in the fault model 3; 0 if none is known
  * @param source a report, an issue, a paper's section
  */
-record Mistake(Mutant mutant, long play, String source) {
-    /** The play that shows it: in the latest fault model if it still does, or else in the one in which it was found. */
+record Mistake(Mutant mutant, long test, String source) {
+    /** The test that shows it: in the latest fault model if it still does, or else in the one in which it was found. */
     Outcome replay() {
-        Outcome latest = mutant.run(play);
+        Outcome latest = mutant.run(test);
         return isFoundIn(latest)
                 ? latest
                 : Simulation.of(latest.plan().with(TestOption.FAULT_MODEL, "3")).run();
     }
 
     /**
-     * Whether this play shows it. Where nothing was ever done there is nothing to see, and some checkers call that
+     * Whether this test shows it. Where nothing was ever done there is nothing to see, and some checkers call that
      * invalid.
      */
     boolean isFoundIn(Outcome outcome) {

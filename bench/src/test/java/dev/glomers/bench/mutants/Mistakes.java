@@ -24,7 +24,7 @@ final class Mistakes {
     }
 
     /**
-     * None yet. They are played as somebody would who knows of none, and wants to see whether a program stands these
+     * None yet. They are run as somebody would who knows of none, and wants to see whether a program stands these
      * faults.
      */
     static Mistakes in(Supplier<Protocol> right, String workload, String... faults) {
@@ -41,7 +41,7 @@ final class Mistakes {
                         .nemesisInterval(Duration.ofSeconds(1))));
     }
 
-    /** None yet, in the same program, played with more options. */
+    /** None yet, in the same program, run with more options. */
     Mistakes with(UnaryOperator<Simulation> more) {
         return new Mistakes(twin.with(more));
     }
@@ -50,16 +50,16 @@ final class Mistakes {
      * And one whose nodes are these.
      *
      * @param name what it does wrong
-     * @param play see {@link Mistake}, as for the source
+     * @param test see {@link Mistake}, as for the source
      */
-    Mistakes wrong(String name, long play, String source, Supplier<Protocol> nodes) {
-        all.add(new Mistake(new Mutant(name, nodes, twin, List.of("workload", "valid?")), play, source));
+    Mistakes wrong(String name, long test, String source, Supplier<Protocol> nodes) {
+        all.add(new Mistake(new Mutant(name, nodes, twin, List.of("workload", "valid?")), test, source));
         return this;
     }
 
     /** And one whose nodes are the right ones, with something wrong between them and the rest of the world. */
-    Mistakes tampered(String name, long play, String source, Supplier<Tampering> tampering) {
-        return wrong(name, play, source, () -> new Tampered(twin.node(), tampering.get()));
+    Mistakes tampered(String name, long test, String source, Supplier<Tampering> tampering) {
+        return wrong(name, test, source, () -> new Tampered(twin.node(), tampering.get()));
     }
 
     /** All of them. */

@@ -26,7 +26,7 @@ record Mutant(String name, Supplier<Protocol> nodes, Twin twin, List<String> sig
         return twin.run(nodes, Hunt.SEEDS, seed);
     }
 
-    /** A play of it, in this way to hunt. */
+    /** A test of it, in this way to hunt. */
     Outcome run(Hunt hunt, long number) {
         return twin.run(nodes, hunt, number);
     }

@@ -21,7 +21,7 @@ final class Mutants {
     }
 
     /**
-     * None yet. The following are of this right protocol, and play for three seconds, unless something else is said.
+     * None yet. The following are of this right protocol, and run for three seconds, unless something else is said.
      */
     static Mutants of(String workload, Supplier<Protocol> right) {
         return new Mutants(
@@ -34,12 +34,12 @@ final class Mutants {
         return new Mutants(twin.of(other), all);
     }
 
-    /** The same, where the following are played with more options. */
+    /** The same, where the following are run with more options. */
     Mutants with(UnaryOperator<Simulation> more) {
         return new Mutants(twin.with(more), all);
     }
 
-    /** The same, where the following are played with a fault, which comes or goes every second. */
+    /** The same, where the following are run with a fault, which comes or goes every second. */
     Mutants under(String fault) {
         return with(simulation ->
                 simulation.timeLimit(Duration.ofSeconds(5)).nemesis(fault).nemesisInterval(Duration.ofSeconds(1)));

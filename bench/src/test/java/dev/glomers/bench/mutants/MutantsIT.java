@@ -21,14 +21,14 @@ class MutantsIT {
     private static final int SEEDS = 20;
     private static final List<String> TABLE = new ArrayList<>();
 
-    /** Each run is deterministic by itself, so that they can be played side by side. */
+    /** Each run is deterministic by itself, so that they can be run side by side. */
     private static LongStream seeds() {
         Long only = Long.getLong("glomers.seed");
         return only == null ? LongStream.rangeClosed(1, SEEDS).parallel() : LongStream.of(only);
     }
 
-    /** Plays all seeds in the long tests, which count those that catch the mutant. Else up to the first that does. */
-    private static List<Outcome> played(Mutant mutant) {
+    /** Runs all seeds in the long tests, which count those that catch the mutant. Else up to the first that does. */
+    private static List<Outcome> outcomesOf(Mutant mutant) {
         if (Boolean.getBoolean("glomers.long")) {
             return seeds().mapToObj(mutant::run).toList();
         }
@@ -47,7 +47,7 @@ class MutantsIT {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
     void aMutantIsCaughtForWhatItDoesWrongUnderSomeSeed(Mutant mutant) {
-        List<Outcome> outcomes = played(mutant);
+        List<Outcome> outcomes = outcomesOf(mutant);
         List<Long> caught = outcomes.stream()
                 .filter(mutant::isCaughtIn)
                 .map(outcome -> outcome.plan().seed())

@@ -19,7 +19,7 @@ class RealMistakesIT {
     private static final List<Mistake> ALL = RealMistakes.all();
 
     static List<Mistake> mistakesThatWereFound() {
-        return ALL.stream().filter(each -> each.play() > 0).toList();
+        return ALL.stream().filter(each -> each.test() > 0).toList();
     }
 
     @ParameterizedTest(name = "{0}")
@@ -27,10 +27,10 @@ class RealMistakesIT {
     void aMistakeShowsInThePlayThatIsNamed(Mistake mistake) {
         Outcome outcome = mistake.replay();
         assertTrue(mistake.isFoundIn(outcome), outcome::toString);
-        assertNothingIsFound(mistake, mistake.play());
+        assertNothingIsFound(mistake, mistake.test());
     }
 
-    /** One for each right program, and the way it is played. */
+    /** One for each right program, and the way it is run. */
     static Collection<Mistake> programs() {
         Map<Twin, Mistake> programs = new LinkedHashMap<>();
         ALL.forEach(each -> programs.putIfAbsent(each.mutant().twin(), each));

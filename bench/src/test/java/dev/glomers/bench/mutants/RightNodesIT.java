@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * No checker rejects a right protocol. Each seed plays under one kind of fault, none, or all that the protocol promises
+ * No checker rejects a right protocol. Each seed runs under one kind of fault, none, or all that the protocol promises
  * to stand; where there are several right protocols for a workload, the seeds take turns. A single one is replayed with
  * {@code -Dtest=RightNodesIT#method -Dglomers.seed=number}. The programs that are shipped are right too, as
  * {@link dev.glomers.bench.ShippedProgramsIT} shows.
@@ -53,12 +53,12 @@ class RightNodesIT {
             List.of("partition", "partition-one-way", "loss", "duplicate", "slow", "pause", "kill");
 
     @SafeVarargs
-    private static void play(String workload, long seed, List<String> stands, Supplier<Protocol>... right) {
-        play(workload, seed, simulation -> simulation, stands, right);
+    private static void run(String workload, long seed, List<String> stands, Supplier<Protocol>... right) {
+        run(workload, seed, simulation -> simulation, stands, right);
     }
 
     @SafeVarargs
-    private static void play(
+    private static void run(
             String workload,
             long seed,
             UnaryOperator<Simulation> mode,
@@ -122,12 +122,12 @@ class RightNodesIT {
 
     @Seeds(SEEDS)
     void aSetIsRight(long seed) {
-        play("g-set", seed, ALL_BUT_KILL, () -> new GossipSet(true));
+        run("g-set", seed, ALL_BUT_KILL, () -> new GossipSet(true));
     }
 
     @Seeds(SEEDS)
     void aCounterIsRight(long seed) {
-        play(
+        run(
                 "g-counter",
                 seed,
                 ALL_BUT_KILL,
@@ -138,7 +138,7 @@ class RightNodesIT {
 
     @Seeds(SEEDS)
     void aCounterOfNegativeNumbersTooIsRight(long seed) {
-        play(
+        run(
                 "pn-counter",
                 seed,
                 ALL_BUT_KILL,
@@ -149,47 +149,47 @@ class RightNodesIT {
 
     @Seeds(SEEDS)
     void aLogIsRight(long seed) {
-        play("kafka", seed, ALL_BUT_KILL, () -> new KafkaNode(KafkaLogs::right));
+        run("kafka", seed, ALL_BUT_KILL, () -> new KafkaNode(KafkaLogs::right));
     }
 
     /** A strict client begins at committed offsets. */
     @Seeds(SEEDS)
     void aLogIsRightStrictly(long seed) {
-        play("kafka", seed, Simulation::strict, ALL_BUT_KILL, () -> new KafkaNode(KafkaLogs::right));
+        run("kafka", seed, Simulation::strict, ALL_BUT_KILL, () -> new KafkaNode(KafkaLogs::right));
     }
 
     @Seeds(SEEDS)
     void aRegisterInAStoreIsRight(long seed) {
-        play("lin-kv", seed, ALL, () -> new RegisterProxy("lin-kv"));
+        run("lin-kv", seed, ALL, () -> new RegisterProxy("lin-kv"));
     }
 
     @Seeds(SEEDS)
     void aRegisterOfTheFirstNodeIsRight(long seed) {
-        play("lin-kv", seed, ALL_BUT_KILL, OwnedRegisters::right);
+        run("lin-kv", seed, ALL_BUT_KILL, OwnedRegisters::right);
     }
 
     @Seeds(SEEDS)
     void transactionsOnListsAreRight(long seed) {
-        play("txn-list-append", seed, ALL_BUT_KILL, () -> new TxnNode(TxnExecutions.right()));
+        run("txn-list-append", seed, ALL_BUT_KILL, () -> new TxnNode(TxnExecutions.right()));
     }
 
     @Seeds(SEEDS)
     void transactionsOnRegistersAreRight(long seed) {
-        play("txn-rw-register", seed, ALL_BUT_KILL, () -> new TxnNode(TxnExecutions.right()));
+        run("txn-rw-register", seed, ALL_BUT_KILL, () -> new TxnNode(TxnExecutions.right()));
     }
 
     @Seeds(SEEDS)
     void namesOfTheFirstNodeAreRight(long seed) {
-        play("names", seed, ALL_BUT_KILL, () -> new OwnedRecords(false));
+        run("names", seed, ALL_BUT_KILL, () -> new OwnedRecords(false));
     }
 
     @Seeds(SEEDS)
     void aLogOfTheFirstNodeIsRight(long seed) {
-        play("log", seed, ALL_BUT_KILL, () -> new OwnedRecords(false));
+        run("log", seed, ALL_BUT_KILL, () -> new OwnedRecords(false));
     }
 
     @Seeds(SEEDS)
     void aMapOfTheFirstNodeIsRight(long seed) {
-        play("lww-map", seed, ALL_BUT_KILL, () -> new OwnedRecords(true));
+        run("lww-map", seed, ALL_BUT_KILL, () -> new OwnedRecords(true));
     }
 }

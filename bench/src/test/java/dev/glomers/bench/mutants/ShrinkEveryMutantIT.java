@@ -40,7 +40,7 @@ class ShrinkEveryMutantIT {
     static Stream<Mutant> mutants() {
         return Stream.concat(
                 WrongNodes.byChecker().values().stream().flatMap(List::stream),
-                StrictMutants.played(Simulation::strict).stream());
+                StrictMutants.configured(Simulation::strict).stream());
     }
 
     @ParameterizedTest

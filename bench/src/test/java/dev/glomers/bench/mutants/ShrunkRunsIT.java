@@ -67,8 +67,8 @@ class ShrunkRunsIT {
                         .flatMap(some -> IntStream.range(0, some.size() / 2).mapToObj(i -> some.get(2 * i + 1)))
                         .flatMap(ShrunkRunsIT::failure),
                 RealMistakes.all().stream()
-                        .filter(each -> each.play() > 0)
-                        .map(each -> new Failure(each.mutant(), each.play())));
+                        .filter(each -> each.test() > 0)
+                        .map(each -> new Failure(each.mutant(), each.test())));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -95,7 +95,7 @@ class ShrunkRunsIT {
                         .toList(),
                 written::text);
         assertEquals(Status.INVALID, wrong.status());
-        failure.mutant().twin().play(smallest).assertValid();
+        failure.mutant().twin().run(smallest).assertValid();
     }
 
     @ParameterizedTest(name = "{0}")

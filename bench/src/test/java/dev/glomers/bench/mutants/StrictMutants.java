@@ -28,8 +28,8 @@ final class StrictMutants {
 
     private StrictMutants() {}
 
-    /** All of them, played so: strictly, or not. */
-    static List<Mutant> played(UnaryOperator<Simulation> mode) {
+    /** All of them, run so: strictly, or not. */
+    static List<Mutant> configured(UnaryOperator<Simulation> mode) {
         List<Mutant> all = new ArrayList<>();
         all.addAll(sets(mode));
         all.addAll(Mutants.of("g-counter", () -> new GossipCounter(GossipCounter.Flaw.NONE))
@@ -134,8 +134,8 @@ final class StrictMutants {
     private static void madeUpMessage(Node node, ObjectNode body) {
         if (body.path("msgs") instanceof ObjectNode messages) {
             messages.properties().forEach(entry -> {
-                if (entry.getValue() instanceof ArrayNode pairs) {
-                    pairs.addArray().add(MADE_UP + pairs.size()).add(MADE_UP);
+                if (entry.getValue() instanceof ArrayNode entries) {
+                    entries.addArray().add(MADE_UP + entries.size()).add(MADE_UP);
                 }
             });
         }

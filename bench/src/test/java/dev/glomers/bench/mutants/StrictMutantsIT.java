@@ -24,8 +24,8 @@ class StrictMutantsIT {
     }
 
     static Stream<Arguments> mutants() {
-        List<Mutant> strict = StrictMutants.played(Simulation::strict);
-        List<Mutant> asMaelstrom = StrictMutants.played(UnaryOperator.identity());
+        List<Mutant> strict = StrictMutants.configured(Simulation::strict);
+        List<Mutant> asMaelstrom = StrictMutants.configured(UnaryOperator.identity());
         return LongStream.range(0, strict.size())
                 .mapToObj(i -> Arguments.of(strict.get((int) i), asMaelstrom.get((int) i)));
     }

@@ -12,19 +12,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** A right protocol, and how it is played: what a mutant is compared with. */
+/** A right protocol, and how it is run: what a mutant is compared with. */
 final class Twin {
     private final String workload;
     private final Supplier<Protocol> nodes;
     private final UnaryOperator<Simulation> options;
     /** By seed: several mutants have the same twin. */
-    private final Map<Long, Outcome> played = new ConcurrentHashMap<>();
+    private final Map<Long, Outcome> outcomes = new ConcurrentHashMap<>();
 
     /**
      * A right protocol.
      *
      * @param nodes makes its nodes
-     * @param options under which it, and every mutant of it, is played
+     * @param options under which it, and every mutant of it, is run
      */
     Twin(String workload, Supplier<Protocol> nodes, UnaryOperator<Simulation> options) {
         this.workload = workload;
@@ -42,22 +42,22 @@ final class Twin {
         return nodes.get();
     }
 
-    /** Another protocol for the same workload, played in the same way. */
+    /** Another protocol for the same workload, run in the same way. */
     Twin of(Supplier<Protocol> others) {
         return new Twin(workload, others, options);
     }
 
-    /** The same, played with more options. */
+    /** The same, run with more options. */
     Twin with(UnaryOperator<Simulation> more) {
         return new Twin(workload, nodes, simulation -> more.apply(options.apply(simulation)));
     }
 
     /** A run of its nodes. */
     Outcome run(long seed) {
-        return played.computeIfAbsent(seed, each -> run(Hunt.SEEDS, each));
+        return outcomes.computeIfAbsent(seed, each -> run(Hunt.SEEDS, each));
     }
 
-    /** A play of its nodes, in this way to hunt. */
+    /** A test of its nodes, in this way to hunt. */
     Outcome run(Hunt hunt, long number) {
         return run(nodes, hunt, number);
     }
@@ -65,12 +65,12 @@ final class Twin {
     /** Whether its nodes fail just as others do in this run: then it says nothing about those. */
     boolean failsAlike(ScenarioRun run, String failure) {
         FailureKind kind =
-                play(run) instanceof Outcome.Judged judged ? FailureKind.of(judged.verdict()) : FailureKind.ofCrash();
+                run(run) instanceof Outcome.Judged judged ? FailureKind.of(judged.verdict()) : FailureKind.ofCrash();
         return kind.toString().equals(failure);
     }
 
     /** The run in which others fail, with its nodes. */
-    Outcome play(ScenarioRun run) {
+    Outcome run(ScenarioRun run) {
         return options.apply(Simulation.of(workload, nodes))
                 .nodes(run.plan().nodes().size())
                 .clients(run.plan().concurrency())
@@ -83,7 +83,7 @@ final class Twin {
         return options.apply(Simulation.of(workload, others)).seed(seed).picture();
     }
 
-    /** A play of other nodes with its options. */
+    /** A test of other nodes with its options. */
     Outcome run(Supplier<Protocol> others, Hunt hunt, long number) {
         return options.apply(Simulation.of(workload, others))
                 .hunt(hunt)

@@ -20,7 +20,7 @@ class FaultEffectIT {
     private final Traffic traffic = new Traffic();
 
     private List<Window> windows(Fault fault, long seed) {
-        Outcome outcome = traffic.play(fault.label(), seed);
+        Outcome outcome = traffic.run(fault.label(), seed);
         outcome.assertValid();
         List<Window> windows = Traffic.windows(outcome.history(), fault).stream()
                 .filter(window -> window.toNanos() - window.fromNanos() > 4 * Traffic.SLACK)
@@ -174,7 +174,7 @@ class FaultEffectIT {
     @Test
     void everyCompletedOpNamesItsNodesAndResults() {
         List<Op> ops = Traffic.nemesisOps(
-                traffic.play(String.join(",", Fault.labels()), 5).history());
+                traffic.run(String.join(",", Fault.labels()), 5).history());
         for (Fault fault : Fault.values()) {
             assertTrue(ops.stream().anyMatch(op -> op.f().equals(fault.begins())), fault::label);
             assertTrue(ops.stream().anyMatch(op -> op.f().equals(fault.ends())), fault::label);

@@ -32,7 +32,7 @@ class FaultsTest {
         });
     };
 
-    private static History play(long seed, String... faults) {
+    private static History run(long seed, String... faults) {
         return Simulation.of("broadcast", () -> SET)
                 .nodes(5)
                 .rate(1)
@@ -64,7 +64,7 @@ class FaultsTest {
     @Test
     void everyFaultBeginsAndEndsByTurnsAndFinallyEnds() {
         for (Fault fault : Fault.values()) {
-            List<String> functions = functions(play(1, fault.label()));
+            List<String> functions = functions(run(1, fault.label()));
             assertTrue(functions.size() > 15, () -> fault + " " + functions);
             for (int i = 0; i < functions.size() - 1; i++) {
                 assertEquals(i % 2 == 0 ? fault.begins() : fault.ends(), functions.get(i), fault::label);
@@ -75,7 +75,7 @@ class FaultsTest {
 
     @Test
     void allFaultsFinallyEndOneAfterTheOther() {
-        List<String> functions = functions(play(2, Fault.labels().toArray(String[]::new)));
+        List<String> functions = functions(run(2, Fault.labels().toArray(String[]::new)));
         assertEquals(
                 Arrays.stream(Fault.values()).map(Fault::ends).sorted().toList(),
                 functions.subList(functions.size() - Fault.values().length, functions.size()).stream()
@@ -85,21 +85,21 @@ class FaultsTest {
 
     @Test
     void anotherFaultDoesNotChangeTheOthers() {
-        List<String> alone = asked(play(3, "partition"), "start-partition", "stop-partition");
-        List<String> together = asked(play(3, "loss", "partition"), "start-partition", "stop-partition");
+        List<String> alone = asked(run(3, "partition"), "start-partition", "stop-partition");
+        List<String> together = asked(run(3, "loss", "partition"), "start-partition", "stop-partition");
         assertEquals(alone.subList(0, alone.size() - 1), together.subList(0, together.size() - 1));
-        List<String> slow = asked(play(3, "slow"), "start-slow", "stop-slow");
-        List<String> slowToo = asked(play(3, "slow", "duplicate"), "start-slow", "stop-slow");
+        List<String> slow = asked(run(3, "slow"), "start-slow", "stop-slow");
+        List<String> slowToo = asked(run(3, "slow", "duplicate"), "start-slow", "stop-slow");
         assertEquals(slow.subList(0, slow.size() - 1), slowToo.subList(0, slowToo.size() - 1));
     }
 
     /** As db-package: a mix of both, under one interval. */
     @Test
     void killAndPauseShareOneSchedule() {
-        int both = functions(play(4, "kill", "pause")).size();
-        int one = functions(play(4, "kill")).size();
+        int both = functions(run(4, "kill", "pause")).size();
+        int one = functions(run(4, "kill")).size();
         assertTrue(Math.abs(both - one) < 15, () -> both + " ops with both, " + one + " with one");
-        Set<String> found = new LinkedHashSet<>(functions(play(4, "kill", "pause")));
+        Set<String> found = new LinkedHashSet<>(functions(run(4, "kill", "pause")));
         assertEquals(4, found.size(), found::toString);
     }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Nodes that leave and join: those that can, and those that can't. */
 class MembershipTest {
-    private static Outcome play(String workload, Supplier<Protocol> nodes, String... faults) {
+    private static Outcome run(String workload, Supplier<Protocol> nodes, String... faults) {
         return Simulation.of(workload, nodes)
                 .nodes(5)
                 .clientsPerNode(2)
@@ -45,7 +45,7 @@ class MembershipTest {
 
     @Test
     void nodesLeaveAndAllAreMembersInTheEnd() {
-        Outcome outcome = play("queue", ShippedNodes.of("queue"), "membership", "partition", "kill");
+        Outcome outcome = run("queue", ShippedNodes.of("queue"), "membership", "partition", "kill");
         outcome.assertValid();
         assertTrue(values(outcome, "leave").stream().anyMatch(value -> value.contains(":left")), outcome::toString);
         List<String> joins = values(outcome, "join");
@@ -55,7 +55,7 @@ class MembershipTest {
     @Test
     void anOpOnANodeThatIsNoMemberFailsForCertain() {
         for (String workload : List.of("g-set", "g-counter", "broadcast", "lin-kv", "kafka", "txn-list-append")) {
-            Outcome outcome = play(workload, () -> new Outsider(workload), "membership");
+            Outcome outcome = run(workload, () -> new Outsider(workload), "membership");
             List<Op> ended = outcome.history()
                     .clientOps()
                     .filter(op -> op.type() != OpType.INVOKE && !op.f().equals("crash"))
@@ -104,7 +104,7 @@ class MembershipTest {
         };
         List<String> told = new ArrayList<>();
         for (Supplier<Protocol> nodes : List.<Supplier<Protocol>>of(ShippedNodes.of("echo"), () -> silent)) {
-            Outcome outcome = play("echo", nodes, "membership");
+            Outcome outcome = run("echo", nodes, "membership");
             assertEquals(Validity.VALID, outcome.verdict().validity());
             told.add(outcome.warnings().stream()
                     .filter(warning -> warning.contains("answer add_member and remove_member"))

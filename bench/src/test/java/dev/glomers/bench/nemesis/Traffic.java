@@ -59,7 +59,7 @@ final class Traffic {
         }
     }
 
-    Outcome play(String nemesis, long seed) {
+    Outcome run(String nemesis, long seed) {
         return Simulation.of("echo", () -> this::start)
                 .nodes(5)
                 .rate(1)

@@ -45,7 +45,7 @@ public final class KafkaNode implements Protocol {
         /** Takes a message, and says what its offset is. */
         long append(JsonNode message);
 
-        /** The messages from that offset on, as pairs of an offset and a message. */
+        /** The messages from that offset on, as tuples of an offset and a message. */
         ArrayNode read(long from);
     }
 

@@ -149,9 +149,9 @@ public record SharedLogs(Flaw flaw) implements Protocol {
             @Nullable JsonNode[] page = new JsonNode[PAGE];
             int[] open = {PAGE};
             for (int i = 0; i < PAGE; i++) {
-                int place = i;
+                int index = i;
                 register(key, first + i).read(outcome -> {
-                    page[place] = outcome instanceof KeyValueOutcome.Found found ? found.value() : null;
+                    page[index] = outcome instanceof KeyValueOutcome.Found found ? found.value() : null;
                     if (--open[0] == 0) {
                         done.accept(shown(first, page));
                     }

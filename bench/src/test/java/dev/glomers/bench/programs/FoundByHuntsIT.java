@@ -7,7 +7,7 @@ import dev.glomers.bench.simulation.Simulation;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Plays in which hunts have found something wrong with programs that are shipped. */
+/** Tests in which hunts have found something wrong with programs that are shipped. */
 class FoundByHuntsIT {
     private static Simulation underFaults(String program) {
         return Simulation.of(program, ShippedNodes.of(program, "--strategy", "crdt"))

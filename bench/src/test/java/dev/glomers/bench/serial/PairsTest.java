@@ -156,7 +156,7 @@ class PairsTest {
         RoundClient client = client(SHOP.replace("GET /orders/$order.id", "GET /orders/$order.data.ref"));
         ResourceIds ids = new ResourceIds(new RequestGraph(client.requests()), client);
         ids.learn("order", Collections.singletonMap("order", Edn.read("{\"id\" 1 \"data\" {\"n\" 1 \"ref\" 1}}")));
-        assertEquals(Optional.of(List.of("data", "ref")), ids.placeIn("order"));
+        assertEquals(Optional.of(List.of("data", "ref")), ids.pathIn("order"));
     }
 
     @Test

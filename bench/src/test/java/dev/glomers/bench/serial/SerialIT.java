@@ -56,7 +56,7 @@ class SerialIT {
     }
 
     /** @param pairs such as {@code pay + cancel} */
-    private BenchRun play(String... pairs) throws IOException {
+    private BenchRun run(String... pairs) throws IOException {
         StringBuilder scenario = new StringBuilder("test --system ./shop.yaml --date auto\nseed 1\n");
         for (int time = 0; time < pairs.length; time++) {
             String[] requests = pairs[time].split(" \\+ ", -1);
@@ -84,7 +84,7 @@ class SerialIT {
     })
     void aBugIsFoundAndExplained(String mode, String bugs, String pair, String explanation) throws IOException {
         install(mode, bugs.replace(" ", ", "), WORKLOAD);
-        BenchRun run = play(pair);
+        BenchRun run = run(pair);
         assertEquals("false", run.result("workload", "valid?"), run::toString);
         assertShows(run, explanation);
     }
@@ -105,20 +105,20 @@ class SerialIT {
     void aRaceShrinksToItsPairWhichPassesAfterTheFix() throws IOException {
         install("embedded", "oversell", WORKLOAD);
         String row = "get-product.stock | 1 | 1 | -1";
-        assertShows(play("coupon + coupon {:equal true}", "order + order"), row);
+        assertShows(run("coupon + coupon {:equal true}", "order + order"), row);
         assertShows(BenchRun.of(directory, "check " + directory.resolve("store/latest")), row);
         assertShows(BenchRun.of(directory, "shrink --scenario pairs.txt --trials 5"), "2 ops");
         assertShows(BenchRun.of(directory, "test --scenario shrunk.txt"), row);
 
         install("embedded", "none", WORKLOAD);
-        BenchRun fixed = play("order + order");
+        BenchRun fixed = run("order + order");
         assertEquals(Bench.VALID, fixed.exitCode(), fixed::toString);
     }
 
     @Test
     void conflictsLateJobsRandomFieldsNoticesAndAFullPageRaiseNoAlarm() throws IOException {
         install("remote", "none", WORKLOAD);
-        BenchRun run = play(
+        BenchRun run = run(
                 "order + redeem",
                 "pay + cancel",
                 "rename",
@@ -138,7 +138,7 @@ class SerialIT {
     void aListOfAllRoundsShowsARaceAlsoIfItNeedsTheUserOfItsRound() throws IOException {
         String list = "    orders: {read-only: true, http: GET /orders, headers: {User: $product.id}}\n";
         install("embedded", "oversell", WORKLOAD.replaceAll("(.*read-only.*\n)+", Matcher.quoteReplacement(list)));
-        assertShows(play("order + order"), "orders.total | 1 | 1 | 2");
+        assertShows(run("order + order"), "orders.total | 1 | 1 | 2");
     }
 
     @Test
@@ -152,7 +152,7 @@ class SerialIT {
                     open: {read-only: true, http: GET /coupons/$coupon.id/open}
                   check: serial
                 """);
-        BenchRun run = play("delete");
+        BenchRun run = run("delete");
         assertEquals(Bench.VALID, run.exitCode(), run::toString);
         assertTrue(run.history().nemesisOps().size() > 0, "the deletion was not cut off");
     }
@@ -160,7 +160,7 @@ class SerialIT {
     @Test
     void aWorkloadWithoutReadsHasNoEvidence() throws IOException {
         install("embedded", "oversell", WORKLOAD.replaceAll(".*read-only.*\n", ""));
-        BenchRun run = play("restock + restock");
+        BenchRun run = run("restock + restock");
         assertNotEquals(Bench.VALID, run.exitCode(), run::toString);
         assertShows(run, "no read shows what restock does");
     }

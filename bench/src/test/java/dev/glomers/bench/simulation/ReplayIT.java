@@ -53,7 +53,7 @@ class ReplayIT {
                 .timeLimit(Duration.ofSeconds(1)));
     }
 
-    /** The plays of a hunt: whatever is drawn for them stands in the command. */
+    /** The tests of a hunt: whatever is drawn for them stands in the command. */
     @ParameterizedTest
     @MethodSource("dev.glomers.bench.workload.Workloads#names")
     void theCommandOfEachPlayOfASwarmPlaysTheSameHistory(String workload) {

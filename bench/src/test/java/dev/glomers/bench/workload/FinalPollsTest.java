@@ -50,7 +50,7 @@ class FinalPollsTest {
     }
 
     /** The ops of the generator's clients, to whom every poll gives the same. */
-    private static History play(Generator generator, UnaryOperator<Op> seen) throws InterruptedException {
+    private static History run(Generator generator, UnaryOperator<Op> seen) throws InterruptedException {
         VirtualEventLoop loop = new VirtualEventLoop();
         List<Worker> workers = new ArrayList<>();
         for (int i = 0; i <= CLIENTS; i++) {
@@ -91,7 +91,7 @@ class FinalPollsTest {
     @Test
     void eachClientCrashesAssignsItselfEverythingFromTheBeginningAndPollsUntilItHasSeenTheLastOfEachKey()
             throws InterruptedException {
-        History history = play(heard(), always(ALL));
+        History history = run(heard(), always(ALL));
         for (int thread = 0; thread < CLIENTS; thread++) {
             List<Op> ops = invoked(history, thread);
             assertEquals(
@@ -107,7 +107,7 @@ class FinalPollsTest {
 
     @Test
     void aClientThatMissesAnOffsetPollsFiveTimesASecondForTenSeconds() throws InterruptedException {
-        History history = play(heard(), always("{\"8\" [[3 5]], \"10\" [[6 7]]}"));
+        History history = run(heard(), always("{\"8\" [[3 5]], \"10\" [[6 7]]}"));
         List<Op> ops = history.ops();
         assertTrue(ops.get(ops.size() - 1).timeNanos() <= 10_001 * MILLI);
         for (int thread = 0; thread < CLIENTS; thread++) {
@@ -120,7 +120,7 @@ class FinalPollsTest {
 
     @Test
     void aClientCatchesUpByItselfKeyAfterKey() throws InterruptedException {
-        History history = play(
+        History history = run(
                 heard(),
                 op -> ok(
                         "poll",
@@ -149,8 +149,8 @@ class FinalPollsTest {
     void clientsAlsoWaitForKeysWithoutMessages() throws InterruptedException {
         // Jepsen's too: an empty list of messages counts as offset -1.
         Generator generator = FinalPolls.of(new Seed(1)).update(context(), ok("poll", "[[:poll {\"8\" []}]]"));
-        assertEquals(3, invoked(play(generator, always("{\"8\" []}")), 0).size());
-        assertTrue(invoked(play(generator, always("{}")), 0).size() > 30);
+        assertEquals(3, invoked(run(generator, always("{\"8\" []}")), 0).size());
+        assertTrue(invoked(run(generator, always("{}")), 0).size() > 30);
     }
 
     @Test

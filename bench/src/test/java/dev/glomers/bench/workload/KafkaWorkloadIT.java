@@ -58,7 +58,7 @@ class KafkaWorkloadIT {
                 seed, each -> simulation(KafkaLogs::right).seed(each).run());
     }
 
-    private static History play(long seed) {
+    private static History run(long seed) {
         return right(seed).history();
     }
 
@@ -122,7 +122,7 @@ class KafkaWorkloadIT {
 
     @Seeds(SEEDS)
     void everyMessageIsSeenByEveryClientInTheEnd(long seed) {
-        History history = play(seed);
+        History history = run(seed);
         SortedMap<Long, Long> sent = new TreeMap<>();
         of(history, OpType.OK, "send").forEach(op -> sent.putAll(KafkaOp.highest(sent, KafkaOp.highestSent(op))));
         Map<Integer, SortedMap<Long, Long>> seen = new TreeMap<>();
@@ -138,7 +138,7 @@ class KafkaWorkloadIT {
 
     @Seeds(SEEDS)
     void theFinalOpsComeTenSecondsAfterTheOthersAndAreACrashAnAssignAndAPollForEachClient(long seed) {
-        List<Op> ops = play(seed).ops();
+        List<Op> ops = run(seed).ops();
         int first = 0;
         while (ops.get(first + 1).timeNanos() - ops.get(first).timeNanos() < 9_000_000_000L) {
             first++;
@@ -179,7 +179,7 @@ class KafkaWorkloadIT {
         Set<Integer> crashed = new LinkedHashSet<>();
         Set<Integer> assigned = new LinkedHashSet<>();
         int polls = 0;
-        for (Op op : play(seed).ops()) {
+        for (Op op : run(seed).ops()) {
             assertFalse(crashed.contains(op.process()), op::toString);
             if (op.f().equals("crash") && op.type() == OpType.INFO) {
                 crashed.add(op.process());
@@ -197,8 +197,8 @@ class KafkaWorkloadIT {
     void theSameSeedGivesTheSameHistoryAndAnotherSeedAnother(long seed) {
         History again = simulation(KafkaLogs::right).seed(seed).run().history();
 
-        assertEquals(text(play(seed)), text(again));
-        assertNotEquals(text(play(seed)), text(play(seed + 1)));
+        assertEquals(text(run(seed)), text(again));
+        assertNotEquals(text(run(seed)), text(run(seed + 1)));
     }
 
     private static String text(History history) {
@@ -215,7 +215,7 @@ class KafkaWorkloadIT {
         real.removeIf(form -> form.contains(":error"));
         Set<String> ours = new TreeSet<>();
         for (long seed = 1; seed <= SEEDS; seed++) {
-            play(seed).ops().forEach(op -> ours.add(form(op)));
+            run(seed).ops().forEach(op -> ours.add(form(op)));
         }
         assertEquals(real, ours);
     }

@@ -113,13 +113,13 @@ class TransactionGeneratorTest {
         for (int i = 0; i < steps.size(); i++) {
             lastUse.put(steps.get(i).key(), i);
         }
-        Set<Long> inPlay = new LinkedHashSet<>();
+        Set<Long> inUse = new LinkedHashSet<>();
         for (int i = 0; i < steps.size(); i++) {
             long key = steps.get(i).key();
-            inPlay.add(key);
-            assertTrue(inPlay.size() <= 10, "10 keys at once, found " + inPlay + " at step " + i);
+            inUse.add(key);
+            assertTrue(inUse.size() <= 10, "10 keys at once, found " + inUse + " at step " + i);
             if (Integer.valueOf(i).equals(lastUse.get(key))) {
-                inPlay.remove(key);
+                inUse.remove(key);
             }
         }
     }

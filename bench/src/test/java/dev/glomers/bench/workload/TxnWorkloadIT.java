@@ -53,7 +53,7 @@ class TxnWorkloadIT {
         }
     }
 
-    private static History play(Kind kind, long seed, Supplier<Execution> execution) {
+    private static History run(Kind kind, long seed, Supplier<Execution> execution) {
         return kind.simulation(execution)
                 .nodes(3)
                 .clients(6)
@@ -98,7 +98,7 @@ class TxnWorkloadIT {
                     .filter(op -> op.isClient() && op.extra().isEmpty())
                     .toList()));
         }
-        Set<String> ours = forms(play(kind, 1, TxnExecutions::right).ops());
+        Set<String> ours = forms(run(kind, 1, TxnExecutions::right).ops());
         assertEquals(real, ours);
     }
 
@@ -107,10 +107,10 @@ class TxnWorkloadIT {
     void rightNodesAnswerEveryTransactionAndTheSameSeedGivesTheSameAnswers(Kind kind) {
         Set<String> histories = new TreeSet<>();
         for (long seed = 0; seed < 20; seed++) {
-            History history = play(kind, seed, TxnExecutions::right);
+            History history = run(kind, seed, TxnExecutions::right);
             assertTrue(history.size() > 600, "seed " + seed + ": " + history.size());
             assertTrue(completions(history).stream().allMatch(op -> op.type() == OpType.OK), "seed " + seed);
-            assertEquals(text(history), text(play(kind, seed, TxnExecutions::right)), "seed " + seed);
+            assertEquals(text(history), text(run(kind, seed, TxnExecutions::right)), "seed " + seed);
             histories.add(text(history));
         }
         assertEquals(20, histories.size());
@@ -119,7 +119,7 @@ class TxnWorkloadIT {
     @ParameterizedTest
     @EnumSource(Kind.class)
     void anAbortedTransactionKeepsItsStepsAndSaysWhy(Kind kind) {
-        List<Op> failed = completions(play(kind, 1, TxnExecutions::dirtyRead)).stream()
+        List<Op> failed = completions(run(kind, 1, TxnExecutions::dirtyRead)).stream()
                 .filter(op -> op.type() == OpType.FAIL)
                 .toList();
         assertTrue(failed.size() > 20);

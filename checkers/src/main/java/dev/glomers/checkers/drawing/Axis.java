@@ -43,7 +43,7 @@ public record Axis(String name, Scale scale) {
         for (double value : scale.ticks()) {
             String text = (scale.atMost() && value == scale.low() ? "≤ " : "")
                     + UnitFormat.grouped(BigDecimal.valueOf(value).round(DIGITS));
-            Tick tick = new Tick(scale.place(value), text);
+            Tick tick = new Tick(scale.coordinate(value), text);
             double half = sizeOf.applyAsDouble(text) / 2;
             double middle = tick.position() * length;
             if (middle - half >= free) {

@@ -86,9 +86,9 @@ final class LabelPlacement {
     }
 
     /**
-     * Places the text at the first spot that is free, also on phones if that is asked. Returns whether there was one.
+     * Puts the text at the first spot that is free, also on phones if that is asked. Returns whether there was one.
      */
-    boolean place(String text, List<Spot> spots, boolean onPhones) {
+    boolean put(String text, List<Spot> spots, boolean onPhones) {
         List<Plot> needed = onPhones ? plots : plots.subList(1, plots.size());
         for (Spot spot : spots) {
             if (needed.stream().allMatch(plot -> plot.hasRoom(text, spot))) {

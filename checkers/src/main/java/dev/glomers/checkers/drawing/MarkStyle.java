@@ -82,27 +82,27 @@ public record MarkStyle(String colour, Shape shape, boolean filled) {
     }
 
     /** The colour of a fault by its position among the faults of the test. */
-    public static String colourOfFault(int place) {
-        return FAULTS.get(place % FAULTS.size());
+    public static String colourOfFault(int index) {
+        return FAULTS.get(index % FAULTS.size());
     }
 
-    public static MarkStyle shade(int place) {
-        return new MarkStyle(COLOURS.get(SHADES.get(place % SHADES.size())), Shape.SHADE, true);
+    public static MarkStyle shade(int index) {
+        return new MarkStyle(COLOURS.get(SHADES.get(index % SHADES.size())), Shape.SHADE, true);
     }
 
     /**
      * The style of a series. The first four series differ in colour and shape, and later ones in at least one of these.
      */
-    public static MarkStyle ofSeries(int place, boolean filled) {
+    public static MarkStyle ofSeries(int index, boolean filled) {
         int colours = COLOURS.size();
-        Shape shape = SHAPES.get((place + place / colours) % SHAPES.size());
-        return new MarkStyle(COLOURS.get(place % colours), shape, filled);
+        Shape shape = SHAPES.get((index + index / colours) % SHAPES.size());
+        return new MarkStyle(COLOURS.get(index % colours), shape, filled);
     }
 
     /** The style of a design, or of a value of a parameter, in all charts and tables of a run. */
-    public static MarkStyle ofAlternative(int place) {
-        Shape shape = SHAPES_OF_ALTERNATIVES.get(place % SHAPES_OF_ALTERNATIVES.size());
-        return new MarkStyle(COLOURS.get(ALTERNATIVES.get(place % MAX_ALTERNATIVES)), shape, true);
+    public static MarkStyle ofAlternative(int index) {
+        Shape shape = SHAPES_OF_ALTERNATIVES.get(index % SHAPES_OF_ALTERNATIVES.size());
+        return new MarkStyle(COLOURS.get(ALTERNATIVES.get(index % MAX_ALTERNATIVES)), shape, true);
     }
 
     /** The same style for one of many marks that may overlap. */
@@ -116,8 +116,8 @@ public record MarkStyle(String colour, Shape shape, boolean filled) {
     }
 
     /** The value of {@code stroke-dasharray} for the series' line; empty for a solid line. */
-    static String dashesOf(int place) {
-        return DASHES.get(place / COLOURS.size() % DASHES.size());
+    static String dashesOf(int index) {
+        return DASHES.get(index / COLOURS.size() % DASHES.size());
     }
 
     /** The attributes for the colour of a mark. */

@@ -39,14 +39,14 @@ public final class Markup {
     public Markup add(String template, Object... values) {
         int from = 0;
         for (Object value : values) {
-            int place = template.indexOf('$', from);
-            out.append(template, from, place);
+            int index = template.indexOf('$', from);
+            out.append(template, from, index);
             if (value instanceof Markup part) {
                 out.append(part.out);
             } else {
                 text(value instanceof Double number ? number(number) : value.toString());
             }
-            from = place + 1;
+            from = index + 1;
         }
         out.append(template, from, template.length());
         return this;

@@ -79,7 +79,7 @@ public final class PanelDrawing {
         Markup end = endWithTooltip("use", words);
         if (live && !reference.equals(CellReference.NONE)) {
             // The arrow keys go from mark to mark, so that the tab key can pass a chart in one step.
-            add("<a href=\"$\" tabindex=\"-1\">$ data-c=\"$\"$</a>", reference.href(), mark, reference.place(), end);
+            add("<a href=\"$\" tabindex=\"-1\">$ data-c=\"$\"$</a>", reference.href(), mark, reference.index(), end);
         } else {
             add("$$", mark, end);
         }

@@ -61,11 +61,11 @@ public record PointPanel(
     }
 
     private double x(double value) {
-        return across.scale().place(value);
+        return across.scale().coordinate(value);
     }
 
     private double y(double value) {
-        return TOP + plotHeight * (1 - upwards.scale().place(value));
+        return TOP + plotHeight * (1 - upwards.scale().coordinate(value));
     }
 
     @Override
@@ -153,7 +153,7 @@ public record PointPanel(
         return Markup.of("<path class=\"dots\" d=\"$\"/>$", joined, single);
     }
 
-    /** Places the texts of lines first, and then the names. */
+    /** Arranges the texts of lines first, and then the names. */
     private void write(PanelDrawing drawing) {
         LabelPlacement ofLines = new LabelPlacement(narrowest(), TOP, TOP + plotHeight);
         layers.stream()
@@ -163,8 +163,8 @@ public record PointPanel(
         for (Line line : lines) {
             String text = TextWidth.PROSE.cutInside(line.text(), narrowest() - 20);
             List<Spot> spots = line.upright() ? beside(line) : along(line);
-            if (!ofLines.place(text, spots, true)) {
-                ofLines.place(text, spots, false);
+            if (!ofLines.put(text, spots, true)) {
+                ofLines.put(text, spots, false);
             }
         }
         ofLines.drawTo(drawing, "name");
@@ -175,7 +175,7 @@ public record PointPanel(
     }
 
     private boolean write(PanelDrawing drawing, LabelPlacement placement, boolean onPhones) {
-        boolean haveRoom = names.stream().allMatch(it -> placement.place(it.text(), around(it.point()), onPhones));
+        boolean haveRoom = names.stream().allMatch(it -> placement.put(it.text(), around(it.point()), onPhones));
         if (haveRoom) {
             placement.drawTo(drawing, "name call");
         }

@@ -93,11 +93,11 @@ public record RowPanel(String title, Axis axis, List<Row> rows, int roomForLabel
     @Override
     public void draw(PanelDrawing drawing, List<MarkStyle> styles) {
         axis.drawBelow(drawing, narrowest(), TOP, TOP + rowHeight() * rows.size());
-        IntStream places = IntStream.range(0, rows.size());
-        boolean namesHaveRoom = places.allMatch(place -> place(names(place), place, true));
-        for (int place = 0; place < rows.size(); place++) {
-            Row row = rows.get(place);
-            double y = y(place);
+        IntStream indexes = IntStream.range(0, rows.size());
+        boolean namesHaveRoom = indexes.allMatch(index -> put(names(index), index, true));
+        for (int index = 0; index < rows.size(); index++) {
+            Row row = rows.get(index);
+            double y = y(index);
             drawing.line("line", 0, 1, y, y);
             Span span = row.span();
             drawing.line(span.broad() ? "band" : "span", at(span.from()), at(span.to()), y, y);
@@ -107,8 +107,8 @@ public record RowPanel(String title, Axis axis, List<Row> rows, int roomForLabel
                 drawing.text(labelSpot(raised), isHigh() ? "name" : "", lines.get(line));
             }
 
-            LabelPlacement names = names(place);
-            place(names, place, namesHaveRoom);
+            LabelPlacement names = names(index);
+            put(names, index, namesHaveRoom);
             names.drawTo(drawing, "name quiet");
         }
         // Create a group for each series, so that a page can hide the series.
@@ -121,23 +121,23 @@ public record RowPanel(String title, Axis axis, List<Row> rows, int roomForLabel
 
     private void draw(PanelDrawing drawing, int series, MarkStyle style) {
         drawing.begin(series, style, "");
-        for (int place = 0; place < rows.size(); place++) {
-            for (Mark mark : rows.get(place).marks()) {
+        for (int index = 0; index < rows.size(); index++) {
+            for (Mark mark : rows.get(index).marks()) {
                 if (mark.series() == series) {
 
-                    drawing.mark(style, at(mark.at()), y(place), style.filled(), mark.words(), CellReference.NONE);
+                    drawing.mark(style, at(mark.at()), y(index), style.filled(), mark.words(), CellReference.NONE);
                 }
             }
         }
         drawing.end();
     }
 
-    private double y(int place) {
-        return TOP + place * rowHeight() + (isHigh() ? rowHeight() - 12 : ROW / 2.0);
+    private double y(int index) {
+        return TOP + index * rowHeight() + (isHigh() ? rowHeight() - 12 : ROW / 2.0);
     }
 
     private double at(double value) {
-        return axis.scale().place(value);
+        return axis.scale().coordinate(value);
     }
 
     private Spot labelSpot(double y) {
@@ -148,9 +148,9 @@ public record RowPanel(String title, Axis axis, List<Row> rows, int roomForLabel
         return TextWidth.PROSE.lines(row.label(), PHONE);
     }
 
-    private LabelPlacement names(int place) {
-        Row row = rows.get(place);
-        double y = y(place);
+    private LabelPlacement names(int index) {
+        Row row = rows.get(index);
+        double y = y(index);
         LabelPlacement names = new LabelPlacement(narrowest(), y - ROW / 2.0 - (isHigh() ? ABOVE : 0), y + ROW / 2.0);
         row.marks().forEach(mark -> names.keepFree(at(mark.at()), y));
         List<String> lines = label(row);
@@ -160,10 +160,10 @@ public record RowPanel(String title, Axis axis, List<Row> rows, int roomForLabel
     }
 
     /** @return whether all names have room */
-    private boolean place(LabelPlacement names, int place, boolean onPhones) {
+    private boolean put(LabelPlacement names, int index, boolean onPhones) {
         boolean haveRoom = true;
-        double y = y(place);
-        for (Mark mark : rows.get(place).marks()) {
+        double y = y(index);
+        for (Mark mark : rows.get(index).marks()) {
             if (!mark.name().isEmpty()) {
                 double at = at(mark.at());
                 List<Spot> spots = List.of(
@@ -171,7 +171,7 @@ public record RowPanel(String title, Axis axis, List<Row> rows, int roomForLabel
                         new Spot(at, -11, y + 4, "end"),
                         new Spot(at, 0, y - ABOVE, "middle"));
                 String name = TextWidth.PROSE.cutInside(mark.name(), MAX_NAME_WIDTH);
-                haveRoom &= names.place(name, spots, onPhones);
+                haveRoom &= names.put(name, spots, onPhones);
             }
         }
         return haveRoom;

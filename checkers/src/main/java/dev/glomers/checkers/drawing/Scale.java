@@ -78,9 +78,9 @@ public record Scale(boolean logarithmic, boolean atMost, double low, double high
         double high = all.stream().filter(it -> it >= max * 1.05).findFirst().orElseThrow();
         int step = max / min > 1000 ? 3 : 1;
         List<Double> ticks = new ArrayList<>();
-        for (int place = 0; place < all.size(); place += step) {
-            if (all.get(place) >= low && all.get(place) <= high) {
-                ticks.add(all.get(place));
+        for (int coordinate = 0; coordinate < all.size(); coordinate += step) {
+            if (all.get(coordinate) >= low && all.get(coordinate) <= high) {
+                ticks.add(all.get(coordinate));
             }
         }
         if (haveZeros && ticks.get(0) > low) {
@@ -90,7 +90,7 @@ public record Scale(boolean logarithmic, boolean atMost, double low, double high
     }
 
     /** The position of a value: 0 at the start of the axis, 1 at its end. */
-    public double place(double value) {
+    public double coordinate(double value) {
         return logarithmic
                 ? StrictMath.log(Math.max(value, low) / low) / StrictMath.log(high / low)
                 : (value - low) / (high - low);

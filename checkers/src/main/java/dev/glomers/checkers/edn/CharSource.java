@@ -47,7 +47,7 @@ final class CharSource {
         bytes += moreBytes;
         if (bytes > limits.maxBytes()) {
             String expected = "a value that takes at most " + limits.maxBytes() + " bytes of memory";
-            throw new EdnException(place(), expected, "a larger one");
+            throw new EdnException(position(), expected, "a larger one");
         }
     }
 
@@ -70,7 +70,7 @@ final class CharSource {
         }
         if (remaining-- == 0) {
             String expected = "a value of at most " + limits.maxChars() + " characters";
-            throw new EdnException(place(), expected, "a longer one");
+            throw new EdnException(position(), expected, "a longer one");
         }
         char next = buffer[position++];
         if (next == '\n') {
@@ -80,8 +80,8 @@ final class CharSource {
         return next;
     }
 
-    Place place() {
-        return new Place(name, line, (int) (bufferStart + position - lineStart) + 1);
+    TextPosition position() {
+        return new TextPosition(name, line, (int) (bufferStart + position - lineStart) + 1);
     }
 
     /** Takes the next characters if they are a plain map, and if this can use it. */

@@ -100,8 +100,8 @@ public final class Edn {
             here = null;
             if (step instanceof String name && fields instanceof Map<?, ?> map) {
                 here = map.get(Keyword.of(name));
-            } else if (step instanceof Integer place && fields instanceof List<?> list && place < list.size()) {
-                here = list.get(place);
+            } else if (step instanceof Integer index && fields instanceof List<?> list && index < list.size()) {
+                here = list.get(index);
             }
         }
         return here;

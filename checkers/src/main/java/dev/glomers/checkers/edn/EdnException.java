@@ -11,12 +11,12 @@ public final class EdnException extends RuntimeException {
     /** The length at which quoted input is cut: a token can be as long as the file. */
     static final int MAX_SHOWN = 100;
 
-    private final transient Place position;
+    private final transient TextPosition position;
     private final String expected;
     private final String found;
 
     /** @param expected such as {@code a value for the key :type} */
-    public EdnException(Place position, String expected, String found) {
+    public EdnException(TextPosition position, String expected, String found) {
         super(position + ": expected " + cut(expected) + ", found " + cut(found));
         this.position = position;
         this.expected = cut(expected);
@@ -27,7 +27,7 @@ public final class EdnException extends RuntimeException {
         return text.length() <= MAX_SHOWN + MAX_SHOWN / 2 ? text : Cut.counted(text, MAX_SHOWN);
     }
 
-    public Place place() {
+    public TextPosition place() {
         return position;
     }
 

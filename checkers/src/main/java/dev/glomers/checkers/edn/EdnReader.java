@@ -41,9 +41,9 @@ public final class EdnReader implements Iterator<@Nullable Object> {
     private @Nullable Object ahead;
 
     private boolean lookedAhead;
-    private Place start;
+    private TextPosition start;
     /** The start of the sequence whose elements are returned; null if the top-level values are. */
-    private @Nullable Place sequence;
+    private @Nullable TextPosition sequence;
     /** The elements of all collections that are not closed yet. */
     private final List<@Nullable Object> pending = new ArrayList<>();
 
@@ -54,7 +54,7 @@ public final class EdnReader implements Iterator<@Nullable Object> {
         this.source = new CharSource(reader, name, limits);
         this.maxDepth = limits.maxDepth();
         this.tokens = new TokenReader(source);
-        this.start = source.place();
+        this.start = source.position();
     }
 
     @Override
@@ -73,7 +73,7 @@ public final class EdnReader implements Iterator<@Nullable Object> {
     @Override
     public @Nullable Object next() {
         if (!hasNext()) {
-            throw new NoSuchElementException("no further value at " + source.place());
+            throw new NoSuchElementException("no further value at " + source.position());
         }
         lookedAhead = false;
         return ahead;
@@ -91,7 +91,7 @@ public final class EdnReader implements Iterator<@Nullable Object> {
     private void begin() {
         source.beginValue();
         skipSpace();
-        start = source.place();
+        start = source.position();
     }
 
     /**
@@ -106,22 +106,22 @@ public final class EdnReader implements Iterator<@Nullable Object> {
         }
         int open = source.peek();
         if (open == '[' || open == '(') {
-            sequence = source.place();
+            sequence = source.position();
             close = open == '[' ? ']' : ')';
             source.next();
         }
     }
 
-    private void requireEnd(Place open) {
+    private void requireEnd(TextPosition open) {
         skipSpace();
-        Place next = source.place();
+        TextPosition next = source.position();
         if (value(CharSource.END, 0, null) != NONE) {
             throw new EdnException(next, "the end of the input after the sequence of " + open, "another value");
         }
     }
 
     /** The start of the latest value that {@link #next} returned or {@link #hasNext} found. */
-    public Place start() {
+    public TextPosition start() {
         return start;
     }
 
@@ -142,7 +142,7 @@ public final class EdnReader implements Iterator<@Nullable Object> {
      * @param depth the number of open collections, tags and so on
      * @param open the start of the current collection; null if there is none
      */
-    private @Nullable Object value(int close, int depth, @Nullable Place open) {
+    private @Nullable Object value(int close, int depth, @Nullable TextPosition open) {
         while (true) {
             int next = source.peek();
             if (next == close) {
@@ -154,7 +154,7 @@ public final class EdnReader implements Iterator<@Nullable Object> {
             } else if (next == ';') {
                 skipComment();
             } else if (next == '#') {
-                Place start = source.place();
+                TextPosition start = source.position();
                 source.next();
                 if (source.peek() != '_') {
                     return dispatch(depth, start);
@@ -163,7 +163,7 @@ public final class EdnReader implements Iterator<@Nullable Object> {
                 required("a value to discard", depth + 1, start);
             } else if (next == ')' || next == ']' || next == '}' || next == CharSource.END) {
                 String expected = open == null ? "a value" : "a value or the " + (char) close + " for " + open;
-                throw new EdnException(source.place(), expected, TokenReader.describe(next));
+                throw new EdnException(source.position(), expected, TokenReader.describe(next));
             } else {
                 return form(next, depth);
             }
@@ -178,16 +178,16 @@ public final class EdnReader implements Iterator<@Nullable Object> {
     }
 
     /** The next value, which must exist. */
-    private @Nullable Object required(String what, int depth, Place start) {
+    private @Nullable Object required(String what, int depth, TextPosition start) {
         checkDepth(depth, start);
         Object value = value(CharSource.END, depth, null);
         if (value == NONE) {
-            throw new EdnException(source.place(), what + " for " + start, TokenReader.describe(CharSource.END));
+            throw new EdnException(source.position(), what + " for " + start, TokenReader.describe(CharSource.END));
         }
         return value;
     }
 
-    private void checkDepth(int depth, Place start) {
+    private void checkDepth(int depth, TextPosition start) {
         if (depth > maxDepth) {
             throw new EdnException(start, "at most " + maxDepth + " levels of nesting", "more");
         }
@@ -201,7 +201,7 @@ public final class EdnReader implements Iterator<@Nullable Object> {
             case '"' -> tokens.string();
             case '\\' -> tokens.character();
             case '^' -> {
-                Place start = source.place();
+                TextPosition start = source.position();
                 source.next();
                 required("metadata", depth + 1, start);
                 yield required("a value with that metadata", depth + 1, start);
@@ -211,7 +211,7 @@ public final class EdnReader implements Iterator<@Nullable Object> {
     }
 
     /** Reads what follows a {@code #}, except for a discarded value. */
-    private @Nullable Object dispatch(int depth, Place start) {
+    private @Nullable Object dispatch(int depth, TextPosition start) {
         int next = source.peek();
         switch (next) {
             case '{':
@@ -236,7 +236,7 @@ public final class EdnReader implements Iterator<@Nullable Object> {
 
     /** The values up to the closing character. The opening character is still to be read. */
     private @Nullable Object[] elements(int close, int depth) {
-        Place start = source.place();
+        TextPosition start = source.position();
         checkDepth(depth + 1, start);
         source.next();
         source.use(SEQUENCE);
@@ -253,7 +253,7 @@ public final class EdnReader implements Iterator<@Nullable Object> {
         return elements;
     }
 
-    private Set<@Nullable Object> set(int depth, Place start) {
+    private Set<@Nullable Object> set(int depth, TextPosition start) {
         @Nullable Object[] elements = elements('}', depth);
         source.use(TABLE + (long) ENTRY * elements.length);
         Set<@Nullable Object> set = new LinkedHashSet<>();
@@ -268,7 +268,7 @@ public final class EdnReader implements Iterator<@Nullable Object> {
     /** Reads a map. Keys without a namespace get the given one. */
     private Map<@Nullable Object, @Nullable Object> map(int depth, @Nullable String namespace) {
         skipSpace();
-        Place start = source.place();
+        TextPosition start = source.position();
         if (source.peek() != '{') {
             throw new EdnException(start, "{ after #:" + namespace, TokenReader.describe(source.peek()));
         }

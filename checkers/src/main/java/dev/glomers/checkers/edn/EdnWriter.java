@@ -159,7 +159,7 @@ public record EdnWriter(boolean isReadable, int enough) {
                 case '\f' -> out.append("\\f");
                 case '\b' -> out.append("\\b");
                 default -> {
-                    if (isHalfAPair(string, i)) {
+                    if (isLoneSurrogate(string, i)) {
                         out.append("\\u").append(Integer.toHexString(c));
                     } else {
                         out.append(c);
@@ -171,7 +171,7 @@ public record EdnWriter(boolean isReadable, int enough) {
     }
 
     /** Whether the character is half a surrogate pair without the other half, which no file in UTF-8 can have. */
-    private static boolean isHalfAPair(String string, int i) {
+    private static boolean isLoneSurrogate(String string, int i) {
         return Character.isSurrogate(string.charAt(i))
                 && Character.isBmpCodePoint(string.codePointAt(i))
                 && Character.isBmpCodePoint(string.codePointBefore(i + 1));

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * the memory, and the garbage collector would copy them again and again.
  *
  * <p>Equal numbers become the same one, as in {@link Edn}. The lowest two bits of a packed value say what the others
- * are: a whole number, the place of a vector, that of an object, or that of a map's keys and values.
+ * are: a whole number, the position of a vector, that of an object, or that of a map's keys and values.
  */
 public final class PackedValues {
     /** Not a value. */
@@ -29,7 +29,7 @@ public final class PackedValues {
     private static final int VECTOR = 1;
     private static final int OBJECT = 2;
     private static final int MAP = 3;
-    private static final int MAX_PLACE = 1 << (Integer.SIZE - KIND_BITS);
+    private static final int MAX_INDEX = 1 << (Integer.SIZE - KIND_BITS);
     /** The memory of an empty string. */
     private static final int TEXT_BYTES = 48;
 
@@ -42,15 +42,15 @@ public final class PackedValues {
     private int pendingCount;
     /** The vectors: for each its length, and then its elements. */
     private final IntPages vectors = new IntPages();
-    /** For recent objects, 1 + their place, by hash: many ops have the same ones. */
+    /** For recent objects, 1 + their position, by hash: many ops have the same ones. */
     private final int[] recentObjects = new int[1 << RECENT_OBJECTS_BITS];
-    /** For recent vectors, 1 + their place, below their hash, which saves most looks at other vectors. */
+    /** For recent vectors, 1 + their position, below their hash, which saves most looks at other vectors. */
     private final long[] recentVectors = new long[1 << RECENT_VECTORS_BITS];
     /** The elements of vectors that are not complete yet. */
     private int[] pending = new int[64];
 
     public PackedValues() {
-        // So that no map has the place of NONE.
+        // So that no map has the position of NONE.
         vectors.add(0);
     }
 
@@ -147,8 +147,8 @@ public final class PackedValues {
         if (known >= 0 && (int) (recentVectors[slot] >> Integer.SIZE) == hash && isPending(known, length)) {
             return known << KIND_BITS | VECTOR;
         }
-        int place = vectors.size();
-        if (place >= MAX_PLACE) {
+        int position = vectors.size();
+        if (position >= MAX_INDEX) {
             Object[] elements = new Object[length];
             Arrays.setAll(elements, i -> get(pending[pendingCount + i]));
             return object(Collections.unmodifiableList(Arrays.asList(elements)));
@@ -157,8 +157,8 @@ public final class PackedValues {
         for (int i = 0; i < length; i++) {
             vectors.add(pending[pendingCount + i]);
         }
-        recentVectors[slot] = (long) hash << Integer.SIZE | place + 1;
-        return place << KIND_BITS | VECTOR;
+        recentVectors[slot] = (long) hash << Integer.SIZE | position + 1;
+        return position << KIND_BITS | VECTOR;
     }
 
     /** Makes a map of the last keys and values that were added for it. */
@@ -212,10 +212,10 @@ public final class PackedValues {
     }
 
     private final class Vector extends AbstractList<@Nullable Object> implements RandomAccess {
-        private final int place;
+        private final int position;
 
-        Vector(int place) {
-            this.place = place;
+        Vector(int position) {
+            this.position = position;
         }
 
         @Override
@@ -224,17 +224,17 @@ public final class PackedValues {
         }
 
         private int packed(int index) {
-            return vectors.get(place + 1 + index);
+            return vectors.get(position + 1 + index);
         }
 
         @Override
         public int size() {
-            return vectors.get(place);
+            return vectors.get(position);
         }
 
         @Override
         public boolean equals(@Nullable Object other) {
-            return other instanceof Vector vector && vector.place == place && vector.values() == values()
+            return other instanceof Vector vector && vector.position == position && vector.values() == values()
                     || super.equals(other);
         }
 
@@ -272,8 +272,8 @@ public final class PackedValues {
             size = Math.incrementExact(size);
         }
 
-        public int get(int place) {
-            return pages[place >>> BITS][place & MASK];
+        public int get(int position) {
+            return pages[position >>> BITS][position & MASK];
         }
     }
 }

@@ -30,7 +30,7 @@ public final class PlainMap {
     private final int[] packedTexts = new int[RECENT_TEXTS];
 
     private char[] text = {};
-    private int place;
+    private int index;
 
     /** @param keys in their usual order */
     public PlainMap(PackedValues values, Keyword... keys) {
@@ -45,13 +45,13 @@ public final class PlainMap {
         return entries[key];
     }
 
-    /** Returns the place after the map that begins here, or -1 if something else does. The buffer ends with a 0. */
+    /** Returns the index after the map that begins here, or -1 if something else does. The buffer ends with a 0. */
     int read(char[] buffer, int start) {
         text = buffer;
-        place = start;
+        index = start;
         values.clearPending();
         Arrays.fill(entries, PackedValues.NONE);
-        if (text[place++] != '{') {
+        if (text[index++] != '{') {
             return -1;
         }
         int expected = 0;
@@ -66,16 +66,16 @@ public final class PlainMap {
             }
             expected = key + 1;
         } while (skip(SEPARATOR));
-        return text[place] == '}' ? place + 1 : -1;
+        return text[index] == '}' ? index + 1 : -1;
     }
 
     private boolean skip(char[] expected) {
         for (int i = 0; i < expected.length; i++) {
-            if (text[place + i] != expected[i]) {
+            if (text[index + i] != expected[i]) {
                 return false;
             }
         }
-        place += expected.length;
+        index += expected.length;
         return true;
     }
 
@@ -90,21 +90,21 @@ public final class PlainMap {
     }
 
     private long value(int depth) {
-        return switch (text[place]) {
+        return switch (text[index]) {
             case '[' -> depth == MAX_DEPTH ? PackedValues.NONE : vector(depth);
             case '{' -> depth == MAX_DEPTH ? PackedValues.NONE : map(depth);
             case ':' -> keyword();
             case '"' -> string();
-            case 'n' -> skip(NIL) && isEnd(text[place]) ? nil : PackedValues.NONE;
+            case 'n' -> skip(NIL) && isEnd(text[index]) ? nil : PackedValues.NONE;
             default -> number();
         };
     }
 
     private long vector(int depth) {
-        place++;
+        index++;
         int length = 0;
-        while (text[place] != ']') {
-            if (length > 0 && text[place++] != ' ') {
+        while (text[index] != ']') {
+            if (length > 0 && text[index++] != ' ') {
                 return PackedValues.NONE;
             }
             long element = value(depth + 1);
@@ -114,19 +114,19 @@ public final class PlainMap {
             values.addPending(element);
             length++;
         }
-        place++;
+        index++;
         return values.vectorOfPending(length);
     }
 
     private long map(int depth) {
-        place++;
+        index++;
         int length = 0;
-        while (text[place] != '}') {
+        while (text[index] != '}') {
             if (length > 0 && !skip(SEPARATOR)) {
                 return PackedValues.NONE;
             }
             long key = value(depth + 1);
-            long element = key == PackedValues.NONE || text[place++] != ' ' ? PackedValues.NONE : value(depth + 1);
+            long element = key == PackedValues.NONE || text[index++] != ' ' ? PackedValues.NONE : value(depth + 1);
             if (element == PackedValues.NONE) {
                 return PackedValues.NONE;
             }
@@ -134,7 +134,7 @@ public final class PlainMap {
             values.addPending(element);
             length += 2;
         }
-        place++;
+        index++;
         int packed = values.mapOfPending(length);
         // EdnReader reports a key that comes twice.
         boolean isDistinct = length <= 2 || values.get(packed) instanceof Map<?, ?> map && 2 * map.size() == length;
@@ -144,28 +144,28 @@ public final class PlainMap {
     private long number() {
         // Fields would be written back to memory for each digit.
         char[] digits = text;
-        boolean isNegative = digits[place] == '-';
-        int first = isNegative ? place + 1 : place;
+        boolean isNegative = digits[index] == '-';
+        int first = isNegative ? index + 1 : index;
         int end = first;
         long number = 0;
         for (char next = digits[end]; next >= '0' && next <= '9'; next = digits[++end]) {
             number = number * 10 + (next - '0');
         }
         int length = end - first;
-        place = end;
+        index = end;
         boolean isPlain = length == 1 || length > 1 && length <= MAX_DIGITS && digits[first] != '0';
         return isPlain && isEnd(digits[end]) ? PackedValues.whole(isNegative ? -number : number) : PackedValues.NONE;
     }
 
     private long keyword() {
         char[] name = text;
-        int first = place + 1;
+        int first = index + 1;
         int end = first;
         int hash = 0;
         for (char next = name[end]; next >= 'a' && next <= 'z' || next == '-'; next = name[++end]) {
             hash = 31 * hash + next;
         }
-        place = end;
+        index = end;
         if (end == first || !isEnd(name[end])) {
             return PackedValues.NONE;
         }
@@ -174,27 +174,27 @@ public final class PlainMap {
 
     private long string() {
         char[] string = text;
-        int first = place + 1;
+        int first = index + 1;
         int end = first;
         int hash = 0;
         for (char next = string[end]; next >= ' ' && next != '"' && next != '\\'; next = string[++end]) {
             hash = 31 * hash + next;
         }
-        place = end;
+        index = end;
         if (string[end] != '"') {
             return PackedValues.NONE;
         }
         long packed = packed(first - 1, hash);
-        place++;
+        index++;
         return packed;
     }
 
-    /** The keyword or string that begins here, and ends before this place. */
+    /** The keyword or string that begins here, and ends before this index. */
     private long packed(int first, int hash) {
         int slot = hash & (RECENT_TEXTS - 1);
-        if (!Arrays.equals(texts[slot], 0, texts[slot].length, text, first, place)) {
-            texts[slot] = Arrays.copyOfRange(text, first, place);
-            String name = new String(text, first + 1, place - first - 1);
+        if (!Arrays.equals(texts[slot], 0, texts[slot].length, text, first, index)) {
+            texts[slot] = Arrays.copyOfRange(text, first, index);
+            String name = new String(text, first + 1, index - first - 1);
             packedTexts[slot] = values.add(text[first] == ':' ? Keyword.of(name) : name);
         }
         return packedTexts[slot];

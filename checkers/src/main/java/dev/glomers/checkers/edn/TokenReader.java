@@ -83,9 +83,9 @@ final class TokenReader {
     }
 
     /** Where the token begins, which was just read. */
-    private Place start() {
-        Place end = source.place();
-        return new Place(end.source(), end.line(), end.column() - length);
+    private TextPosition start() {
+        TextPosition end = source.position();
+        return new TextPosition(end.source(), end.line(), end.column() - length);
     }
 
     private String text() {
@@ -185,7 +185,7 @@ final class TokenReader {
     }
 
     /** Reads what follows {@code ##}. */
-    Double symbolicNumber(Place start) {
+    Double symbolicNumber(TextPosition start) {
         readToken();
         return switch (text()) {
             case "NaN" -> Double.NaN;
@@ -196,7 +196,7 @@ final class TokenReader {
     }
 
     /** Reads what follows {@code #:}, up to the map. */
-    String namespace(Place start) {
+    String namespace(TextPosition start) {
         readToken();
         String namespace = text();
         if (namespace.isEmpty()
@@ -234,13 +234,13 @@ final class TokenReader {
 
     /** Reads a string, starting at the opening quote. */
     String string() {
-        Place start = source.place();
+        TextPosition start = source.position();
         source.next();
         length = 0;
         int next = source.next();
         while (next != '"') {
             if (next == CharSource.END) {
-                throw new EdnException(source.place(), "the \" that ends the string of " + start, describe(next));
+                throw new EdnException(source.position(), "the \" that ends the string of " + start, describe(next));
             }
             append(next == '\\' ? escape() : next);
             next = source.next();
@@ -251,7 +251,7 @@ final class TokenReader {
 
     /** Reads an escape after its backslash. */
     private char escape() {
-        Place start = source.place();
+        TextPosition start = source.position();
         int next = source.next();
         return switch (next) {
             case 't' -> '\t';
@@ -266,7 +266,7 @@ final class TokenReader {
         };
     }
 
-    private char hexEscape(Place start) {
+    private char hexEscape(TextPosition start) {
         int value = 0;
         for (int i = 0; i < 4; i++) {
             int next = source.next();
@@ -279,7 +279,7 @@ final class TokenReader {
         return (char) value;
     }
 
-    private char octalEscape(Place start, int first) {
+    private char octalEscape(TextPosition start, int first) {
         int value = first;
         for (int i = 1; i < 3 && source.peek() >= '0' && source.peek() <= '7'; i++) {
             value = value * 8 + (source.next() - '0');
@@ -292,7 +292,7 @@ final class TokenReader {
 
     /** Reads a character, starting at the backslash. */
     Character character() {
-        Place start = source.place();
+        TextPosition start = source.position();
         source.next();
         int first = source.next();
         if (first == CharSource.END) {

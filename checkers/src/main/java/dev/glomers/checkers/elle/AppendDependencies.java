@@ -32,8 +32,8 @@ final class AppendDependencies implements Dependencies {
     private final Map<@Nullable Object, List<?>> orders = new LinkedHashMap<>();
 
     private final VersionIds versions = new VersionIds();
-    /** For each version its place in the order; NOWHERE if nobody read it. */
-    private final IntList places = new IntList();
+    /** For each version its position in the order; NOWHERE if nobody read it. */
+    private final IntList positions = new IntList();
 
     private final IntList writers = new IntList();
     private final IntLists readers = new IntLists();
@@ -61,7 +61,7 @@ final class AppendDependencies implements Dependencies {
     private List<?> order(@Nullable Object key, AppendedVersions read) {
         List<?> order = read.order(key);
         for (int i = 0; i < order.size(); i++) {
-            places.set(number(key, order.get(i)), i);
+            positions.set(number(key, order.get(i)), i);
         }
         return order;
     }
@@ -86,7 +86,7 @@ final class AppendDependencies implements Dependencies {
     private int number(@Nullable Object key, @Nullable Object version) {
         int number = versions.add(key, version);
         if (number == writers.size()) {
-            places.add(NOWHERE);
+            positions.add(NOWHERE);
             writers.add(NOBODY);
         }
         return number;
@@ -109,13 +109,13 @@ final class AppendDependencies implements Dependencies {
     private @Nullable Object previous(MicroOp append) {
         List<?> order = orders.getOrDefault(append.key(), List.of());
         int number = versions.get(append.key(), append.value());
-        int place = number == VersionIds.NONE ? NOWHERE : places.get(number);
-        int previous = (place == NOWHERE ? order.size() : place) - 1;
+        int position = number == VersionIds.NONE ? NOWHERE : positions.get(number);
+        int previous = (position == NOWHERE ? order.size() : position) - 1;
         if (previous < 0) {
             return INITIAL;
         }
         Object element = order.get(previous);
-        return isTruthy(element) ? element : place == NOWHERE ? INITIAL : NONE;
+        return isTruthy(element) ? element : position == NOWHERE ? INITIAL : NONE;
     }
 
     @Override
@@ -165,14 +165,14 @@ final class AppendDependencies implements Dependencies {
         return Optional.empty();
     }
 
-    private Dependency dependency(Relation relation, Op first, @Nullable Object version, MicroOp second, int place) {
+    private Dependency dependency(Relation relation, Op first, @Nullable Object version, MicroOp second, int position) {
         return Dependency.ofData(
                 relation,
                 second.key(),
                 version,
                 second.value(),
-                place(first, relation, second.key(), version),
-                (long) place,
+                position(first, relation, second.key(), version),
+                (long) position,
                 (a, b) -> {
                     String key = Edn.write(second.key());
                     String value = Edn.write(version);
@@ -187,7 +187,7 @@ final class AppendDependencies implements Dependencies {
                 });
     }
 
-    private long place(Op op, Relation relation, @Nullable Object key, @Nullable Object version) {
+    private long position(Op op, Relation relation, @Nullable Object key, @Nullable Object version) {
         List<MicroOp> microOps = transactions.microOps(op);
         return IntStream.range(0, microOps.size())
                 .filter(i -> microOps.get(i).isRead() == (relation == Relation.RW)

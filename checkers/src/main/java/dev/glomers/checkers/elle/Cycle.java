@@ -64,7 +64,7 @@ public record Cycle(List<Op> ops, List<Dependency> steps) {
         return text.toString();
     }
 
-    private static String name(int place) {
-        return "T" + (place + 1);
+    private static String name(int index) {
+        return "T" + (index + 1);
     }
 }

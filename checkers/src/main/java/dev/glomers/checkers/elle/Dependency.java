@@ -19,8 +19,8 @@ public record Dependency(Relation relation, Map<Keyword, @Nullable Object> detai
      *
      * @param value the version that the first one wrote or read
      * @param next the later version, which the second one wrote; not used for {@link Relation#WR}
-     * @param first the place of the micro-op in the first transaction
-     * @param second the place in the second one
+     * @param first the position of the micro-op in the first transaction
+     * @param second the position in the second one
      */
     public static Dependency ofData(
             Relation relation,

@@ -50,9 +50,9 @@ public record DependencyGraph(int[] starts, int[] targets, byte[] relations) {
         GraphBuilder graph = new GraphBuilder(chosen.length);
         for (int i = 0; i < chosen.length; i++) {
             for (int edge = start(chosen[i]); edge < start(chosen[i] + 1); edge++) {
-                int place = Arrays.binarySearch(chosen, targets[edge]);
-                if (place >= 0) {
-                    graph.link(i, place, relations[edge]);
+                int index = Arrays.binarySearch(chosen, targets[edge]);
+                if (index >= 0) {
+                    graph.link(i, index, relations[edge]);
                 }
             }
         }

@@ -33,7 +33,7 @@ final class DirtyWrites implements Dependencies {
 
     DirtyWrites(RegisterIndex index) {
         this.index = index;
-        writers = index.transactions.writers(RegisterIndex::tookPlace);
+        writers = index.transactions.writers(RegisterIndex::tookEffect);
     }
 
     @Override
@@ -61,7 +61,7 @@ final class DirtyWrites implements Dependencies {
 
     @Override
     public Optional<Dependency> explain(Op first, Op second) {
-        if (!RegisterIndex.tookPlace(second)) {
+        if (!RegisterIndex.tookEffect(second)) {
             return Optional.empty();
         }
         return overwrites(second).stream()
@@ -77,8 +77,8 @@ final class DirtyWrites implements Dependencies {
                 key,
                 read.value(),
                 write.value(),
-                index.place(first, MicroOp.WRITE, key, read.value()),
-                index.place(second, MicroOp.WRITE, key, write.value()),
+                index.position(first, MicroOp.WRITE, key, read.value()),
+                index.position(second, MicroOp.WRITE, key, write.value()),
                 (a, b) -> a + " wrote key " + Edn.write(key) + " = " + Edn.write(read.value()) + ", and " + b
                         + " read that before it wrote " + Edn.write(write.value()));
     }

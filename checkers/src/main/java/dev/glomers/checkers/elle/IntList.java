@@ -14,12 +14,12 @@ final class IntList {
         elements[size++] = element;
     }
 
-    int get(int place) {
-        return elements[place];
+    int get(int index) {
+        return elements[index];
     }
 
-    void set(int place, int element) {
-        elements[place] = element;
+    void set(int index, int element) {
+        elements[index] = element;
     }
 
     int last() {

@@ -4,11 +4,11 @@ package dev.glomers.checkers.elle;
 final class IntLists {
     private static final int NONE = -1;
 
-    /** For each list the place of its last element. */
+    /** For each list the index of its last element. */
     private final IntList last = new IntList();
 
     private final IntList elements = new IntList();
-    /** For each element the place of the one before it in its list. */
+    /** For each element the index of the one before it in its list. */
     private final IntList previous = new IntList();
 
     /** @param list its number, from 0 */
@@ -24,10 +24,10 @@ final class IntLists {
     /** The elements of a list, the last one first. Empty if nothing was added to this number. */
     IntList get(int list) {
         IntList found = new IntList();
-        int place = list >= 0 && list < last.size() ? last.get(list) : NONE;
-        while (place != NONE) {
-            found.add(elements.get(place));
-            place = previous.get(place);
+        int index = list >= 0 && list < last.size() ? last.get(list) : NONE;
+        while (index != NONE) {
+            found.add(elements.get(index));
+            index = previous.get(index);
         }
         return found;
     }

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 
 /**
  * Orders transactions in real time: a committed one comes before all that begin after its end. There are quadratically
- * many such pairs, so this only links the ones that imply all others: from transactions that ended, unless another one
+ * many such edges, so this only links the ones that imply all others: from transactions that ended, unless another one
  * began after them and has ended too. There are about as many of those as processes.
  *
  * @param transactions selects the ops that are transactions

@@ -41,7 +41,7 @@ record RegisterDependencies(RegisterIndex index, RegisterVersions versions, Rela
 
     @Override
     public Optional<Dependency> explain(Op first, Op second) {
-        if (!RegisterIndex.tookPlace(first) || !RegisterIndex.tookPlace(second)) {
+        if (!RegisterIndex.tookEffect(first) || !RegisterIndex.tookEffect(second)) {
             return Optional.empty();
         }
         RegisterIndex.Access before = index.access(first);
@@ -68,8 +68,8 @@ record RegisterDependencies(RegisterIndex index, RegisterVersions versions, Rela
                 key,
                 value,
                 next,
-                index.place(first, relation == Relation.RW ? MicroOp.READ : MicroOp.WRITE, key, value),
-                index.place(second, relation == Relation.WR ? MicroOp.READ : MicroOp.WRITE, key, next),
+                index.position(first, relation == Relation.RW ? MicroOp.READ : MicroOp.WRITE, key, value),
+                index.position(second, relation == Relation.WR ? MicroOp.READ : MicroOp.WRITE, key, next),
                 (a, b) -> relation == Relation.WR
                         ? b + " read" + version + ", which " + a + " wrote"
                         : a + (relation == Relation.WW ? " wrote" : " read") + version + ", and " + b + " wrote "

@@ -47,7 +47,7 @@ final class RegisterIndex {
     }
 
     /** Whether this is the completion of a committed transaction. */
-    static boolean tookPlace(Op op) {
+    static boolean tookEffect(Op op) {
         return op.isClient() && op.type() == OpType.OK;
     }
 
@@ -73,7 +73,7 @@ final class RegisterIndex {
     }
 
     /** The position of an operation in a transaction; -1 if it isn't there. */
-    long place(Op op, String f, @Nullable Object key, @Nullable Object value) {
+    long position(Op op, String f, @Nullable Object key, @Nullable Object value) {
         return transactions.microOps(op).indexOf(new MicroOp(f, key, value));
     }
 }

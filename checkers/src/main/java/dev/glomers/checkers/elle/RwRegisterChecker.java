@@ -120,18 +120,18 @@ public record RwRegisterChecker(ElleOptions options, boolean isStrict) implement
             versions.add("wfr-keys", inference::readsFirst);
         }
         if (options.assumes(Assumption.SEQUENTIAL_KEYS)) {
-            versions.add("sequential-keys", pairs -> inference.inOrder(false, pairs));
+            versions.add("sequential-keys", edges -> inference.inOrder(false, edges));
         }
         if (options.assumes(Assumption.LINEARIZABLE_KEYS)) {
-            versions.add("linearizable-keys", pairs -> inference.inOrder(true, pairs));
+            versions.add("linearizable-keys", edges -> inference.inOrder(true, edges));
         }
         if (isStrict && inference.report().prohibits("G1c")) {
             versions.add("implied", inference::implied);
         }
         if (isStrict && inference.report().prohibits("G0-realtime")) {
             // Two sources, so that reads that contradict the order of writes don't hide it.
-            versions.add("realtime-writes", pairs -> inference.inRealtime(false, pairs));
-            versions.add("realtime-reads", pairs -> inference.inRealtime(true, pairs));
+            versions.add("realtime-writes", edges -> inference.inRealtime(false, edges));
+            versions.add("realtime-reads", edges -> inference.inRealtime(true, edges));
         }
         return versions;
     }

@@ -99,8 +99,8 @@ public record TransactionAnomaly(
                             + second;
                 default -> "";
             };
-            int from = get(step, "a-mop-index") instanceof Long place ? place.intValue() : NONE;
-            int to = get(step, "b-mop-index") instanceof Long place ? place.intValue() : NONE;
+            int from = get(step, "a-mop-index") instanceof Long index ? index.intValue() : NONE;
+            int to = get(step, "b-mop-index") instanceof Long index ? index.intValue() : NONE;
             return new Reason(kind, from, to, words);
         }
 
@@ -183,7 +183,7 @@ public record TransactionAnomaly(
     private static TransactionAnomaly read(String name, Map<?, ?> entry) {
         Object read = get(entry, "mop");
         Txn reader = Txn.of(get(entry, "op"));
-        int place = reader.steps.indexOf(read);
+        int index = reader.steps.indexOf(read);
         if (!Txn.is(get(entry, "writer")) || !(read instanceof List<?> step) || step.size() < 3) {
             String words = switch (name) {
                 case "internal" ->
@@ -192,13 +192,13 @@ public record TransactionAnomaly(
                 case "duplicate-elements" -> "T1 saw an element more than once.";
                 default -> "T1 can't have seen this.";
             };
-            return new TransactionAnomaly(name, words, List.of(reader), List.of(), List.of(place));
+            return new TransactionAnomaly(name, words, List.of(reader), List.of(), List.of(index));
         }
         Txn writer = Txn.of(get(entry, "writer"));
         Object value = entry.containsKey(Keyword.of("element")) ? get(entry, "element") : step.get(2);
         String seen = "T2 saw " + text(value) + ", which T1 had written to key " + text(step.get(1));
         String but = writer.type().equals("fail") ? ", but T1 failed." : ", but T1 went on and wrote to it again.";
-        Reason reason = new Reason("wr", writer.write(step.get(1), value), place, seen);
+        Reason reason = new Reason("wr", writer.write(step.get(1), value), index, seen);
         return new TransactionAnomaly(name, seen + but, List.of(writer, reader), List.of(reason), List.of());
     }
 

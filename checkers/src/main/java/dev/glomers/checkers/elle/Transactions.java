@@ -27,8 +27,8 @@ final class Transactions {
         private final IntList indices = new IntList();
 
         @Override
-        public Op get(int place) {
-            return history.ops().get(indices.get(Objects.checkIndex(place, size())));
+        public Op get(int index) {
+            return history.ops().get(indices.get(Objects.checkIndex(index, size())));
         }
 
         @Override

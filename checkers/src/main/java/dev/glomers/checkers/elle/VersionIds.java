@@ -1,16 +1,16 @@
 package dev.glomers.checkers.elle;
 
 import dev.glomers.checkers.ElementIds;
-import dev.glomers.checkers.PairIds;
+import dev.glomers.checkers.TupleIds;
 import org.jspecify.annotations.Nullable;
 
 /** Assigns consecutive ids to versions, starting at 0. A version is a key with one of its values. */
 final class VersionIds {
-    static final int NONE = PairIds.NONE;
+    static final int NONE = TupleIds.NONE;
 
     private final ElementIds keys = new ElementIds();
     private final ElementIds values = new ElementIds();
-    private final PairIds versions = new PairIds();
+    private final TupleIds versions = new TupleIds();
 
     /** Returns the version's number. New versions get the next one. */
     int add(@Nullable Object key, @Nullable Object value) {

@@ -1,7 +1,7 @@
 package dev.glomers.checkers.elle;
 
 import dev.glomers.checkers.elle.RegisterIndex.Access;
-import dev.glomers.checkers.elle.RegisterVersions.Pairs;
+import dev.glomers.checkers.elle.RegisterVersions.Edges;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
@@ -29,10 +29,10 @@ record VersionInference(RegisterIndex index, AnomalyReport report) {
     }
 
     /** The initial value, null, is the first one. */
-    void initialFirst(Pairs pairs) {
-        Pairs found = (key, initial, value) -> {
+    void initialFirst(Edges edges) {
+        Edges found = (key, initial, value) -> {
             if (value != null) {
-                pairs.add(key, initial, value);
+                edges.add(key, initial, value);
             }
         };
         for (Op op : index.transactions.possible) {
@@ -45,13 +45,13 @@ record VersionInference(RegisterIndex index, AnomalyReport report) {
     }
 
     /** {@code :wfr-keys?}: a transaction that reads and then writes a register has read an earlier value. */
-    void readsFirst(Pairs pairs) {
+    void readsFirst(Edges edges) {
         for (Op op : index.transactions.committed) {
             Access access = index.access(op);
             access.reads().forEach((key, value) -> {
                 Object written = access.writes().get(key);
                 if (value != null && written != null) {
-                    pairs.add(key, value, written);
+                    edges.add(key, value, written);
                 }
             });
         }
@@ -64,12 +64,12 @@ record VersionInference(RegisterIndex index, AnomalyReport report) {
      * @param acrossProcesses whether "before" means in real time ({@code :linearizable-keys?}) instead of in the same
      *     process ({@code :sequential-keys?})
      */
-    void inOrder(boolean acrossProcesses, Pairs pairs) {
+    void inOrder(boolean acrossProcesses, Edges edges) {
         compareInTime(acrossProcesses, this::firstValues, (key, earlier, first) -> {
             Object written = earlier.writes().get(key);
             Object last = written == null ? earlier.reads().get(key) : written;
             if (!Objects.equals(last, first)) {
-                pairs.add(key, last, first);
+                edges.add(key, last, first);
             }
         });
     }
@@ -92,7 +92,7 @@ record VersionInference(RegisterIndex index, AnomalyReport report) {
     }
 
     /**
-     * Uses pairs of values if the opposite order would be an anomaly that the models prohibit. Let transaction B read a
+     * Uses edges between values if the opposite order would be an anomaly that the models prohibit. Let transaction B read a
      * value that A wrote to some register, and let A also write a to another register.
      *
      * <ul>
@@ -104,14 +104,14 @@ record VersionInference(RegisterIndex index, AnomalyReport report) {
      * </ul>
      *
      * <p>This is sound: if a history satisfies the models, the values of each register have an order without such
-     * cycles, and all pairs found here agree with it. So a cycle that is found with their help also exists in that
+     * cycles, and all edges found here agree with it. So a cycle that is found with their help also exists in that
      * order, with at most as many anti-dependencies, and the models prohibit it.
      */
-    void implied(Pairs pairs) {
-        Pairs unique = (key, earlier, later) -> {
+    void implied(Edges edges) {
+        Edges unique = (key, earlier, later) -> {
             boolean differ = earlier != null && later != null && !earlier.equals(later);
             if (differ && index.writers(key, later).size() == 1) {
-                pairs.add(key, earlier, later);
+                edges.add(key, earlier, later);
             }
         };
         for (Op second : index.transactions.committed) {
@@ -133,7 +133,7 @@ record VersionInference(RegisterIndex index, AnomalyReport report) {
     /**
      * Uses real time: a transaction that ended before another one began wrote, or read, an earlier value than the first
      * one that the other wrote or read. Elle's {@code :linearizable-keys?}, which Maelstrom doesn't use, assumes that
-     * this holds. Here a pair of values is only used if the opposite order would be an anomaly that the models
+     * this holds. Here an edge between values is only used if the opposite order would be an anomaly that the models
      * prohibit. Let A end before B begins.
      *
      * <ul>
@@ -150,7 +150,7 @@ record VersionInference(RegisterIndex index, AnomalyReport report) {
      * @param found whether to compare with the values that the later transactions read (the third case) instead of
      *     those that they wrote
      */
-    void inRealtime(boolean found, Pairs pairs) {
+    void inRealtime(boolean found, Edges edges) {
         Function<Op, Map<@Nullable Object, @Nullable Object>> laterValues = completion -> {
             Map<@Nullable Object, @Nullable Object> values = new LinkedHashMap<>();
             if (completion.type() == OpType.OK) {
@@ -166,7 +166,7 @@ record VersionInference(RegisterIndex index, AnomalyReport report) {
             Object earlier = left ? first.writes().get(key) : first.reads().get(key);
             String otherwise = found ? "G-single-item-realtime" : left ? "G0-realtime" : "G1c-realtime";
             if (earlier != null && later != null && !earlier.equals(later) && report.prohibits(otherwise)) {
-                pairs.add(key, earlier, later);
+                edges.add(key, earlier, later);
             }
         });
     }

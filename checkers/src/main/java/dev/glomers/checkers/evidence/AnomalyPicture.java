@@ -34,13 +34,13 @@ final class AnomalyPicture {
         this.anomaly = anomaly;
         double widest = NARROWEST;
         for (TransactionAnomaly.Txn txn : anomaly.txns()) {
-            double[] places = new double[txn.steps().size() + 1];
-            places[0] = FIRST;
+            double[] positions = new double[txn.steps().size() + 1];
+            positions[0] = FIRST;
             for (int i = 0; i < txn.steps().size(); i++) {
-                places[i + 1] = places[i] + TextWidth.CODE.of(txn.text(i)) + 2 * PADDING;
+                positions[i + 1] = positions[i] + TextWidth.CODE.of(txn.text(i)) + 2 * PADDING;
             }
-            lefts.add(places);
-            widest = Math.max(widest, places[txn.steps().size()]);
+            lefts.add(positions);
+            widest = Math.max(widest, positions[txn.steps().size()]);
         }
         for (int i = 0; i < anomaly.reasons().size(); i++) {
             Reason reason = anomaly.reasons().get(i);
@@ -64,32 +64,32 @@ final class AnomalyPicture {
         return svg.file(title, right + 2 * MARGIN, height, EvidenceStyle.CSS);
     }
 
-    private void txn(int place) {
-        TransactionAnomaly.Txn txn = anomaly.txns().get(place);
-        double[] places = lefts.get(place);
-        double y = y(place);
+    private void txn(int position) {
+        TransactionAnomaly.Txn txn = anomaly.txns().get(position);
+        double[] positions = lefts.get(position);
+        double y = y(position);
         String process = ResultMap.text(ResultMap.get(txn.op(), "process"));
         String time =
                 ResultMap.get(txn.op(), "time") instanceof Long nanos && nanos >= 0 ? UnitFormat.seconds(nanos) : "";
-        svg.add("<text x='$' y='$'><tspan class='tell'>T$</tspan>", MARGIN, y + 10, place + 1);
+        svg.add("<text x='$' y='$'><tspan class='tell'>T$</tspan>", MARGIN, y + 10, position + 1);
         svg.add("<tspan class='q'> process $</tspan></text>\n", process);
         svg.add("<text class='q' x='$' y='$'>$", MARGIN, y + 24, time);
         svg.add("$</text>\n", txn.type().equals("ok") ? "" : " " + txn.type());
         for (int i = 0; i < txn.steps().size(); i++) {
-            svg.add("<rect class='$' x='$' y='$' ", txn.type(), places[i], y);
-            svg.add("width='$' height='$'/>", places[i + 1] - places[i], BOX);
-            svg.add("<text class='m$' x='$' ", anomaly.isPart(place, i) ? " tell" : "", middle(place, i));
+            svg.add("<rect class='$' x='$' y='$' ", txn.type(), positions[i], y);
+            svg.add("width='$' height='$'/>", positions[i + 1] - positions[i], BOX);
+            svg.add("<text class='m$' x='$' ", anomaly.isPart(position, i) ? " tell" : "", middle(position, i));
             svg.add("y='$'>$</text>\n", y + 16, txn.text(i));
         }
     }
 
-    private void arrow(int place) {
-        Reason reason = anomaly.reasons().get(place);
-        int next = (place + 1) % anomaly.txns().size();
-        double start = middle(place, reason.from());
+    private void arrow(int position) {
+        Reason reason = anomaly.reasons().get(position);
+        int next = (position + 1) % anomaly.txns().size();
+        double start = middle(position, reason.from());
         double end = middle(next, reason.to());
-        double y = y(place) + BOX;
-        boolean isBack = next <= place;
+        double y = y(position) + BOX;
+        boolean isBack = next <= position;
         svg.add("<path class='edge$' d='M$ $", reason.isOfData() ? "" : " order", start, y);
         if (isBack) {
             svg.add("V$H$", y + ROW / 2.0 - 8, right).add("V$H$V$'/>", top - 22, end, top - 6);
@@ -97,25 +97,27 @@ final class AnomalyPicture {
             svg.add("L$ $'/>", end, y(next) - 6);
         }
         svg.add("<path class='tip' d='M$ $", end, y(next)).add("l-4-8h8z'/>\n");
-        svg.add("<text x='$' y='$'>", label(place), y + ROW / 2.0 - (isBack ? 14 : 8));
+        svg.add("<text x='$' y='$'>", label(position), y + ROW / 2.0 - (isBack ? 14 : 8));
         svg.add("<tspan class='tell'>$</tspan>: $</text>\n", reason.kind(), reason.words());
     }
 
     /** The position of the reason, beside the arrow. */
-    private double label(int place) {
-        Reason reason = anomaly.reasons().get(place);
-        double start = middle(place, reason.from());
-        boolean isBack = place == anomaly.txns().size() - 1;
-        return 10 + (isBack ? start : Math.max(start, middle(place + 1, reason.to())));
+    private double label(int position) {
+        Reason reason = anomaly.reasons().get(position);
+        double start = middle(position, reason.from());
+        boolean isBack = position == anomaly.txns().size() - 1;
+        return 10 + (isBack ? start : Math.max(start, middle(position + 1, reason.to())));
     }
 
     /** The middle of an operation. For an arrow about the whole transaction, a position near the start of its row. */
     private double middle(int txn, int step) {
-        double[] places = lefts.get(txn);
-        return step < 0 || step + 1 >= places.length ? places[0] + 12 : (places[step] + places[step + 1]) / 2;
+        double[] positions = lefts.get(txn);
+        return step < 0 || step + 1 >= positions.length
+                ? positions[0] + 12
+                : (positions[step] + positions[step + 1]) / 2;
     }
 
-    private double y(int place) {
-        return top + place * ROW;
+    private double y(int position) {
+        return top + position * ROW;
     }
 }

@@ -49,7 +49,7 @@ final class CallLayout {
             order.stream().skip(first).forEach(step -> shown.add(step.call()));
         }
         this.orders = object.orders().stream().map(this::drawn).toList();
-        place(left);
+        arrange(left);
     }
 
     private List<Moment> drawn(List<Step<String>> order) {
@@ -66,7 +66,7 @@ final class CallLayout {
         return drawn;
     }
 
-    private void place(double left) {
+    private void arrange(double left) {
         List<Edge> edges = new ArrayList<>();
         for (int call = 0; call < object.calls().size(); call++) {
             LinearizabilityError.Done done = object.calls().get(call);

@@ -45,13 +45,13 @@ public final class ForeignEncoding extends CharacterCodingException {
         return new ForeignEncoding(1, 1, "bytes that are not text");
     }
 
-    private static String described(String line, int place) {
+    private static String described(String line, int index) {
         if (line.chars().anyMatch(c -> c < ' ' && c != '\t')) {
             return "bytes that are not text";
         }
         String windows = new String(line.getBytes(StandardCharsets.ISO_8859_1), WINDOWS);
-        String before = windows.substring(Math.max(0, place - MAX_WORD_LENGTH), place);
-        String after = windows.substring(place, Math.min(windows.length(), place + MAX_WORD_LENGTH));
+        String before = windows.substring(Math.max(0, index - MAX_WORD_LENGTH), index);
+        String after = windows.substring(index, Math.min(windows.length(), index + MAX_WORD_LENGTH));
         String word =
                 before.replaceFirst(".*[^\\p{L}\\p{Nd}]", "") + after.replaceFirst("(?<=.)[^\\p{L}\\p{Nd}].*", "");
         return "\"" + word + "\" in Windows-1252 or another old encoding";

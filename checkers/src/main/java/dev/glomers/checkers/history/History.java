@@ -45,7 +45,7 @@ public final class History extends dev.glomers.bench.history.History implements 
             }
             if (op.isClient()) {
                 functions.add(op.f());
-                pair(op, running);
+                match(op, running);
             } else {
                 nemesisOps.add(op);
             }
@@ -94,7 +94,7 @@ public final class History extends dev.glomers.bench.history.History implements 
         return Optional.ofNullable(clients).map(known -> known.nodeOfProcess(op.process()));
     }
 
-    private void pair(Op op, Map<Integer, Op> running) {
+    private void match(Op op, Map<Integer, Op> running) {
         if (op.type() == OpType.INVOKE) {
             hasInvocations = true;
             Op before = running.put(op.process(), op);

@@ -5,7 +5,7 @@ import dev.glomers.checkers.edn.EdnException;
 import dev.glomers.checkers.edn.EdnLimits;
 import dev.glomers.checkers.edn.EdnReader;
 import dev.glomers.checkers.edn.Keyword;
-import dev.glomers.checkers.edn.Place;
+import dev.glomers.checkers.edn.TextPosition;
 import dev.glomers.checkers.text.ControlCharacters;
 import dev.glomers.checkers.text.Cut;
 import java.io.BufferedReader;
@@ -83,7 +83,7 @@ public final class HistoryFile {
                 return readLines(reader, name, isLog);
             }
             if (JSON.matcher(beginning).matches()) {
-                throw new EdnException(new Place(name, 1, 1), "EDN (glomers check also reads JSON)", "JSON");
+                throw new EdnException(new TextPosition(name, 1, 1), "EDN (glomers check also reads JSON)", "JSON");
             }
             return readWithAssumptions(reader, name);
         } catch (CharacterCodingException e) {
@@ -147,10 +147,10 @@ public final class HistoryFile {
                 if (hasError) {
                     map.put(ERROR, columns[1]);
                 }
-                ops.add(map, new Place(name, number, 1));
+                ops.add(map, new TextPosition(name, number, 1));
             } else if (!isLog && !line.isBlank() && !hasError) {
                 String expected = "an op such as 0 :invoke :read nil, as the lines before";
-                throw new EdnException(new Place(name, number, 1), expected, Cut.at(line, MAX_SHOWN));
+                throw new EdnException(new TextPosition(name, number, 1), expected, Cut.at(line, MAX_SHOWN));
             }
         }
         return ops.finish();
@@ -162,8 +162,9 @@ public final class HistoryFile {
             EdnReader values = new EdnReader(new StringReader(text), name, EdnLimits.DEFAULT);
             return values.hasNext() ? values.next() : null;
         } catch (EdnException e) {
-            Place place = new Place(name, line, column + e.place().column());
-            throw new EdnException(place, e.expected(), e.found());
+            TextPosition position =
+                    new TextPosition(name, line, column + e.place().column());
+            throw new EdnException(position, e.expected(), e.found());
         }
     }
 
@@ -171,7 +172,7 @@ public final class HistoryFile {
         try (InputStream bytes = StoreFile.open(file)) {
             ForeignEncoding encoding = ForeignEncoding.in(bytes);
             return new EdnException(
-                    new Place(name, encoding.line(), encoding.column()),
+                    new TextPosition(name, encoding.line(), encoding.column()),
                     "UTF-8 (" + ForeignEncoding.FIX + ")",
                     encoding.found());
         }

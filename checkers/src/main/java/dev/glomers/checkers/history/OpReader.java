@@ -12,9 +12,9 @@ import dev.glomers.checkers.edn.EdnException;
 import dev.glomers.checkers.edn.EdnReader;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.edn.PackedValues;
-import dev.glomers.checkers.edn.Place;
 import dev.glomers.checkers.edn.PlainMap;
 import dev.glomers.checkers.edn.Tagged;
+import dev.glomers.checkers.edn.TextPosition;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,10 +50,10 @@ final class OpReader {
     private static final int FIRST_NAMED_CLIENT = Op.NEMESIS - 1;
 
     private PackedOps ops = new PackedOps();
-    /** {@link #usePlain} knows these keys by their place here. */
+    /** {@link #usePlain} knows these keys by their position here. */
     private final PlainMap plain = new PlainMap(ops.values, INDEX, TIME, TYPE, PROCESS, F, VALUE);
 
-    private @Nullable Place position;
+    private @Nullable TextPosition position;
     private boolean isIndexed;
     private long lastIndex = NONE;
     private int untimed;
@@ -67,7 +67,7 @@ final class OpReader {
     }
 
     /** Adds an op, and throws an {@link EdnException} if the value is not one, or contradicts the ops before it. */
-    void add(@Nullable Object edn, Place start) {
+    void add(@Nullable Object edn, TextPosition start) {
         position = start;
         // The tag of a record is its full class name.
         Object untagged = edn instanceof Tagged tagged && tagged.tag().indexOf('.') > 0 ? tagged.value() : edn;

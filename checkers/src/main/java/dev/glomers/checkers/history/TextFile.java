@@ -68,7 +68,7 @@ public final class TextFile {
 
     /**
      * Decodes a stream. The reader throws a {@link CharacterCodingException} if the text is in another encoding;
-     * {@link ForeignEncoding#in} then finds the place.
+     * {@link ForeignEncoding#in} then finds the position.
      *
      * @param in supports {@link InputStream#mark}
      */

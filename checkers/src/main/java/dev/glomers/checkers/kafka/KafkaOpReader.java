@@ -49,7 +49,7 @@ final class KafkaOpReader {
             Object kind = microOp.isEmpty() ? null : microOp.get(0);
             if (SEND.equals(kind) && microOp.size() == 3) {
                 Log log = log(microOp.get(1));
-                List<?> sent = microOp.get(2) instanceof List<?> pair ? pair : Arrays.asList(null, microOp.get(2));
+                List<?> sent = microOp.get(2) instanceof List<?> entry ? entry : Arrays.asList(null, microOp.get(2));
                 long offset = add(sent, sends.computeIfAbsent(log, MessageBatch::new));
                 if (offset == MessageBatch.UNKNOWN) {
                     sentOffsets.clear();
@@ -83,21 +83,21 @@ final class KafkaOpReader {
         }
         for (Object key : ClojureOrder.ofMap(shown.keySet())) {
             MessageBatch batch = polls.computeIfAbsent(log(key), MessageBatch::new);
-            Object pairs = shown.get(key);
-            for (Object pair : pairs == null ? List.of() : list(pairs, op)) {
-                add(list(pair, op), batch);
+            Object entries = shown.get(key);
+            for (Object entry : entries == null ? List.of() : list(entries, op)) {
+                add(list(entry, op), batch);
             }
         }
     }
 
     /** Adds a message, and returns its offset. */
-    private static long add(List<?> pair, MessageBatch batch) {
-        Object shown = pair.size() == 2 ? pair.get(0) : pair;
+    private static long add(List<?> entry, MessageBatch batch) {
+        Object shown = entry.size() == 2 ? entry.get(0) : entry;
         if (!(shown == null || shown instanceof Long)) {
-            throw new IllegalArgumentException("expected a pair of an offset and a message, found " + pair);
+            throw new IllegalArgumentException("expected a pair of an offset and a message, found " + entry);
         }
         long offset = shown == null ? MessageBatch.UNKNOWN : (Long) shown;
-        batch.add(offset, pair.get(1));
+        batch.add(offset, entry.get(1));
         return offset;
     }
 

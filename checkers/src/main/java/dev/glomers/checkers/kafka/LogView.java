@@ -76,40 +76,40 @@ public final class LogView {
             if (step.get(0).equals(Keyword.of("send"))) {
                 Optional.ofNullable(logs.get(step.get(1))).ifPresent(log -> log.send(op, step.get(2)));
             } else if (step.get(1) instanceof Map<?, ?> polled && op.type() == OpType.OK) {
-                polled.forEach((key, pairs) -> Optional.ofNullable(logs.get(key))
-                        .ifPresent(log -> ResultMap.items(pairs).forEach(pair -> log.poll(op, pair))));
+                polled.forEach((key, entries) -> Optional.ofNullable(logs.get(key))
+                        .ifPresent(log -> ResultMap.items(entries).forEach(entry -> log.poll(op, entry))));
             }
         }
     }
 
     private void send(Op op, @Nullable Object sent) {
-        List<?> pair = sent instanceof List<?> offsetAndMessage && offsetAndMessage.size() == 2
+        List<?> entry = sent instanceof List<?> offsetAndMessage && offsetAndMessage.size() == 2
                 ? offsetAndMessage
                 : Arrays.<@Nullable Object>asList(null, sent);
-        senders.put(pair.get(1), op);
-        place(op, pair.get(0), pair.get(1));
+        senders.put(entry.get(1), op);
+        locate(op, entry.get(0), entry.get(1));
     }
 
     private void poll(Op op, @Nullable Object shown) {
-        if (shown instanceof List<?> pair && pair.size() == 2 && pair.get(0) instanceof Long offset) {
-            place(op, offset, pair.get(1));
+        if (shown instanceof List<?> entry && entry.size() == 2 && entry.get(0) instanceof Long offset) {
+            locate(op, offset, entry.get(1));
             Pass pass = open.get(op.process());
             if (pass == null || pass.polled().lastKey() >= offset) {
                 pass = new Pass(op, new TreeMap<>());
                 open.put(op.process(), pass);
                 passes.add(pass);
             }
-            pass.polled().put(offset, pair.get(1));
+            pass.polled().put(offset, entry.get(1));
         }
     }
 
     /** @param offset nil if the node did not name it */
-    private void place(Op op, @Nullable Object offset, @Nullable Object message) {
+    private void locate(Op op, @Nullable Object offset, @Nullable Object message) {
         remember(op, Collections.singletonList(message));
-        if (offset instanceof Long place) {
+        if (offset instanceof Long position) {
             remember(op, Arrays.asList(offset, message));
-            messages.computeIfAbsent(place, each -> new LinkedHashSet<>()).add(message);
-            offsets.computeIfAbsent(message, each -> new TreeSet<>()).add(place);
+            messages.computeIfAbsent(position, each -> new LinkedHashSet<>()).add(message);
+            offsets.computeIfAbsent(message, each -> new TreeSet<>()).add(position);
         }
     }
 

@@ -18,9 +18,9 @@ final class Message {
     private boolean hasFailed;
     private boolean wasPolled;
     private long lastOffset = MessageBatch.UNKNOWN;
-    private int place = NOWHERE;
-    private int firstPlace = NOWHERE;
-    private int lastPlace = NOWHERE;
+    private int where = NOWHERE;
+    private int firstPosition = NOWHERE;
+    private int lastPosition = NOWHERE;
 
     Message(Log log, @Nullable Object value) {
         this.log = log;
@@ -52,9 +52,9 @@ final class Message {
 
     /** @param represents whether it represents this position: see {@link Log.Entry} */
     void putAt(int position, boolean represents) {
-        place = represents ? position : place;
-        firstPlace = firstPlace == NOWHERE ? position : firstPlace;
-        lastPlace = position;
+        where = represents ? position : where;
+        firstPosition = firstPosition == NOWHERE ? position : firstPosition;
+        lastPosition = position;
     }
 
     /** The completion that sent the message; the last one if there are several. */
@@ -85,23 +85,23 @@ final class Message {
     }
 
     /** The first position at which the message was reported, or {@link #NOWHERE}. */
-    int firstPlace() {
-        return firstPlace;
+    int firstPosition() {
+        return firstPosition;
     }
 
     /** The last position at which the message was reported, or {@link #NOWHERE}. */
-    int lastPlace() {
-        return lastPlace;
+    int lastPosition() {
+        return lastPosition;
     }
 
     /** The distance to another message of the log; 1 if one of the positions is unknown. */
     long distanceTo(Message other) {
-        return place == NOWHERE || other.place == NOWHERE ? 1 : other.place - place;
+        return where == NOWHERE || other.where == NOWHERE ? 1 : other.where - where;
     }
 
     /** The values of the messages that represent the positions from here to another message. */
     EdnList valuesUpTo(Message other) {
-        return EdnList.copyOf(log.order.subList(place + 1, other.place).stream()
+        return EdnList.copyOf(log.order.subList(where + 1, other.where).stream()
                 .map(entry -> entry.messages().get(0).value)
                 .toList());
     }

@@ -40,7 +40,7 @@ final class MessageErrors {
         Map<Message, List<Long>> offsets = new LinkedHashMap<>();
         for (Log.Entry entry : log.order) {
             entry.messages().stream()
-                    .filter(message -> message.firstPlace() != message.lastPlace())
+                    .filter(message -> message.firstPosition() != message.lastPosition())
                     .forEach(message -> offsets.computeIfAbsent(message, each -> new ArrayList<>())
                             .add(entry.offset()));
         }
@@ -117,7 +117,7 @@ final class MessageErrors {
         // The last position up to which the log was certainly polled.
         int bound = log.messages().stream()
                 .filter(Message::wasPolled)
-                .mapToInt(Message::firstPlace)
+                .mapToInt(Message::firstPosition)
                 .max()
                 .orElse(Message.NOWHERE);
         if (bound == Message.NOWHERE) {
@@ -125,17 +125,17 @@ final class MessageErrors {
                     "all polls of key " + log.key + " are empty: begin with the offset that was requested,"
                             + " and leave keys without messages out of the reply");
         }
-        Map<Integer, List<Message>> byLastPlace = byLastPlace(log);
-        List<Message> atBound = byLastPlace.getOrDefault(bound, List.of());
+        Map<Integer, List<Message>> byLastPosition = byLastPosition(log);
+        List<Message> atBound = byLastPosition.getOrDefault(bound, List.of());
         Txn maxRead = atBound.isEmpty() ? null : atBound.get(0).firstReader();
-        for (int place = 0; place <= bound; place++) {
-            for (Message message : byLastPlace.getOrDefault(place, List.of())) {
+        for (int position = 0; position <= bound; position++) {
+            for (Message message : byLastPosition.getOrDefault(position, List.of())) {
                 Txn writer = Objects.requireNonNull(message.writer());
                 if (!message.wasPolled() && writer.mustHaveCommitted()) {
-                    Object[] places = {
-                        "index", message.firstPlace(), "max-read-index", bound, "writer", writer, "max-read", maxRead
+                    Object[] positions = {
+                        "index", message.firstPosition(), "max-read-index", bound, "writer", writer, "max-read", maxRead
                     };
-                    errors.add(ErrorType.LOST_WRITE, 0, message, places);
+                    errors.add(ErrorType.LOST_WRITE, 0, message, positions);
                 }
             }
         }
@@ -148,25 +148,25 @@ final class MessageErrors {
      * position that was skipped at first, because a later one was filled before it, holds a list with the latest
      * message first. All others hold a set.
      */
-    private static Map<Integer, List<Message>> byLastPlace(Log log) {
-        Map<Integer, List<Message>> places = new LinkedHashMap<>();
+    private static Map<Integer, List<Message>> byLastPosition(Log log) {
+        Map<Integer, List<Message>> positions = new LinkedHashMap<>();
         Set<Integer> sets = new LinkedHashSet<>();
         int length = 0;
         for (Message message : log.placed()) {
-            int place = message.lastPlace();
-            if (place >= length) {
-                sets.add(place);
-                length = place + 1;
+            int position = message.lastPosition();
+            if (position >= length) {
+                sets.add(position);
+                length = position + 1;
             }
-            places.computeIfAbsent(place, each -> new ArrayList<>(1)).add(message);
+            positions.computeIfAbsent(position, each -> new ArrayList<>(1)).add(message);
         }
-        places.forEach((place, messages) -> {
+        positions.forEach((position, messages) -> {
             Collections.reverse(messages);
-            if (sets.contains(place)) {
+            if (sets.contains(position)) {
                 messages.sort(Comparator.comparing(Message::rank));
             }
         });
-        return places;
+        return positions;
     }
 
     /**

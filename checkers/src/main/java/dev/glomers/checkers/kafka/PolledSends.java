@@ -69,12 +69,12 @@ record PolledSends(Observations observations) implements Dependencies {
 
     private static boolean shows(List<?> microOp, Object key, @Nullable Object message) {
         if (KafkaChecker.SEND.equals(microOp.get(0))) {
-            Object sent = microOp.get(2) instanceof List<?> pair ? pair.get(1) : microOp.get(2);
+            Object sent = microOp.get(2) instanceof List<?> entry ? entry.get(1) : microOp.get(2);
             return key.equals(microOp.get(1)) && Objects.equals(message, sent);
         }
         return microOp.size() == 2
                 && microOp.get(1) instanceof Map<?, ?> shown
-                && shown.get(key) instanceof List<?> pairs
-                && pairs.stream().anyMatch(pair -> Objects.equals(message, ((List<?>) pair).get(1)));
+                && shown.get(key) instanceof List<?> entries
+                && entries.stream().anyMatch(entry -> Objects.equals(message, ((List<?>) entry).get(1)));
     }
 }

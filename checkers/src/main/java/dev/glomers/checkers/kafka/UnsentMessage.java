@@ -18,77 +18,77 @@ import org.jspecify.annotations.Nullable;
 /** Explains a message that a poll returned and no client had sent, with the acknowledged send that it contradicts. */
 final class UnsentMessage {
     private final Message message;
-    private final List<Pair> sent;
-    private final List<Pair> polled;
+    private final List<Tuple> sent;
+    private final List<Tuple> polled;
 
     /** A message with its offset, as a response has it. */
-    private record Pair(
+    private record Tuple(
             Op op, Log log, long offset, @Nullable Object value) {
-        boolean isReverseOf(Pair other) {
+        boolean isReverseOf(Tuple other) {
             return log.equals(other.log) && Objects.equals(value, other.offset) && Objects.equals(other.value, offset);
         }
     }
 
     UnsentMessage(Message message, Observations observations) {
         this.message = message;
-        this.sent = pairs(observations, Txn::sends).stream()
-                .filter(pair -> pair.offset != MessageBatch.UNKNOWN)
+        this.sent = tuples(observations, Txn::sends).stream()
+                .filter(tuple -> tuple.offset != MessageBatch.UNKNOWN)
                 .toList();
-        this.polled = pairs(observations, Txn::polls);
+        this.polled = tuples(observations, Txn::polls);
     }
 
-    private static List<Pair> pairs(Observations observations, Function<Txn, List<MessageBatch>> batches) {
-        List<Pair> pairs = new ArrayList<>();
+    private static List<Tuple> tuples(Observations observations, Function<Txn, List<MessageBatch>> batches) {
+        List<Tuple> tuples = new ArrayList<>();
         for (Txn txn : observations.completions()) {
             for (MessageBatch batch : batches.apply(txn)) {
                 for (int i = 0; i < batch.messages.size(); i++) {
-                    pairs.add(new Pair(txn.op(), batch.log, batch.offset(i), batch.messages.get(i).value));
+                    tuples.add(new Tuple(txn.op(), batch.log, batch.offset(i), batch.messages.get(i).value));
                 }
             }
         }
-        return pairs;
+        return tuples;
     }
 
     Sentences advice() {
-        Pair poll = polled.stream()
-                .filter(pair -> pair.log.equals(message.log) && Objects.equals(pair.value, message.value))
+        Tuple poll = polled.stream()
+                .filter(tuple -> tuple.log.equals(message.log) && Objects.equals(tuple.value, message.value))
                 .findFirst()
                 .orElseThrow();
         String value = OpText.value(poll.value);
         String cause = "A node returned a message that no client had sent to key " + OpText.value(poll.log.key) + ": "
                 + response("poll_ok", poll) + " has [" + poll.offset + " " + value + "], which is message " + value
                 + " at offset " + poll.offset + ".";
-        Optional<Pair> send = send(poll::isReverseOf)
-                .or(() -> send(pair -> pair.log.equals(poll.log) && pair.offset == poll.offset))
-                .or(() -> send(pair -> Objects.equals(pair.value, poll.value)));
-        String contradicted = send.map(pair -> " But " + response("send_ok", pair) + " put message "
-                        + OpText.value(pair.value) + " at offset " + pair.offset
-                        + (pair.log.equals(poll.log) ? "." : " of key " + OpText.value(pair.log.key) + "."))
+        Optional<Tuple> send = send(poll::isReverseOf)
+                .or(() -> send(tuple -> tuple.log.equals(poll.log) && tuple.offset == poll.offset))
+                .or(() -> send(tuple -> Objects.equals(tuple.value, poll.value)));
+        String contradicted = send.map(tuple -> " But " + response("send_ok", tuple) + " put message "
+                        + OpText.value(tuple.value) + " at offset " + tuple.offset
+                        + (tuple.log.equals(poll.log) ? "." : " of key " + OpText.value(tuple.log.key) + "."))
                 .orElse("");
-        String fix = send.filter(poll::isReverseOf).isPresent() && areAllPairsReversed()
+        String fix = send.filter(poll::isReverseOf).isPresent() && areAllTuplesReversed()
                 ? "return pairs [offset, message]. All polls fit the sends if their pairs are reversed"
                 : "";
         return new Sentences(cause + contradicted, fix);
     }
 
-    private Optional<Pair> send(Predicate<Pair> which) {
+    private Optional<Tuple> send(Predicate<Tuple> which) {
         return sent.stream().filter(which).findFirst();
     }
 
-    private boolean areAllPairsReversed() {
+    private boolean areAllTuplesReversed() {
         Map<List<@Nullable Object>, Long> offsets = new LinkedHashMap<>();
-        sent.forEach(pair -> offsets.put(Arrays.asList(pair.log.key, pair.value), pair.offset));
-        return polled.stream().allMatch(pair -> {
-            Long offset = offsets.get(Arrays.<@Nullable Object>asList(pair.log.key, pair.offset));
+        sent.forEach(tuple -> offsets.put(Arrays.asList(tuple.log.key, tuple.value), tuple.offset));
+        return polled.stream().allMatch(tuple -> {
+            Long offset = offsets.get(Arrays.<@Nullable Object>asList(tuple.log.key, tuple.offset));
             // A send that timed out has no offset.
             return offset == null
-                    ? pair.log.messages().stream()
-                            .anyMatch(other -> other.writer() != null && Objects.equals(other.value, pair.offset))
-                    : offset.equals(pair.value);
+                    ? tuple.log.messages().stream()
+                            .anyMatch(other -> other.writer() != null && Objects.equals(other.value, tuple.offset))
+                    : offset.equals(tuple.value);
         });
     }
 
-    private static String response(String type, Pair pair) {
-        return "the " + type + " to process " + pair.op.shownProcess() + " at index " + pair.op.shownIndex();
+    private static String response(String type, Tuple tuple) {
+        return "the " + type + " to process " + tuple.op.shownProcess() + " at index " + tuple.op.shownIndex();
     }
 }

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Looks for a short proof that a call of a counter, a mutex, a set, a list, a queue or a stack is impossible.
  *
- * @param place the position of the call that no order explains
+ * @param index the position of the call that no order explains
  * @param initial the initial state of one of the {@link Models}
  */
-record ActionContradiction(List<Call<Action>> calls, int place, Object initial, CallText text) {
+record ActionContradiction(List<Call<Action>> calls, int index, Object initial, CallText text) {
     /** What the refused call did, such as {@code dequeued 4}. */
     String action() {
         return action(refused().op());
@@ -38,7 +38,7 @@ record ActionContradiction(List<Call<Action>> calls, int place, Object initial, 
     }
 
     private Call<Action> refused() {
-        return calls.get(place);
+        return calls.get(index);
     }
 
     /** Empty if the error has no short proof. */
@@ -144,7 +144,7 @@ record ActionContradiction(List<Call<Action>> calls, int place, Object initial, 
     private List<Integer> begun(Predicate<Action> which) {
         return IntStream.range(0, calls.size())
                 .filter(call ->
-                        call != place && calls.get(call).invoked() < refused().returned())
+                        call != index && calls.get(call).invoked() < refused().returned())
                 .filter(call -> which.test(calls.get(call).op()))
                 .boxed()
                 .toList();

@@ -18,7 +18,7 @@ final class CallTable<O> {
     private final List<Call<O>> calls;
     private final Map<O, Integer> ops = new LinkedHashMap<>();
     /** For each determinate call its position in the list. */
-    final int[] places;
+    final int[] indexes;
 
     final int[] invoked;
     final int[] returned;
@@ -36,9 +36,9 @@ final class CallTable<O> {
      * Indeterminate calls of equal ops: the op's number, their positions in the list, in the order of invocations, and
      * when they began.
      */
-    record Group(int op, int[] places, int[] invoked) {
+    record Group(int op, int[] indexes, int[] invoked) {
         int size() {
-            return places.length;
+            return indexes.length;
         }
     }
 
@@ -46,15 +46,15 @@ final class CallTable<O> {
         this.calls = calls;
         long[] moments = moments(calls);
         int[] all = IntStream.range(0, calls.size()).toArray();
-        places = ordered(
+        indexes = ordered(
                 Arrays.stream(all).filter(i -> calls.get(i).isDeterminate()).toArray(),
                 i -> time(moments, calls.get(i).returned()));
-        int size = places.length;
+        int size = indexes.length;
         invoked = new int[size];
         returned = new int[size];
         int[] known = new int[size];
         for (int i = 0; i < size; i++) {
-            Call<O> call = calls.get(places[i]);
+            Call<O> call = calls.get(indexes[i]);
             invoked[i] = time(moments, call.invoked());
             returned[i] = time(moments, call.returned()) + 1;
             known[i] = number(call.op());
@@ -103,8 +103,8 @@ final class CallTable<O> {
         BitSet taken = new BitSet();
         int highest = 0;
         int begun = 0;
-        for (int i = 0; i < places.length; i++) {
-            while (begun < places.length && invoked[byInvocation[begun]] < returned[i]) {
+        for (int i = 0; i < indexes.length; i++) {
+            while (begun < indexes.length && invoked[byInvocation[begun]] < returned[i]) {
                 int free = taken.nextClearBit(0);
                 taken.set(free);
                 slot[byInvocation[begun++]] = free;
@@ -142,15 +142,16 @@ final class CallTable<O> {
     List<Integer> order(int[] moves) {
         int[] used = new int[groups.size()];
         return Arrays.stream(moves)
-                .map(move ->
-                        move < size() ? places[move] : groups.get(move - size()).places()[used[move - size()]++])
+                .map(move -> move < size()
+                        ? indexes[move]
+                        : groups.get(move - size()).indexes()[used[move - size()]++])
                 .boxed()
                 .toList();
     }
 
     /** The number of determinate calls. */
     int size() {
-        return places.length;
+        return indexes.length;
     }
 
     List<O> ops() {

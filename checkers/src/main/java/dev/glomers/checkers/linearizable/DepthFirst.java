@@ -90,8 +90,8 @@ final class DepthFirst<S> {
     }
 
     /** The state before the move at this position, or the final state. */
-    S stateBefore(int place) {
-        return transitions.state(place == depth ? now.state() : statesBefore[place]);
+    S stateBefore(int index) {
+        return transitions.state(index == depth ? now.state() : statesBefore[index]);
     }
 
     /** The next possible move after the one tried last; {@link #NOTHING} if there is none. */
@@ -125,7 +125,7 @@ final class DepthFirst<S> {
             unplaced.remove(move);
         }
         moves.apply(move, now);
-        boolean isOpen = requirements == null || requirements.place(move, statesBefore[depth - 1], now.state());
+        boolean isOpen = requirements == null || requirements.assign(move, statesBefore[depth - 1], now.state());
         if (!isOpen || !explored.add(now.words)) {
             return false;
         }

@@ -18,12 +18,12 @@ import java.util.stream.Stream;
  * Tells why an object in a history is not linearizable: which call found an impossible state, which other call
  * contradicts it, and which faults lay between the two.
  *
- * @param place the position of the call that no order explains
+ * @param index the position of the call that no order explains
  * @param story the explanation, beginning in lower case
  * @param witnesses the positions of the calls that prove it
  * @param ops the op of the refused call, and then those of the witnesses
  */
-record ErrorExplanation(int place, String story, List<Integer> witnesses, List<Op> ops) {
+record ErrorExplanation(int index, String story, List<Integer> witnesses, List<Op> ops) {
     private static final int MAX_STATES = 3;
     private static final int MAX_STATE_LENGTH = 80;
 
@@ -33,10 +33,10 @@ record ErrorExplanation(int place, String story, List<Integer> witnesses, List<O
     }
 
     /** Explains an error of a register of {@link LinearizableRegisterChecker}. */
-    static ErrorExplanation ofRegister(History history, RegisterCalls register, int place) {
+    static ErrorExplanation ofRegister(History history, RegisterCalls register, int index) {
         CallText text = new CallText(history, register.shown());
-        RegisterContradiction search = new RegisterContradiction(register.calls, place, null, text);
-        return of(text, place, search.action(), search.find(register.failed()), "");
+        RegisterContradiction search = new RegisterContradiction(register.calls, index, null, text);
+        return of(text, index, search.action(), search.find(register.failed()), "");
     }
 
     /**
@@ -46,41 +46,41 @@ record ErrorExplanation(int place, String story, List<Integer> witnesses, List<O
      */
     static <S, O> ErrorExplanation of(
             Model<S, O> model, List<Call<O>> calls, Outcome.Illegal<S> outcome, CallText text, List<Op> failed) {
-        int place = outcome.refused();
+        int index = outcome.refused();
         Function<Object, String> form = Models.isBuiltIn(model) ? ErrorExplanation::builtInState : String::valueOf;
         String states = " Just before it, the state could have been " + states(outcome, form) + ".";
         List<Call<Action>> actions = actions(calls);
         if (actions.isEmpty() || !Models.isBuiltIn(model)) {
-            return of(text, place, "completed " + calls.get(place).op(), Optional.empty(), states);
+            return of(text, index, "completed " + calls.get(index).op(), Optional.empty(), states);
         }
         if (model.initial() instanceof CasRegister register) {
             List<Call<RegisterOp>> ofRegister = converted(actions, op -> Models.registerOp(model, op));
-            RegisterContradiction search = new RegisterContradiction(ofRegister, place, register.value(), text);
-            return of(text, place, search.action(), search.find(failed), states);
+            RegisterContradiction search = new RegisterContradiction(ofRegister, index, register.value(), text);
+            return of(text, index, search.action(), search.find(failed), states);
         }
         ActionContradiction search =
-                new ActionContradiction(actions, place, Objects.requireNonNull(model.initial()), text);
-        Action refused = actions.get(place).op();
+                new ActionContradiction(actions, index, Objects.requireNonNull(model.initial()), text);
+        Action refused = actions.get(index).op();
         if (model.initial() instanceof Map<?, ?> first && refused.f().equals("get")) {
             Object key = Edn.at(refused.value(), 0);
             RegisterContradiction ofKey = new RegisterContradiction(
                     converted(actions, op -> Models.registerOpOfMap(key, op)),
-                    place,
+                    index,
                     Objects.requireNonNullElse(first.get(key), Models.NIL),
                     text);
-            return of(text, place, search.action(), ofKey.find(List.of()), states);
+            return of(text, index, search.action(), ofKey.find(List.of()), states);
         }
         if (model.initial() instanceof Map<?, ?> first && refused.f().equals("txn")) {
-            return ofOneKey(actions, place, first, text)
-                    .orElseGet(() -> of(text, place, search.action(), Optional.empty(), states));
+            return ofOneKey(actions, index, first, text)
+                    .orElseGet(() -> of(text, index, search.action(), Optional.empty(), states));
         }
-        return of(text, place, search.action(), search.find(), states);
+        return of(text, index, search.action(), search.find(), states);
     }
 
     /** Explains a transaction on several registers by the first of its reads that one register alone contradicts. */
     private static Optional<ErrorExplanation> ofOneKey(
-            List<Call<Action>> calls, int place, Map<?, ?> initial, CallText text) {
-        Action refused = calls.get(place).op();
+            List<Call<Action>> calls, int index, Map<?, ?> initial, CallText text) {
+        Action refused = calls.get(index).op();
         for (RegisterAccess access : RegisterAccess.allOf(refused)) {
             boolean isKnownRead = access.registerOpOf(refused) instanceof RegisterOp.Read read && read.value() != null;
             // As one register's op, a transaction has only its last write, and we would deny the others.
@@ -90,11 +90,11 @@ record ErrorExplanation(int place, String story, List<Integer> witnesses, List<O
                 continue;
             }
             RegisterContradiction search = new RegisterContradiction(
-                    converted(calls, access::registerOpOf), place, initial.get(access.key()), text);
+                    converted(calls, access::registerOpOf), index, initial.get(access.key()), text);
             Optional<Contradiction> proof = search.find(List.of());
             if (proof.isPresent()) {
                 return Optional.of(
-                        of(text, place, search.action() + " from key " + Edn.write(access.key()), proof, ""));
+                        of(text, index, search.action() + " from key " + Edn.write(access.key()), proof, ""));
             }
         }
         return Optional.empty();
@@ -130,12 +130,12 @@ record ErrorExplanation(int place, String story, List<Integer> witnesses, List<O
 
     /** @param states a sentence about the possible states, for an error without a short proof; may be empty */
     private static ErrorExplanation of(
-            CallText text, int place, String action, Optional<Contradiction> proof, String states) {
+            CallText text, int index, String action, Optional<Contradiction> proof, String states) {
         List<Integer> witnesses = proof.map(Contradiction::witnesses).orElse(List.of());
-        String story = text.did(place, action)
+        String story = text.did(index, action)
                 + proof.map(found -> ", though " + found.clause() + ".")
                         .orElse(", though no order of the ops until then allows that." + states);
-        Op refused = text.ops().get(place);
+        Op refused = text.ops().get(index);
         History history = text.history();
         String faults;
         if (witnesses.isEmpty()) {
@@ -147,6 +147,6 @@ record ErrorExplanation(int place, String story, List<Integer> witnesses, List<O
         }
         List<Op> ops = new ArrayList<>(List.of(refused));
         witnesses.forEach(call -> ops.add(text.ops().get(call)));
-        return new ErrorExplanation(place, faults.isEmpty() ? story : story + " " + faults, witnesses, ops);
+        return new ErrorExplanation(index, faults.isEmpty() ? story : story + " " + faults, witnesses, ops);
     }
 }

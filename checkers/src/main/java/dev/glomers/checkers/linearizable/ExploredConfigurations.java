@@ -55,9 +55,9 @@ final class ExploredConfigurations {
     }
 
     /** Whether another configuration only differs by lower counts. */
-    boolean isCovered(int place) {
-        long[] configuration = get(place);
-        return isCovered(configuration, (int) hash(configuration, 0), place);
+    boolean isCovered(int index) {
+        long[] configuration = get(index);
+        return isCovered(configuration, (int) hash(configuration, 0), index);
     }
 
     private boolean isCovered(long[] configuration, int hash, int except) {
@@ -70,8 +70,8 @@ final class ExploredConfigurations {
     }
 
     /** The nth configuration that was added, from 0. */
-    long[] get(int place) {
-        return Arrays.copyOfRange(entries, place * width, (place + 1) * width);
+    long[] get(int index) {
+        return Arrays.copyOfRange(entries, index * width, (index + 1) * width);
     }
 
     private boolean covers(int entry, long[] configuration) {

@@ -132,41 +132,41 @@ final class LevelByLevel<S> {
             int move = lastMoves[entry.node()];
             reached.add(new Outcome.Reached<>(
                     transitions.state(now.state()),
-                    move == NONE ? OptionalInt.empty() : OptionalInt.of(calls.places[move]),
+                    move == NONE ? OptionalInt.empty() : OptionalInt.of(calls.indexes[move]),
                     pending(base)));
         }
-        return new Outcome.Illegal<>(calls.places[base], reached);
+        return new Outcome.Illegal<>(calls.indexes[base], reached);
     }
 
     /** The positions of the calls that began before the base returned and are not in the order. */
     private List<Integer> pending(int base) {
-        List<Integer> places = new ArrayList<>();
+        List<Integer> indexes = new ArrayList<>();
         for (int call : open) {
             if (!now.contains(call)) {
-                places.add(calls.places[call]);
+                indexes.add(calls.indexes[call]);
             }
         }
         for (int i = 0; i < calls.groups.size(); i++) {
             CallTable.Group group = calls.groups.get(i);
             for (int j = now.used(i); j < group.size() && group.invoked()[j] < calls.returned[base]; j++) {
-                places.add(group.places()[j]);
+                indexes.add(group.indexes()[j]);
             }
         }
-        return places.stream().sorted().toList();
+        return indexes.stream().sorted().toList();
     }
 
     /** The configurations with the same base. Those that used fewer indeterminate calls come first. */
     private static final class Level {
         private final ExploredConfigurations explored;
         private final PriorityQueue<Entry> waiting =
-                new PriorityQueue<>(Comparator.comparing(Entry::used).thenComparing(Entry::place));
+                new PriorityQueue<>(Comparator.comparing(Entry::used).thenComparing(Entry::index));
         private final List<Entry> arrived = new ArrayList<>();
 
         /**
          * A configuration: its position in {@link #explored}, its number in all levels, and how many indeterminate
          * calls it used.
          */
-        record Entry(int place, int node, int used) {}
+        record Entry(int index, int node, int used) {}
 
         Level(ExploredConfigurations explored) {
             this.explored = explored;
@@ -189,21 +189,21 @@ final class LevelByLevel<S> {
         @Nullable
         Entry next() {
             Entry entry = waiting.poll();
-            while (entry != null && explored.isCovered(entry.place())) {
+            while (entry != null && explored.isCovered(entry.index())) {
                 entry = waiting.poll();
             }
             return entry;
         }
 
         long[] words(Entry entry) {
-            return explored.get(entry.place());
+            return explored.get(entry.index());
         }
 
         /** The configurations that came from other levels. */
         List<Entry> arrivals(int limit) {
             return arrived.stream()
-                    .filter(entry -> !explored.isCovered(entry.place()))
-                    .sorted(Comparator.comparing(Entry::used).thenComparing(Entry::place))
+                    .filter(entry -> !explored.isCovered(entry.index()))
+                    .sorted(Comparator.comparing(Entry::used).thenComparing(Entry::index))
                     .limit(limit)
                     .toList();
         }

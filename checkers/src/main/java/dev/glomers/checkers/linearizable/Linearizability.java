@@ -115,7 +115,7 @@ public record Linearizability<S, O>(Model<S, O> model, Function<Op, O> reading, 
         MultiObjectSearch<S, O> multiObjectSearch =
                 new MultiObjectSearch<>(model, List.copyOf(objects.values()), effort);
         Map<K, Outcome<S>> outcomes = new LinkedHashMap<>();
-        multiObjectSearch.outcomes().forEach((place, outcome) -> outcomes.put(keys.get(place), outcome));
+        multiObjectSearch.outcomes().forEach((index, outcome) -> outcomes.put(keys.get(index), outcome));
         return outcomes;
     }
 

@@ -101,7 +101,7 @@ public record LinearizabilityError(
         /** Like {@link #find}, but only explains the error, which needs no search. */
         Optional<ErrorExplanation> explain(@Nullable Object key, @Nullable Object linearizable) {
             RegisterCalls register = registers.get(key);
-            Integer refused = register == null ? null : places(register).get(Edn.at(linearizable, "op", "index"));
+            Integer refused = register == null ? null : indexes(register).get(Edn.at(linearizable, "op", "index"));
             return register == null || refused == null
                     ? Optional.empty()
                     : Optional.of(ErrorExplanation.ofRegister(history, register, refused));
@@ -109,13 +109,13 @@ public record LinearizabilityError(
     }
 
     /** The positions of the calls by the indices of their ops in results. */
-    private static Map<Object, Integer> places(RegisterCalls register) {
-        Map<Object, Integer> places = new LinkedHashMap<>();
+    private static Map<Object, Integer> indexes(RegisterCalls register) {
+        Map<Object, Integer> indexes = new LinkedHashMap<>();
         for (int call = 0; call < register.calls.size(); call++) {
-            places.put(register.invocation(call).shownIndex(), call);
-            places.put(register.shown(call).shownIndex(), call);
+            indexes.put(register.invocation(call).shownIndex(), call);
+            indexes.put(register.shown(call).shownIndex(), call);
         }
-        return places;
+        return indexes;
     }
 
     private static LinearizabilityError of(ErrorExplanation error, RegisterCalls register, @Nullable Object configs) {
@@ -127,19 +127,19 @@ public record LinearizabilityError(
                     isOk ? Optional.of(register.shown(call)) : Optional.empty(),
                     label(register.calls.get(call).op())));
         }
-        List<Reached<CasRegister>> reached = reached(configs, places(register));
+        List<Reached<CasRegister>> reached = reached(configs, indexes(register));
         List<List<Step<String>>> orders =
-                orders(CasRegister.model(), register.calls, error.place(), reached, state -> text(state.value()));
-        return new LinearizabilityError(text(null), calls, error.place(), orders, error.words(), error.witnesses());
+                orders(CasRegister.model(), register.calls, error.index(), reached, state -> text(state.value()));
+        return new LinearizabilityError(text(null), calls, error.index(), orders, error.words(), error.witnesses());
     }
 
-    private static List<Reached<CasRegister>> reached(@Nullable Object configs, Map<Object, Integer> places) {
+    private static List<Reached<CasRegister>> reached(@Nullable Object configs, Map<Object, Integer> indexes) {
         List<Reached<CasRegister>> reached = new ArrayList<>();
         for (Object config : configs instanceof List<?> list ? list : List.of()) {
             List<Integer> pending = new ArrayList<>();
             if (Edn.at(config, "pending") instanceof List<?> ops) {
                 ops.forEach(op ->
-                        Optional.ofNullable(places.get(Edn.at(op, "index"))).ifPresent(pending::add));
+                        Optional.ofNullable(indexes.get(Edn.at(op, "index"))).ifPresent(pending::add));
             }
             CasRegister state = new CasRegister(Edn.at(config, "model", "value"));
             reached.add(new Reached<>(state, OptionalInt.empty(), pending));

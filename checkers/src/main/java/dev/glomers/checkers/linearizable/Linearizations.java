@@ -91,9 +91,9 @@ public final class Linearizations {
         }
         List<Step<S>> steps = new ArrayList<>();
         S state = model.initial();
-        for (int place : ok.order().subList(0, placed.size())) {
-            state = model.step(state, calls.get(placed.get(place)).op()).orElseThrow();
-            steps.add(new Step<>(placed.get(place), state));
+        for (int index : ok.order().subList(0, placed.size())) {
+            state = model.step(state, calls.get(placed.get(index)).op()).orElseThrow();
+            steps.add(new Step<>(placed.get(index), state));
         }
         return Optional.of(steps);
     }

@@ -256,9 +256,9 @@ public final class Models {
         return Collections.unmodifiableList(longer);
     }
 
-    private static List<Object> without(List<Object> list, int place) {
+    private static List<Object> without(List<Object> list, int index) {
         List<Object> shorter = new ArrayList<>(list);
-        shorter.remove(place);
+        shorter.remove(index);
         return Collections.unmodifiableList(shorter);
     }
 

@@ -97,8 +97,8 @@ final class Moves {
     }
 
     /** Returns a move. Moves have no particular order. */
-    int get(int place) {
-        return moves[place];
+    int get(int index) {
+        return moves[index];
     }
 
     /** Whether no other move can be better than this one. */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Looks for a short proof that a register cannot have had the value that a read or a cas found. */
 final class RegisterContradiction {
     private final List<Call<RegisterOp>> calls;
-    private final int place;
+    private final int index;
     private final CallText text;
     private final Call<RegisterOp> refused;
     private final @Nullable Object found;
@@ -27,13 +27,13 @@ final class RegisterContradiction {
 
     /**
      * @param calls a read of null among them has an unknown result
-     * @param place the position of the call that no order explains
+     * @param index the position of the call that no order explains
      */
-    RegisterContradiction(List<Call<RegisterOp>> calls, int place, @Nullable Object initial, CallText text) {
+    RegisterContradiction(List<Call<RegisterOp>> calls, int index, @Nullable Object initial, CallText text) {
         this.calls = calls;
-        this.place = place;
+        this.index = index;
         this.text = text;
-        refused = calls.get(place);
+        refused = calls.get(index);
         found = refused.op() instanceof RegisterOp.Cas cas ? cas.expected() : ((RegisterOp.Read) refused.op()).value();
         isInitial = Objects.equals(found, initial);
         sources = all(call -> writes(calls.get(call).op(), found));
@@ -209,7 +209,7 @@ final class RegisterContradiction {
     /** The other calls that had begun when the refused one ended. */
     private List<Integer> all(IntPredicate which) {
         return IntStream.range(0, calls.size())
-                .filter(call -> call != place && calls.get(call).invoked() < refused.returned())
+                .filter(call -> call != index && calls.get(call).invoked() < refused.returned())
                 .filter(which)
                 .boxed()
                 .toList();

@@ -169,8 +169,8 @@ final class Search<S, O> {
         int high = table.size() - 1;
         while (low < high) {
             int middle = (low + high) >>> 1;
-            List<Integer> places = begunBefore(calls.get(table.places[middle]).returned());
-            Search<S, O> search = new Search<>(model, cut(places, middle), budget.part(Long.MAX_VALUE));
+            List<Integer> indexes = begunBefore(calls.get(table.indexes[middle]).returned());
+            Search<S, O> search = new Search<>(model, cut(indexes, middle), budget.part(Long.MAX_VALUE));
             search.run();
             if (search.isImpossible()) {
                 high = middle;
@@ -180,10 +180,10 @@ final class Search<S, O> {
             if (search.order().isPresent()) {
                 Outcome.Ok<S> prefix = search.order().get();
                 state = prefix.state();
-                order = prefix.order().stream().map(places::get).toList();
+                order = prefix.order().stream().map(indexes::get).toList();
             }
         }
-        int refused = table.places[high];
+        int refused = table.indexes[high];
         List<Integer> begun = begunBefore(calls.get(refused).returned());
         return new Outcome.Illegal<>(refused, List.of(Outcome.Reached.of(state, order, begun)));
     }
@@ -196,13 +196,13 @@ final class Search<S, O> {
     }
 
     /** The calls at these positions, as they were known when the nth call returned. */
-    private List<Call<O>> cut(List<Integer> places, int last) {
+    private List<Call<O>> cut(List<Integer> indexes, int last) {
         Set<Integer> returned = new LinkedHashSet<>();
-        IntStream.rangeClosed(0, last).map(call -> table.places[call]).forEach(returned::add);
-        return places.stream()
-                .map(place -> {
-                    Call<O> call = calls.get(place);
-                    return returned.contains(place) ? call : Call.indeterminate(call.op(), call.invoked());
+        IntStream.rangeClosed(0, last).map(call -> table.indexes[call]).forEach(returned::add);
+        return indexes.stream()
+                .map(index -> {
+                    Call<O> call = calls.get(index);
+                    return returned.contains(index) ? call : Call.indeterminate(call.op(), call.invoked());
                 })
                 .toList();
     }

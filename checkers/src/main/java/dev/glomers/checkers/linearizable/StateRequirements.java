@@ -117,7 +117,7 @@ final class StateRequirements {
     }
 
     /** Records a move. Returns false if it leaves a state that is still needed and can't be restored in time. */
-    boolean place(int move, int from, int to) {
+    boolean assign(int move, int from, int to) {
         boolean isDeterminate = move < calls.size();
         int op = calls.op[move];
         if (needs[op] != NONE) {

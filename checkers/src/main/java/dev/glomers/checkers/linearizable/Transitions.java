@@ -1,6 +1,6 @@
 package dev.glomers.checkers.linearizable;
 
-import dev.glomers.checkers.PairIds;
+import dev.glomers.checkers.TupleIds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,8 +16,8 @@ final class Transitions<S, O> {
     private final Map<S, Integer> numbers = new LinkedHashMap<>();
     private final List<O> ops;
     private final boolean[] readOnly;
-    /** For each known step, a pair of a state and an op, 1 + the next state; 0 if the op is impossible. */
-    private final PairIds steps = new PairIds();
+    /** For each known step, a tuple of a state and an op, 1 + the next state; 0 if the op is impossible. */
+    private final TupleIds steps = new TupleIds();
 
     /** @param ops without duplicates; numbered from 0 */
     Transitions(Model<S, O> model, List<O> ops) {
@@ -45,7 +45,7 @@ final class Transitions<S, O> {
     /** The state after the op, or {@link #REFUSED}. */
     int step(int state, int op) {
         int known = steps.get(state, op);
-        if (known == PairIds.NONE) {
+        if (known == TupleIds.NONE) {
             int next =
                     model.step(states.get(state), ops.get(op)).map(this::number).orElse(REFUSED);
             known = steps.put(state, op, next + 1);

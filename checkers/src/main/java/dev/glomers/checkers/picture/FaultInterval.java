@@ -10,18 +10,18 @@ import java.util.Optional;
 /**
  * The time in which a fault was active, from the invocation that began it to the completion that ended it.
  *
- * @param place the fault's position among all faults of the test, which determines its colour
+ * @param index the fault's position among all faults of the test, which determines its colour
  * @param stop the operation that ended the fault; empty if it lasted to the end of the test
  */
-public record FaultInterval(FaultKind fault, int place, Operation start, Optional<Operation> stop) {
+public record FaultInterval(FaultKind fault, int index, Operation start, Optional<Operation> stop) {
     private static final int MAX_DETAIL_LENGTH = 160;
 
     /** All intervals, ordered by fault and then by time. */
     public static List<FaultInterval> of(History history, List<FaultKind> faults) {
         List<Operation> operations = Operation.ofNemesis(history);
         List<FaultInterval> intervals = new ArrayList<>();
-        for (int place = 0; place < faults.size(); place++) {
-            FaultKind fault = faults.get(place);
+        for (int index = 0; index < faults.size(); index++) {
+            FaultKind fault = faults.get(index);
             Optional<Operation> start = Optional.empty();
             for (Operation each : operations) {
                 String f = each.invocation().f();
@@ -31,12 +31,12 @@ public record FaultInterval(FaultKind fault, int place, Operation start, Optiona
                 } else if (start.isPresent()
                         && fault.ends().equals(f)
                         && !FaultKind.endsForOneNode(each.invocation())) {
-                    intervals.add(new FaultInterval(fault, place, start.get(), Optional.of(each)));
+                    intervals.add(new FaultInterval(fault, index, start.get(), Optional.of(each)));
                     start = Optional.empty();
                 }
             }
             if (start.isPresent()) {
-                intervals.add(new FaultInterval(fault, place, start.get(), Optional.empty()));
+                intervals.add(new FaultInterval(fault, index, start.get(), Optional.empty()));
             }
         }
         return intervals;

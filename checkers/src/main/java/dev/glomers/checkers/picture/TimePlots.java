@@ -112,9 +112,9 @@ public final class TimePlots {
         long[] counts = new long[windows];
         ops.forEach(each -> counts[windowAt(each.last().timeNanos())]++);
         List<Point> points = new ArrayList<>();
-        for (int place = 0; place < counts.length; place++) {
-            double rate = counts[place] / length(place);
-            points.add(point(place, rate, name + ": " + UnitFormat.threeDigits(rate) + " Hz"));
+        for (int index = 0; index < counts.length; index++) {
+            double rate = counts[index] / length(index);
+            points.add(point(index, rate, name + ": " + UnitFormat.threeDigits(rate) + " Hz"));
         }
         return points;
     }
@@ -124,15 +124,15 @@ public final class TimePlots {
         List<List<Point>> lines = new ArrayList<>();
         int next = -1;
         for (Map.Entry<Integer, List<Operation>> entry : byWindow.entrySet()) {
-            int place = entry.getKey();
-            if (place != next) {
+            int index = entry.getKey();
+            if (index != next) {
                 lines.add(new ArrayList<>());
             }
-            next = place + 1;
+            next = index + 1;
             double latency = quantile(entry.getValue(), quantile);
             String words = name + " of " + Plural.of(entry.getValue().size(), "op") + ": "
                     + UnitFormat.threeDigits(latency) + " ms";
-            lines.get(lines.size() - 1).add(point(place, latency, words));
+            lines.get(lines.size() - 1).add(point(index, latency, words));
         }
         return lines;
     }
@@ -152,13 +152,13 @@ public final class TimePlots {
         return Math.min(windows - 1, (int) (UnitFormat.secondsOf(nanos) / window));
     }
 
-    private double length(int place) {
-        return place < windows - 1 ? window : Math.max(window / 2, end - place * window);
+    private double length(int index) {
+        return index < windows - 1 ? window : Math.max(window / 2, end - index * window);
     }
 
-    private Point point(int place, double value, String words) {
-        double from = place * window;
-        String time = UnitFormat.threeDigits(from) + " to " + UnitFormat.threeDigits(from + length(place)) + " s";
-        return new Point(from + length(place) / 2, value, true, words + ", " + time, CellReference.NONE);
+    private Point point(int index, double value, String words) {
+        double from = index * window;
+        String time = UnitFormat.threeDigits(from) + " to " + UnitFormat.threeDigits(from + length(index)) + " s";
+        return new Point(from + length(index) / 2, value, true, words + ", " + time, CellReference.NONE);
     }
 }

@@ -117,7 +117,7 @@ public final class Timeline {
         int height = Math.min(rows, end) * ROW - top;
         if (height > 0) {
             html.add("<div class='fault' style='top:$px;height:$px;", top, height);
-            String colour = MarkStyle.colourOfFault(interval.place());
+            String colour = MarkStyle.colourOfFault(interval.index());
             html.add("background:$' title='$'></div>\n", colour, interval.description());
         }
     }

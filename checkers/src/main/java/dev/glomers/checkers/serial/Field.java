@@ -3,7 +3,7 @@ package dev.glomers.checkers.serial;
 import java.util.List;
 
 /**
- * A place in the results of a round's reads.
+ * A path in the results of a round's reads.
  *
  * @param read the name of the request
  * @param of as {@link RoundOps#OF}, or one of the constants
@@ -13,7 +13,7 @@ public record Field(String read, String of, String path, Aspect aspect) {
     /** Stands for the resources that A and B have created, taken together. */
     static final String CREATED = "A and B";
 
-    /** Marks a place in the response to a request of the pair. */
+    /** Marks a path in the response to a request of the pair. */
     static final String RESPONSE = "the responses";
 
     /** Marks the number of rows that one of the {@link RoundOps#EFFECTS} has changed. */
@@ -21,7 +21,7 @@ public record Field(String read, String of, String path, Aspect aspect) {
 
     private static final String ID_OF = " = id of ";
 
-    /** What is compared of the place, the most telling first. */
+    /** What is compared of the path, the most telling first. */
     enum Aspect {
         STATUS(" status"),
         SIZE(" (count)"),
@@ -53,7 +53,7 @@ public record Field(String read, String of, String path, Aspect aspect) {
                 && path.endsWith("[]" + other.path);
     }
 
-    /** Whether this field is more telling than the other, and is about the same place or a wider one. */
+    /** Whether this field is more telling than the other, and is about the same path or a wider one. */
     boolean encloses(Field inner) {
         return root().equals(inner.root())
                 && !equals(inner)

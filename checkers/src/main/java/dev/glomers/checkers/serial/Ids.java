@@ -7,26 +7,26 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the places in a result that may hold an id. A place is the list of the keys that lead to it. */
+/** Finds the paths in a result that may hold an id. A path is the list of the keys that lead to it. */
 public final class Ids {
     private Ids() {}
 
-    /** The places of all texts and whole numbers outside of lists. */
-    public static List<List<Object>> placesIn(@Nullable Object result) {
-        List<List<Object>> places = new ArrayList<>();
+    /** The paths of all texts and whole numbers outside of lists. */
+    public static List<List<Object>> pathsIn(@Nullable Object result) {
+        List<List<Object>> paths = new ArrayList<>();
         if (result instanceof String || result instanceof Long) {
-            places.add(List.of());
+            paths.add(List.of());
         }
         ResultMap.fields(result)
-                .forEach((key, value) -> placesIn(value)
-                        .forEach(inner -> places.add(
+                .forEach((key, value) -> pathsIn(value)
+                        .forEach(inner -> paths.add(
                                 Stream.concat(Stream.of(key), inner.stream()).toList())));
-        return places;
+        return paths;
     }
 
-    public static Optional<Object> at(@Nullable Object result, List<?> place) {
+    public static Optional<Object> at(@Nullable Object result, List<?> path) {
         Object value = result;
-        for (Object key : place) {
+        for (Object key : path) {
             value = ResultMap.fields(value).get(key);
         }
         return Optional.ofNullable(value);

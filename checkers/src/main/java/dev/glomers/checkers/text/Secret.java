@@ -39,7 +39,7 @@ public record Secret(String name, String value, Kind kind, Optional<Path> source
     /** A piece of a longer text, such as a segment of a URL's path. */
     private static final Pattern PIECE = Pattern.compile("[\\w+%!*~^-]{10,}");
 
-    /** Unlike a name such as sqlite3 or sha256sum, a generated key has digits in several places, or many of them. */
+    /** Unlike a name such as sqlite3 or sha256sum, a generated key has digits in several positions, or many of them. */
     private static final Pattern GENERATED = Pattern.compile("\\d[A-Za-z]++\\d|[A-Za-z]\\d{4}|\\d{4}[A-Za-z]");
 
     /** A single value with letters and digits, with capitals inside it, or of great length. */
@@ -157,11 +157,11 @@ public record Secret(String name, String value, Kind kind, Optional<Path> source
     private Optional<String> passwordOfBasicLogin() {
         Matcher login = BASIC_LOGIN.matcher(value);
         try {
-            String pair = login.matches()
+            String tuple = login.matches()
                     ? new String(Base64.getDecoder().decode(login.group(1)), StandardCharsets.UTF_8)
                     : "";
-            return pair.matches("[\\w.@-]*:[^\\p{Cntrl}\\ufffd]+")
-                    ? Optional.of(pair.substring(pair.indexOf(':') + 1))
+            return tuple.matches("[\\w.@-]*:[^\\p{Cntrl}\\ufffd]+")
+                    ? Optional.of(tuple.substring(tuple.indexOf(':') + 1))
                     : Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.empty();

@@ -53,8 +53,8 @@ public final class UnitFormat {
         StringBuilder digits = new StringBuilder(value.stripTrailingZeros().toPlainString());
         int first = value.signum() < 0 ? 2 : 1;
         int point = digits.indexOf(".");
-        for (int place = (point < 0 ? digits.length() : point) - 3; place >= first; place -= 3) {
-            digits.insert(place, ',');
+        for (int index = (point < 0 ? digits.length() : point) - 3; index >= first; index -= 3) {
+            digits.insert(index, ',');
         }
         return digits.toString();
     }

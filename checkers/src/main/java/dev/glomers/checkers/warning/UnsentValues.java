@@ -98,8 +98,8 @@ public final class UnsentValues {
         }
     }
 
-    private static void secondOf(@Nullable Object pair, Consumer<@Nullable Object> sink) {
-        if (pair instanceof List<?> list && list.size() == 2) {
+    private static void secondOf(@Nullable Object tuple, Consumer<@Nullable Object> sink) {
+        if (tuple instanceof List<?> list && list.size() == 2) {
             sink.accept(list.get(1));
         }
     }

@@ -93,7 +93,7 @@ public final class TransfersChecker implements Checker {
                 String sentence =
                         "Process %s read a final balance of %s for account %s at %s, but the balance was %s at %s,"
                                 + " and the transfers leave %s.";
-                errors.addPair(
+                errors.addWithTwoOps(
                         WRONG_BALANCE,
                         sentence.formatted(
                                 last.shownProcess(),

@@ -51,8 +51,8 @@ final class ChartsTest {
     /** Collects the boxes of all visible texts. */
     private static void collect(Element within, double left, double top, double width, boolean roomy, List<Box> boxes) {
         NodeList children = within.getChildNodes();
-        for (int place = 0; place < children.getLength(); place++) {
-            Node child = children.item(place);
+        for (int index = 0; index < children.getLength(); index++) {
+            Node child = children.item(index);
             if (!(child instanceof Element element)) {
                 continue;
             }
@@ -95,8 +95,8 @@ final class ChartsTest {
         assertEquals(0, page.getElementsByTagName("script").getLength(), "a script");
         NodeList drawn = page.getElementsByTagName("svg");
         int plots = 0;
-        for (int place = 0; place < drawn.getLength(); place++) {
-            Element plot = (Element) drawn.item(place);
+        for (int index = 0; index < drawn.getLength(); index++) {
+            Element plot = (Element) drawn.item(index);
             if (!plot.getAttribute("class").contains("plot")) {
                 continue;
             }
@@ -117,10 +117,10 @@ final class ChartsTest {
         List<Layer> layers = new ArrayList<>();
         List<Chart.Entry> legend = new ArrayList<>();
         List<PointPanel.Name> names = new ArrayList<>();
-        for (int place = 0; place < series.size(); place++) {
-            layers.add(Layer.marks(place, "", List.of(points.get(place))));
-            legend.add(new Chart.Entry(MarkStyle.ofSeries(place, true), series.get(place)));
-            names.add(new PointPanel.Name(series.get(place), points.get(place)));
+        for (int index = 0; index < series.size(); index++) {
+            layers.add(Layer.marks(index, "", List.of(points.get(index))));
+            legend.add(new Chart.Entry(MarkStyle.ofSeries(index, true), series.get(index)));
+            names.add(new PointPanel.Name(series.get(index), points.get(index)));
         }
         PointPanel panel = new PointPanel(
                 "",

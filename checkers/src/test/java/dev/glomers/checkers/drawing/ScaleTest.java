@@ -23,8 +23,8 @@ final class ScaleTest {
 
     private static void assertHolds(Scale scale, List<Double> figures) {
         for (double figure : figures) {
-            double place = scale.place(figure);
-            assertTrue(place >= 0 && place <= 1, figure + " of " + figures + " lies at " + place);
+            double coordinate = scale.coordinate(figure);
+            assertTrue(coordinate >= 0 && coordinate <= 1, figure + " of " + figures + " lies at " + coordinate);
         }
         assertTrue(scale.ticks().size() >= 2, "ticks for " + figures);
         assertTrue(scale.ticks().size() <= 14, scale.ticks() + " for " + figures);

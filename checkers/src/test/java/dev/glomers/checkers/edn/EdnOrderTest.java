@@ -36,8 +36,8 @@ class EdnOrderTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"[1 \"a\"]", "[:a a]", "[{:a 1} {:a 1}]", "[#{} #{1}]", "[(1) (2)]", "[[1] [\"a\"]]", "[1 1/2]"})
-    void valuesOfDifferentKindsHaveNone(String pair) {
-        List<?> values = (List<?>) Objects.requireNonNull(Edn.read(pair));
+    void valuesOfDifferentKindsHaveNone(String tuple) {
+        List<?> values = (List<?>) Objects.requireNonNull(Edn.read(tuple));
         assertThrows(ClassCastException.class, () -> EdnOrder.INSTANCE.compare(values.get(0), values.get(1)));
     }
 

@@ -142,7 +142,7 @@ class EdnReaderTest {
         EdnReader reader = new EdnReader(new StringReader("1\n\n  {:a 1} 2"), "test", EdnLimits.DEFAULT);
         reader.next();
         assertNull(((Map<?, ?>) Objects.requireNonNull(reader.next())).get(Keyword.of("b")));
-        assertEquals(new Place("test", 3, 3), reader.start());
+        assertEquals(new TextPosition("test", 3, 3), reader.start());
     }
 
     @Test

@@ -18,27 +18,27 @@ import org.junit.jupiter.api.Test;
 
 /** Finds cycles in graphs that are given as lists of edges. */
 class CycleAnomaliesTest {
-    /** Dependencies of one kind, as pairs of ops. */
-    private record Edges(Relation relation, List<int[]> pairs) implements Dependencies {
+    /** Dependencies of one kind, as edges between ops. */
+    private record Edges(Relation relation, List<int[]> edges) implements Dependencies {
         static Edges of(Relation relation, int... ops) {
-            List<int[]> pairs = new ArrayList<>();
+            List<int[]> edges = new ArrayList<>();
             for (int i = 0; i < ops.length; i += 2) {
-                pairs.add(new int[] {ops[i], ops[i + 1]});
+                edges.add(new int[] {ops[i], ops[i + 1]});
             }
-            return new Edges(relation, pairs);
+            return new Edges(relation, edges);
         }
 
         @Override
         public void link(GraphBuilder graph) {
-            pairs.forEach(pair -> graph.link(pair[0], pair[1], relation));
+            edges.forEach(edge -> graph.link(edge[0], edge[1], relation));
         }
 
         @Override
         public Optional<Dependency> explain(Op first, Op second) {
-            return pairs.stream()
-                    .filter(pair -> pair[0] == first.index() && pair[1] == second.index())
+            return edges.stream()
+                    .filter(edge -> edge[0] == first.index() && edge[1] == second.index())
                     .findFirst()
-                    .map(pair -> new Dependency(
+                    .map(edge -> new Dependency(
                             relation, Map.of(Keyword.of("key"), "k"), (a, b) -> a + " " + relation + " " + b));
         }
     }
@@ -114,15 +114,15 @@ class CycleAnomaliesTest {
 
     @Test
     void aDenseComponentIsGivenUpWithACycleToShow() {
-        List<Integer> pairs = new ArrayList<>();
+        List<Integer> edges = new ArrayList<>();
         // A ladder with too many paths to try them all, and without a cycle that has one anti-dependency.
         int size = 60;
         for (int i = 0; i < size; i++) {
             for (int j = i + 1; j < Math.min(size, i + 8); j++) {
-                pairs.addAll(List.of(i, j));
+                edges.addAll(List.of(i, j));
             }
         }
-        int[] ups = pairs.stream().mapToInt(Integer::intValue).toArray();
+        int[] ups = edges.stream().mapToInt(Integer::intValue).toArray();
         CycleAnomalies graph =
                 graph(size + 1, Edges.of(Relation.WW, ups), Edges.of(Relation.RW, size - 1, size, size, 0));
         Set<String> anomalies = cycles(graph);

@@ -199,11 +199,11 @@ class HistoryFormsTest {
                 "[INVOKE] OK | 1:72 | the end of the input after the sequence of history.edn:1:1 | another value",
                 "INVOKE [OK] | 1:70 | an op, a map such as {:index 0, :time 5, ...} | [OK]",
             })
-    void aSequenceIsWholeAndAlone(String form, String place, String expected, String found) {
+    void aSequenceIsWholeAndAlone(String form, String location, String expected, String found) {
         EdnException e = assertThrows(
                 EdnException.class, () -> read(form.replace("INVOKE", INVOKE).replace("OK", "{:a 1}")));
         assertEquals(
-                "history.edn:" + place + ": expected " + expected + ", found " + found.replace("OK", "{:a 1}"),
+                "history.edn:" + location + ": expected " + expected + ", found " + found.replace("OK", "{:a 1}"),
                 e.getMessage());
     }
 }

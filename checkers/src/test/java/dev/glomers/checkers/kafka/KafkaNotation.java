@@ -106,22 +106,22 @@ final class KafkaNotation {
     private static List<Object> send(Matcher message, boolean answered) {
         long value = Long.parseLong(message.group(2));
         boolean told = answered && message.group(3) != null;
-        return List.of(Keyword.of("send"), message.group(1), told ? pair(message) : value);
+        return List.of(Keyword.of("send"), message.group(1), told ? entry(message) : value);
     }
 
     private static Map<String, List<Object>> shown(List<String> messages) {
         Map<String, List<Object>> shown = new LinkedHashMap<>();
         for (String word : messages) {
             Matcher message = match(word);
-            List<Object> pairs = shown.computeIfAbsent(message.group(1), key -> new ArrayList<>());
+            List<Object> entries = shown.computeIfAbsent(message.group(1), key -> new ArrayList<>());
             if (message.group(2) != null) {
-                pairs.add(pair(message));
+                entries.add(entry(message));
             }
         }
         return shown;
     }
 
-    private static List<@Nullable Object> pair(Matcher message) {
+    private static List<@Nullable Object> entry(Matcher message) {
         Object offset = message.group(3) == null ? null : Long.valueOf(message.group(3));
         return Arrays.asList(offset, Long.valueOf(message.group(2)));
     }

@@ -64,8 +64,8 @@ class LinearizabilityTest {
     private static void assertOrdered(List<Call<RegisterOp>> calls, Outcome.Ok<?> found, String which) {
         CasRegister register = REGISTER.initial();
         long latestInvocation = -1;
-        for (int place : found.order()) {
-            Call<RegisterOp> call = calls.get(place);
+        for (int index : found.order()) {
+            Call<RegisterOp> call = calls.get(index);
             register = register.step(call.op()).orElseThrow(() -> new AssertionError(which));
             assertTrue(latestInvocation < call.returned(), which);
             latestInvocation = Math.max(latestInvocation, call.invoked());

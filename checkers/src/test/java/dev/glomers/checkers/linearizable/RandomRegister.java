@@ -98,8 +98,8 @@ final class RandomRegister {
     /** Replaces a value that one of the calls read, wrote or expected. */
     static List<Call<RegisterOp>> withOneChanged(List<Call<RegisterOp>> calls, int values, Random random) {
         List<Call<RegisterOp>> changed = new ArrayList<>(calls);
-        int place = random.nextInt(calls.size());
-        Call<RegisterOp> call = calls.get(place);
+        int index = random.nextInt(calls.size());
+        Call<RegisterOp> call = calls.get(index);
         Long value = (long) random.nextInt(values);
         RegisterOp op = call.op();
         if (op instanceof RegisterOp.Cas cas) {
@@ -107,7 +107,7 @@ final class RandomRegister {
         } else {
             op = op instanceof RegisterOp.Read ? new RegisterOp.Read(value) : new RegisterOp.Write(value);
         }
-        changed.set(place, new Call<>(op, call.invoked(), call.returned()));
+        changed.set(index, new Call<>(op, call.invoked(), call.returned()));
         return changed;
     }
 }

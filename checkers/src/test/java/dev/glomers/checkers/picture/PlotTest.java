@@ -41,7 +41,7 @@ class PlotTest {
             script.call(i, i, OpType.OK, i % 7, "read", 1L);
         }
         List<String> titles = Script.texts(Script.parsed(TimePlots.quantiles(script.scene())), "title");
-        // Of 200 sorted latencies those at the places 100, 190, 198 and, as there is no 200, 199, counted from 0.
+        // Of 200 sorted latencies those at the positions 100, 190, 198 and, as there is no 200, 199, counted from 0.
         for (String expected :
                 List.of("0.5 of 200 ops: 101 ms", "0.95 of 200 ops: 191 ms", "0.99 of 200 ops: 199 ms")) {
             assertTrue(titles.stream().anyMatch(title -> title.startsWith("read " + expected)), titles::toString);

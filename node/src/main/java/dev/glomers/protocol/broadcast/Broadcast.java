@@ -46,8 +46,8 @@ public record Broadcast(Arguments arguments) implements Protocol {
             "flush-interval", Duration.ofMillis(300), "star: shortest time between two batches of the hub");
     private static final Parameter<Duration> MAX_LATENCY = Parameter.duration(
             "max-latency", Duration.ofMillis(600), "epoch: how long it may take until every node has a value");
-    private static final Parameter<WriteAheadLog.Place> KEEP_IN =
-            Parameter.choice("keep-in", WriteAheadLog.Place.MEMORY, "where a node keeps the values of its own clients");
+    private static final Parameter<WriteAheadLog.Medium> KEEP_IN = Parameter.choice(
+            "keep-in", WriteAheadLog.Medium.MEMORY, "where a node keeps the values of its own clients");
 
     public static final Program PROGRAM = new Program(
             "broadcast",

@@ -206,11 +206,11 @@ final class Downstream {
         List<Peer> reachable = active.stream().filter(peer -> !peer.needsHelp()).toList();
         for (Peer peer : active) {
             ObjectNode message = message(Kind.BATCH, peer, answerAfter, nextAfter);
-            int place = reachable.indexOf(peer);
-            for (int i = 0; i < unreachable.size() && place >= 0; i++) {
+            int index = reachable.indexOf(peer);
+            for (int i = 0; i < unreachable.size() && index >= 0; i++) {
                 // Asks other nodes with each batch, since not every node can reach every other.
                 int first = (int) ((i + state.position.route().beat()) * HELPERS % reachable.size());
-                if (Math.floorMod(place - first, reachable.size()) < HELPERS) {
+                if (Math.floorMod(index - first, reachable.size()) < HELPERS) {
                     message.withArray("missed").add(unreachable.get(i).id);
                 }
             }

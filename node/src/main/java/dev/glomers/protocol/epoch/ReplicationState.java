@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What the parts of {@link Replication} share: the logs, the peers, and this node's place in the tree. */
+/** What the parts of {@link Replication} share: the logs, the peers, and this node's position in the tree. */
 final class ReplicationState {
     final Node node;
     final EpochTiming timing;

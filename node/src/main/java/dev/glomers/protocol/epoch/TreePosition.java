@@ -4,7 +4,7 @@ import dev.glomers.protocol.epoch.EpochMessage.Route;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's place in the tree: its parent, and the hub at the root.
+ * This node's position in the tree: its parent, and the hub at the root.
  *
  * <p>The hub is the first reachable node in the list of all nodes. At first, every node takes the first node of the
  * list as its parent and hub. It accepts another node as its parent only if that node brings a batch that this node has

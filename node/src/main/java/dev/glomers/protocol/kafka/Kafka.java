@@ -44,8 +44,8 @@ public record Kafka(Arguments arguments) implements Protocol {
             "max-latency", Duration.ofMillis(100), "lamport: how long it may take until every node has a message");
     private static final Parameter<Duration> BATCH_DELAY = Parameter.duration(
             "batch-delay", Duration.ofMillis(2), "owner: how long a request waits for other requests to the same node");
-    private static final Parameter<WriteAheadLog.Place> KEEP_IN = Parameter.choice(
-            "keep-in", WriteAheadLog.Place.MEMORY, "owner: where a node keeps its logs and committed offsets");
+    private static final Parameter<WriteAheadLog.Medium> KEEP_IN = Parameter.choice(
+            "keep-in", WriteAheadLog.Medium.MEMORY, "owner: where a node keeps its logs and committed offsets");
 
     public static final Program PROGRAM = new Program(
             "kafka",
@@ -97,9 +97,9 @@ public record Kafka(Arguments arguments) implements Protocol {
     private static ObjectNode pollOk(SortedMap<String, ArrayNode> messages) {
         ObjectNode reply = Json.body("poll_ok");
         ObjectNode byKey = reply.putObject("msgs");
-        messages.forEach((key, pairs) -> {
-            if (!pairs.isEmpty()) {
-                byKey.set(key, pairs);
+        messages.forEach((key, entries) -> {
+            if (!entries.isEmpty()) {
+                byKey.set(key, entries);
             }
         });
         return reply;

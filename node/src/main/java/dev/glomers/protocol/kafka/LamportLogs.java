@@ -37,7 +37,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class LamportLogs implements LogStrategy {
     private final Node node;
     private final int nodeCount;
-    private final int place;
+    private final int index;
     private final Replication replication;
     /** The messages of each key by offset. They may arrive in any order, and most offsets have no message. */
     private final Map<String, TreeMap<Long, JsonNode>> logs = new LinkedHashMap<>();
@@ -56,14 +56,14 @@ final class LamportLogs implements LogStrategy {
     LamportLogs(Node node, Duration maxLatency) {
         this.node = node;
         this.nodeCount = node.nodeIds().size();
-        this.place = node.nodeIds().indexOf(node.id());
+        this.index = node.nodeIds().indexOf(node.id());
         node.peers().forEach(peer -> peerTicks.put(peer, 0L));
         this.replication = new Replication(node, maxLatency, this::receive);
     }
 
     @Override
     public void send(String key, JsonNode message, Answer<Long> answer) {
-        long offset = tick * nodeCount + place;
+        long offset = tick * nodeCount + index;
         tick++;
         log(key).put(offset, message);
         unsentMessages.add(new LamportItem.Sent(key, offset, message));
@@ -77,10 +77,10 @@ final class LamportLogs implements LogStrategy {
         SortedMap<String, ArrayNode> found = new TreeMap<>();
         offsets.forEach((key, from) -> {
             TreeMap<Long, JsonNode> log = logs.getOrDefault(key, new TreeMap<>());
-            ArrayNode pairs = Json.array();
+            ArrayNode entries = Json.array();
             log.subMap(from, Math.max(from, end))
-                    .forEach((offset, message) -> pairs.addArray().add(offset).add(message));
-            found.put(key, pairs);
+                    .forEach((offset, message) -> entries.addArray().add(offset).add(message));
+            found.put(key, entries);
         });
         answer.done(found);
     }

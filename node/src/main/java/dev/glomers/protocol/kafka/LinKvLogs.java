@@ -55,8 +55,8 @@ final class LinKvLogs implements LogStrategy {
                 answer.done(found);
             }
         });
-        offsets.forEach((key, from) -> read(key, from, pairs -> {
-            pairs.ifPresent(some -> found.put(key, some));
+        offsets.forEach((key, from) -> read(key, from, entries -> {
+            entries.ifPresent(some -> found.put(key, some));
             unread.ended();
         }));
     }
@@ -68,15 +68,15 @@ final class LinKvLogs implements LogStrategy {
     private void read(String key, long from, Consumer<Optional<ArrayNode>> callback) {
         long chunk = from / ChunkedLog.CHUNK;
         ChunkedLog.register(store, key, chunk).read(outcome -> {
-            ArrayNode pairs = Json.array();
+            ArrayNode entries = Json.array();
             if (outcome instanceof KeyValueOutcome.Found found) {
                 for (int i = (int) (from % ChunkedLog.CHUNK); i < found.value().size(); i++) {
                     JsonNode message = found.value().get(i).path(0);
-                    pairs.addArray().add(chunk * ChunkedLog.CHUNK + i).add(message);
+                    entries.addArray().add(chunk * ChunkedLog.CHUNK + i).add(message);
                 }
             }
             boolean isKnown = outcome instanceof KeyValueOutcome.Found || outcome instanceof KeyValueOutcome.Absent;
-            callback.accept(isKnown ? Optional.of(pairs) : Optional.empty());
+            callback.accept(isKnown ? Optional.of(entries) : Optional.empty());
         });
     }
 

@@ -59,9 +59,9 @@ final class OwnerLogs implements LogStrategy {
 
     private record LastBatch(long number, ObjectNode answer) {}
 
-    OwnerLogs(Node node, Duration batchDelay, WriteAheadLog.Place place) {
+    OwnerLogs(Node node, Duration batchDelay, WriteAheadLog.Medium medium) {
         this.node = node;
-        this.changes = new WriteAheadLog(node, place);
+        this.changes = new WriteAheadLog(node, medium);
         long life = node.newLife();
         node.peers().forEach(peer -> others.put(peer, new RequestForwarding(node, peer, life, batchDelay)));
         node.on(RequestForwarding.TYPE, this::receiveBatch);
@@ -131,9 +131,9 @@ final class OwnerLogs implements LogStrategy {
         ObjectNode found = Json.object();
         offsets.forEach((key, from) -> {
             List<JsonNode> log = logs.getOrDefault(key, List.of());
-            ArrayNode pairs = found.putArray(key);
+            ArrayNode entries = found.putArray(key);
             for (long offset = from; offset < log.size(); offset++) {
-                pairs.addArray().add(offset).add(log.get((int) offset));
+                entries.addArray().add(offset).add(log.get((int) offset));
             }
         });
         return found;

@@ -54,11 +54,11 @@ final class StateMachine {
     /** Replaces the state with that of {@link #toJson}. */
     void restore(JsonNode all) {
         state.clear();
-        all.forEach(pair -> state.put(pair.path(0), pair.path(1)));
+        all.forEach(entry -> state.put(entry.path(0), entry.path(1)));
     }
 
     /** Whether this JSON has the form of {@link #toJson}. */
     static boolean isState(JsonNode json) {
-        return json.isArray() && json.valueStream().allMatch(pair -> pair.isArray() && pair.size() == 2);
+        return json.isArray() && json.valueStream().allMatch(entry -> entry.isArray() && entry.size() == 2);
     }
 }

@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
  * A map in which the last write wins: {@code write {key: text, value: any}} is answered with {@code write_ok {}}, and
  * {@code read {}} with {@code read_ok {values: {key: value}}}. Nodes answer at once, and converge eventually.
  *
- * <p>Each value has a logical time, greater than all times that its node knew, and the node's name. The greatest pair
+ * <p>Each value has a logical time, greater than all times that its node knew, and the node's name. The greatest tuple
  * wins. A node stores a value before it replies, and retransmits it to every other node until that node has stored it,
  * too.
  */

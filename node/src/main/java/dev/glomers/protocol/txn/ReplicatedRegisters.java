@@ -67,19 +67,19 @@ final class ReplicatedRegisters {
 
         ObjectNode toItem() {
             ObjectNode item = Json.object().put("clock", at.clock()).put("life", at.life());
-            ArrayNode pairs = item.putArray("writes");
-            writes.forEach((key, value) -> pairs.add(Json.array().add(key).add(value)));
+            ArrayNode entries = item.putArray("writes");
+            writes.forEach((key, value) -> entries.add(Json.array().add(key).add(value)));
             return item;
         }
 
         /** Reads {@link #toItem}. Empty if the item is malformed. */
         static Optional<Commit> of(String node, JsonNode item) {
             Map<JsonNode, JsonNode> writes = new LinkedHashMap<>();
-            for (JsonNode pair : item.path("writes")) {
-                if (pair.size() != 2) {
+            for (JsonNode entry : item.path("writes")) {
+                if (entry.size() != 2) {
                     return Optional.empty();
                 }
-                writes.put(pair.path(0), pair.path(1));
+                writes.put(entry.path(0), entry.path(1));
             }
             if (!Json.isNatural(item.path("clock"), MAX_CLOCK) || !Json.isNatural(item.path("life"), MAX_CLOCK)) {
                 return Optional.empty();

@@ -35,17 +35,17 @@ class CounterTest {
     // As long as Maelstrom waits between the last operation and the final reads.
     private static final Duration RECOVERY = Duration.ofSeconds(10);
 
-    private static Stream<DynamicTest> cases(Play play) {
+    private static Stream<DynamicTest> cases(Run run) {
         return STRATEGIES.stream()
                 .flatMap(strategy -> Faults.all().entrySet().stream()
                         .flatMap(fault -> IntStream.range(0, 8)
                                 .mapToObj(seed -> DynamicTest.dynamicTest(
                                         strategy + ", " + fault.getKey() + ", seed " + seed,
-                                        () -> play.play(strategy, fault.getValue(), seed)))));
+                                        () -> run.run(strategy, fault.getValue(), seed)))));
     }
 
-    private interface Play {
-        void play(String strategy, Faults faults, long seed) throws ProgramArgumentException;
+    private interface Run {
+        void run(String strategy, Faults faults, long seed) throws ProgramArgumentException;
     }
 
     @TestFactory

@@ -91,7 +91,7 @@ final class KafkaCluster {
     /** The messages of one key at a node, which are numbers. */
     List<Integer> messages(String node, String key) {
         List<Integer> messages = new ArrayList<>();
-        json(pollAll(node, key)).forEach(pair -> messages.add(pair.get(1).intValue()));
+        json(pollAll(node, key)).forEach(entry -> messages.add(entry.get(1).intValue()));
         return messages;
     }
 

@@ -83,15 +83,15 @@ class ObservedRemoveSetTest {
             network.setFaults(Faults.EVERYTHING);
             Map<Integer, Boolean> expected = new TreeMap<>();
             for (int i = 0; i < 150; i++) {
-                int place = network.random().nextInt(IDS.size());
-                int element = 10 + place + IDS.size() * network.random().nextInt(5);
+                int index = network.random().nextInt(IDS.size());
+                int element = 10 + index + IDS.size() * network.random().nextInt(5);
                 boolean isAdded = network.random().nextBoolean();
-                change(network, IDS.get(place), isAdded ? "add" : "remove", element);
+                change(network, IDS.get(index), isAdded ? "add" : "remove", element);
                 expected.put(element, isAdded);
                 network.runFor(Duration.ofMillis(network.random().nextInt(100)));
                 if (network.random().nextInt(30) == 0) {
-                    network.start(IDS.get(place), Programs.parse(List.of("or-set")));
-                    network.init(IDS.get(place), IDS);
+                    network.start(IDS.get(index), Programs.parse(List.of("or-set")));
+                    network.init(IDS.get(index), IDS);
                     network.runFor(Duration.ofMillis(1));
                 }
             }

@@ -69,7 +69,7 @@ final class ArchiveJson {
             CellDetail.class, CellDetail::addDefaults,
             HuntManifest.class, HuntManifest::addDefaults,
             HuntFailure.class, HuntFailure::addDefaults,
-            StrikeFile.Row.class, StrikeFile.Row::addDefaults);
+            InjectionFile.Row.class, InjectionFile.Row::addDefaults);
 
     private ArchiveJson() {}
 

@@ -14,7 +14,7 @@ public record AvoidedCause(String cell, String signature, String cause, long tes
             return List.of();
         }
         Map<AvoidedCause, Long> counts = new LinkedHashMap<>();
-        StrikeFile.read(
+        InjectionFile.read(
                 hunt,
                 row -> row.causes().avoided().forEach((signature, causes) -> {
                     for (String cause : causes) {

@@ -25,13 +25,13 @@ public record BehaviourCurve(List<Step> steps, long tests) {
     /** Empty if no test has reported a behaviour. */
     public static Optional<BehaviourCurve> of(HuntRecord hunt) {
         long firstSeed = hunt.manifest().run().seed();
-        Map<String, BitSet> played = new TreeMap<>();
-        hunt.cells().forEach(tally -> played.put(tally.cell().id(), tally.seeds()));
+        Map<String, BitSet> tested = new TreeMap<>();
+        hunt.cells().forEach(tally -> tested.put(tally.cell().id(), tally.seeds()));
         FirstSeeds first = new FirstSeeds();
         BehaviourFile.read(hunt.directory(), row -> {
-            BitSet seeds = played.get(row.cell());
-            long place = row.seed() - firstSeed;
-            if (seeds != null && place >= 0 && place < Integer.MAX_VALUE && seeds.get((int) place)) {
+            BitSet seeds = tested.get(row.cell());
+            long index = row.seed() - firstSeed;
+            if (seeds != null && index >= 0 && index < Integer.MAX_VALUE && seeds.get((int) index)) {
                 first.add(row.cell(), row.seed(), row.behaviours());
             }
         });
@@ -42,14 +42,14 @@ public record BehaviourCurve(List<Step> steps, long tests) {
         for (int i = 0; i < seeds.length; i++) {
             if (i + 1 == seeds.length || seeds[i + 1] != seeds[i]) {
                 int end = (int) (seeds[i] - firstSeed) + 1;
-                for (BitSet ofCell : played.values()) {
+                for (BitSet ofCell : tested.values()) {
                     tests += ofCell.get(counted, end).cardinality();
                 }
                 counted = end;
                 steps.add(new Step(tests, i + 1L));
             }
         }
-        return steps.isEmpty() ? Optional.empty() : Optional.of(new BehaviourCurve(steps, hunt.played()));
+        return steps.isEmpty() ? Optional.empty() : Optional.of(new BehaviourCurve(steps, hunt.testCount()));
     }
 
     public long behaviours() {

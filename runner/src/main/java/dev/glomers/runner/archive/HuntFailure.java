@@ -16,18 +16,18 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A way in which a cell fails, with the first play that found it: {@code finds/<cell>,seed=<seed>.json}.
+ * A way in which a cell fails, with the first test that found it: {@code finds/<cell>,seed=<seed>.json}.
  *
  * @param cell the cell's id, without repeat and seed
  * @param failure the anomaly, as the checkers name it, or the missed limit
- * @param signatures those of the play that no earlier find of the cell has, with the one that was shrunk first. Older
+ * @param signatures those of the test that no earlier find of the cell has, with the one that was shrunk first. Older
  *     archives have only the failure's name
- * @param faults the faults of the play, for each signature that a run without faults did not have
+ * @param faults the faults of the test, for each signature that a run without faults did not have
  * @param otherExplanations those of the further signatures, as far as they have their own
- * @param argv the harness's arguments, which repeat the play in virtual time
+ * @param argv the harness's arguments, which repeat the test in virtual time
  * @param isVirtual whether it ran in virtual time; in real time, a failure may not repeat
  * @param known the reason given in {@code known-failures.yaml}; null if the failure is new
- * @param small the shortened play; null if it was not shortened
+ * @param small the shortened test; null if it was not shortened
  * @param again how often it repeated; null in virtual time, unless it did not repeat
  * @param replay what a second run with the same seed has shown; null on the real clock, and in older archives
  */
@@ -86,12 +86,12 @@ public record HuntFailure(
     }
 
     /**
-     * A play reduced to the parts that its failure needs. Next to the find's file are its scenario ({@code .txt}), its
+     * A test reduced to the parts that its failure needs. Next to the find's file are its scenario ({@code .txt}), its
      * space-time diagram ({@code .html}), and a picture ({@code .svg}) if it is small. No unit test can show a missed
      * limit, so that is empty.
      *
      * @param preemptions says where threads were paused; null if the failure needs no preemption
-     * @param others the scenarios of those further failures of the play for which this one does not serve
+     * @param others the scenarios of those further failures of the test for which this one does not serve
      */
     public record Small(
             String size,
@@ -103,7 +103,7 @@ public record HuntFailure(
 
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Other> others) {}
 
-    /** A further failure of a play, with the size of its own scenario. See {@link #endingOfOther} for its files. */
+    /** A further failure of a test, with the size of its own scenario. See {@link #endingOfOther} for its files. */
     public record Other(String signature, String size) {}
 
     public List<Other> others() {
@@ -148,7 +148,7 @@ public record HuntFailure(
         return signatures.get(0);
     }
 
-    /** The same play as the find of these signatures. */
+    /** The same test as the find of these signatures. */
     public HuntFailure about(
             String newFailure, List<String> newSignatures, String newExplanation, Map<String, String> ofOthers) {
         return copy(
@@ -159,7 +159,7 @@ public record HuntFailure(
                 set(HuntFailure::otherExplanations).to(ofOthers));
     }
 
-    /** This find with the failures of another one of the same play. */
+    /** This find with the failures of another one of the same test. */
     public HuntFailure and(HuntFailure later) {
         Map<String, String> ofOthers = new TreeMap<>(otherExplanations);
         ofOthers.put(later.signature(), later.explanation);
@@ -187,8 +187,8 @@ public record HuntFailure(
                 .anyMatch(other.signatures::contains);
     }
 
-    boolean isOf(HuntRecord.TestRecord play) {
-        return cell.equals(play.cell()) && signatures.contains(play.signature());
+    boolean isOf(HuntRecord.TestRecord test) {
+        return cell.equals(test.cell()) && signatures.contains(test.signature());
     }
 
     /** The name of its files: {@code strategy=star,seed=3}. */

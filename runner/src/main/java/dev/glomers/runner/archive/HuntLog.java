@@ -83,22 +83,22 @@ final class HuntLog implements Closeable {
         }
     }
 
-    void add(TestRecord play) {
+    void add(TestRecord test) {
         String row = CsvText.plainRow(List.of(
-                play.cell(),
-                Long.toString(play.seed()),
-                Long.toString(play.atMs()),
-                CsvText.guarded(play.failure()),
-                written(play.conditions()),
-                CsvText.guarded(play.signature()),
-                Boolean.toString(play.evidence().testsWithoutEvidence() == 0),
-                Long.toString(play.evidence().ops()),
-                Long.toString(play.evidence().okOps()),
-                Long.toString(play.cpuMs()),
-                String.join(" ", play.missedFaults()),
-                Boolean.toString(play.passesWithoutFaults()),
-                play.ending().label(),
-                written(play.observations())));
+                test.cell(),
+                Long.toString(test.seed()),
+                Long.toString(test.atMs()),
+                CsvText.guarded(test.failure()),
+                written(test.conditions()),
+                CsvText.guarded(test.signature()),
+                Boolean.toString(test.evidence().testsWithoutEvidence() == 0),
+                Long.toString(test.evidence().ops()),
+                Long.toString(test.evidence().okOps()),
+                Long.toString(test.cpuMs()),
+                String.join(" ", test.missedFaults()),
+                Boolean.toString(test.passesWithoutFaults()),
+                test.ending().label(),
+                written(test.observations())));
         ArchiveException.writing(file, () -> out.append(row).flush());
     }
 
@@ -108,7 +108,7 @@ final class HuntLog implements Closeable {
     }
 
     /** Reads all tests one by one, and skips invalid rows. */
-    static void read(Path file, Consumer<TestRecord> plays) {
+    static void read(Path file, Consumer<TestRecord> tests) {
         try (BufferedReader lines = Files.newBufferedReader(file)) {
             String line = lines.readLine();
             int inHeader = line == null ? 0 : line.split(",", -1).length;
@@ -122,7 +122,7 @@ final class HuntLog implements Closeable {
                 if (row.length == columns
                         || row.length == COLUMNS.size()
                         || row.length == OBSERVATIONS && columns < OBSERVATIONS) {
-                    play(row).ifPresent(plays);
+                    test(row).ifPresent(tests);
                 }
             }
         } catch (NoSuchFileException e) {
@@ -132,7 +132,7 @@ final class HuntLog implements Closeable {
         }
     }
 
-    private static Optional<TestRecord> play(String[] row) {
+    private static Optional<TestRecord> test(String[] row) {
         if (!IntStream.of(1, 2, 7, 8, 9)
                 .allMatch(i -> i >= row.length || NUMBER.matcher(row[i]).matches())) {
             return Optional.empty();

@@ -30,15 +30,15 @@ public record HuntRecord(
         long spentMs,
         long spentCpuMs) {
     static final String MANIFEST = "hunt.json";
-    static final String PLAYS = "plays.csv";
+    static final String TESTS_FILE = "plays.csv";
     static final String CUT_OFF = "cut-off.csv";
     static final String FINDS = "finds";
 
     /**
-     * The counts of a cell's plays.
+     * The counts of a cell's tests.
      *
      * @param failures by signature
-     * @param seeds those that were played, minus the hunt's first seed
+     * @param seeds those that were run, minus the hunt's first seed
      */
     public record Tally(
             RunManifest.PlannedCell cell,
@@ -52,20 +52,20 @@ public record HuntRecord(
             return endings.getOrDefault(ending, 0);
         }
 
-        /** Adds a play, whose seed and failure have been entered already. */
-        private Tally plus(TestRecord play) {
-            observations.add(play);
-            return new Tally(cell, failures, seeds, evidence.plus(play.evidence()), observations, endings);
+        /** Adds a test, whose seed and failure have been entered already. */
+        private Tally plus(TestRecord test) {
+            observations.add(test);
+            return new Tally(cell, failures, seeds, evidence.plus(test.evidence()), observations, endings);
         }
 
-        public int played() {
+        public int testCount() {
             return seeds.cardinality();
         }
 
-        /** Without the plays that lack evidence. */
+        /** Without the tests that lack evidence. */
         public PassRate rate() {
             int failed = failures.values().stream().mapToInt(Integer::intValue).sum();
-            int decided = played() - (int) evidence.testsWithoutEvidence();
+            int decided = testCount() - (int) evidence.testsWithoutEvidence();
             return new PassRate(decided - failed, decided);
         }
     }
@@ -120,20 +120,20 @@ public record HuntRecord(
         AtomicLong spentMs = new AtomicLong(manifest.spent().wallMs());
         AtomicLong spentCpuMs = new AtomicLong(manifest.spent().cpuMs());
         List<HuntFailure> finds = finds(directory);
-        plays(directory, finds, play -> {
-            Tally cell = cells.get(play.cell());
-            long place = play.seed() - manifest.run().seed();
-            if (cell == null || place < 0 || place >= Integer.MAX_VALUE || cell.seeds.get((int) place)) {
+        readTests(directory, finds, testRecord -> {
+            Tally cell = cells.get(testRecord.cell());
+            long index = testRecord.seed() - manifest.run().seed();
+            if (cell == null || index < 0 || index >= Integer.MAX_VALUE || cell.seeds.get((int) index)) {
                 return;
             }
-            cell.seeds.set((int) place);
-            cell.endings.merge(play.ending(), 1, Integer::sum);
-            spentMs.accumulateAndGet(play.atMs(), Math::max);
-            spentCpuMs.accumulateAndGet(play.cpuMs(), Math::max);
-            if (play.hasFailed()) {
-                cell.failures.merge(play.signature(), 1, Integer::sum);
+            cell.seeds.set((int) index);
+            cell.endings.merge(testRecord.ending(), 1, Integer::sum);
+            spentMs.accumulateAndGet(testRecord.atMs(), Math::max);
+            spentCpuMs.accumulateAndGet(testRecord.cpuMs(), Math::max);
+            if (testRecord.hasFailed()) {
+                cell.failures.merge(testRecord.signature(), 1, Integer::sum);
             }
-            cells.put(play.cell(), cell.plus(play));
+            cells.put(testRecord.cell(), cell.plus(testRecord));
         });
         cutOffTests(
                 directory,
@@ -149,21 +149,21 @@ public record HuntRecord(
         }
     }
 
-    /** Reads all plays one by one, since there may be millions. */
-    public void plays(Consumer<TestRecord> plays) {
-        plays(directory, finds, plays);
+    /** Reads all tests one by one, since there may be millions. */
+    public void readTests(Consumer<TestRecord> tests) {
+        readTests(directory, finds, tests);
     }
 
-    private static void plays(Path directory, List<HuntFailure> finds, Consumer<TestRecord> plays) {
-        HuntLog.read(directory.resolve(PLAYS), play -> {
-            if (!play.hasFailed() || finds.stream().anyMatch(find -> find.isOf(play))) {
-                plays.accept(play);
+    private static void readTests(Path directory, List<HuntFailure> finds, Consumer<TestRecord> tests) {
+        HuntLog.read(directory.resolve(TESTS_FILE), test -> {
+            if (!test.hasFailed() || finds.stream().anyMatch(find -> find.isOf(test))) {
+                tests.accept(test);
             }
         });
     }
 
-    public long played() {
-        return cells.stream().mapToLong(Tally::played).sum();
+    public long testCount() {
+        return cells.stream().mapToLong(Tally::testCount).sum();
     }
 
     public HuntEvidence evidence() {
@@ -238,7 +238,7 @@ public record HuntRecord(
         boolean hasGaps = !new HuntVerdict(this, stop).gaps().isEmpty();
         return new HuntManifest.HuntOutcome(
                 stop,
-                played(),
+                testCount(),
                 countNews(),
                 countSignatures(
                         finds.stream().filter(find -> find.known() != null).toList()),
@@ -247,7 +247,7 @@ public record HuntRecord(
                 AvoidedCause.allOf(this));
     }
 
-    /** Skips damaged finds. Their plays don't count, so a resumed hunt repeats them. */
+    /** Skips damaged finds. Their tests don't count, so a resumed hunt repeats them. */
     private static List<HuntFailure> finds(Path directory) {
         List<HuntFailure> finds = new ArrayList<>();
         for (Path file : CellDirectory.list(directory.resolve(FINDS), "*.json")) {
@@ -260,15 +260,15 @@ public record HuntRecord(
     }
 
     /**
-     * A play of a hunt: a row of {@code plays.csv}.
+     * A test of a hunt: a row of {@code plays.csv}.
      *
-     * @param atMs the hunt's duration when the play ended, over all sessions
+     * @param atMs the hunt's duration when the test ended, over all sessions
      * @param failure the name of its failure; empty if it did not fail
      * @param conditions the random options that differ from the cell's
-     * @param signature that of the failure under which the play counts
-     * @param cpuMs the CPU time of the whole hunt when the play had its verdict, before any replay
-     * @param missedFaults the faults of the cell that affected no node in this play
-     * @param passesWithoutFaults whether the play had only known failures, and passed when it ran again without their faults
+     * @param signature that of the failure under which the test counts
+     * @param cpuMs the CPU time of the whole hunt when the test had its verdict, before any replay
+     * @param missedFaults the faults of the cell that affected no node in this test
+     * @param passesWithoutFaults whether the test had only known failures, and passed when it ran again without their faults
      * @param observations empty in the archives of earlier releases
      */
     public record TestRecord(
@@ -284,7 +284,7 @@ public record HuntRecord(
             boolean passesWithoutFaults,
             Ending ending,
             List<Observation> observations) {
-        /** A play of an older archive. */
+        /** A test of an older archive. */
         public TestRecord(String cell, long seed, long atMs, String failure, SortedMap<String, String> conditions) {
             this(
                     cell,

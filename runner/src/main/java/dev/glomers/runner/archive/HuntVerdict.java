@@ -159,7 +159,7 @@ public final class HuntVerdict {
                 return item.as(
                         Status.NOT_TESTED,
                         "%s of %s tests had no evidence, so they may hide a failure"
-                                .formatted(countWithoutEvidence(), tally.played()),
+                                .formatted(countWithoutEvidence(), tally.testCount()),
                         "remove the reason why they had none");
             }
             boolean isCutShort = stop == null || stop == HuntStop.INTERRUPTED;
@@ -181,14 +181,14 @@ public final class HuntVerdict {
         /** Whether more than two thirds of the tests do. The others may then be just those that the faults have spared. */
         private boolean mostlyLacksEvidence() {
             return countWithoutEvidence() >= MIN_TESTS_WITHOUT_EVIDENCE
-                    && 3 * countWithoutEvidence() > 2L * tally.played();
+                    && 3 * countWithoutEvidence() > 2L * tally.testCount();
         }
 
         /** A test of pairs has evidence as soon as one of its items has passed. */
         private long countWithoutEvidence() {
             CellObservations.Count passed = counts.get(Observation.passed(Obligation.VERDICT));
             return Math.min(
-                    tally.evidence().testsWithoutEvidence(), tally.played() - (passed == null ? 0 : passed.tests()));
+                    tally.evidence().testsWithoutEvidence(), tally.testCount() - (passed == null ? 0 : passed.tests()));
         }
 
         private boolean hasOnlyKnownFailures() {
@@ -226,7 +226,8 @@ public final class HuntVerdict {
             Observation seen = decisive.get(obligation);
             if (seen == null) {
                 return needingMoreTests(
-                        item, tally.played() == 0 ? "no test has finished" : "no test with evidence has covered this");
+                        item,
+                        tally.testCount() == 0 ? "no test has finished" : "no test with evidence has covered this");
             }
             CellObservations.Count count = Objects.requireNonNull(counts.get(seen));
             String ifSuspect = seen.advice().isEmpty()

@@ -15,7 +15,7 @@ public final class HuntWriter {
 
     private final Path directory;
     private final WriteLock lock;
-    private final HuntLog plays;
+    private final HuntLog tests;
     private HuntManifest manifest;
 
     private HuntWriter(Path directory, HuntManifest manifest, WriteLock lock) {
@@ -23,7 +23,7 @@ public final class HuntWriter {
         this.manifest = manifest;
         this.lock = lock;
         writeManifest();
-        this.plays = new HuntLog(directory.resolve(HuntRecord.PLAYS));
+        this.tests = new HuntLog(directory.resolve(HuntRecord.TESTS_FILE));
     }
 
     /** Makes the directory of a new hunt. If its id is taken, it gets the next number, like a run. */
@@ -55,8 +55,8 @@ public final class HuntWriter {
         return CellDirectory.create(directory.resolve(HuntRecord.FINDS));
     }
 
-    public synchronized void add(HuntRecord.TestRecord play) {
-        plays.add(play);
+    public synchronized void add(HuntRecord.TestRecord test) {
+        tests.add(test);
     }
 
     public synchronized void addCutOff(HuntRecord.TestRecord test) {
@@ -75,8 +75,8 @@ public final class HuntWriter {
         BehaviourFile.add(directory, behaviours);
     }
 
-    public synchronized void add(StrikeFile.Row strikes) {
-        StrikeFile.add(directory, strikes);
+    public synchronized void add(InjectionFile.Row injections) {
+        InjectionFile.add(directory, injections);
     }
 
     public void write(HuntFailure find) {
@@ -105,7 +105,7 @@ public final class HuntWriter {
         }
     }
 
-    /** Removes a find. Its plays then no longer count, so that a resumed hunt repeats them. */
+    /** Removes a find. Its tests then no longer count, so that a resumed hunt repeats them. */
     public void remove(HuntFailure find) {
         Path file = finds().resolve(find.name() + ".json");
         ArchiveException.writing(file, () -> Files.deleteIfExists(file));
@@ -123,7 +123,7 @@ public final class HuntWriter {
     /** Unlocks the hunt. Call this after the report is written. */
     public synchronized void release() {
         try {
-            plays.close();
+            tests.close();
         } finally {
             lock.release();
         }

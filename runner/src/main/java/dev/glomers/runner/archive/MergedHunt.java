@@ -29,11 +29,11 @@ record MergedHunt(List<HuntRecord> shards) {
             writer.writeChecklist(shards.stream()
                     .flatMap(shard -> shard.manifest().checklist().stream())
                     .toList());
-            shards.forEach(shard -> shard.plays(writer::add));
+            shards.forEach(shard -> shard.readTests(writer::add));
             shards.forEach(shard -> HuntRecord.cutOffTests(shard.directory(), writer::addCutOff));
             shards.forEach(shard -> BehaviourFile.read(shard.directory(), writer::add));
             shards.forEach(shard -> shard.manifest().warnings().forEach(writer::addWarnings));
-            shards.forEach(shard -> StrikeFile.read(shard, writer::add));
+            shards.forEach(shard -> InjectionFile.read(shard, writer::add));
             writer.writeSpent(new HuntManifest.TimeSpent(
                     last(hunt -> hunt.spent().wallMs()),
                     last(hunt -> hunt.spent().cpuMs())));

@@ -73,7 +73,7 @@ public record RunManifest(
     public static final String VERSION = "glomers-version";
 
     /** The fact that is present if the settings of a matrix share their seeds. Up to version 1.3, they did not. */
-    public static final String PAIRED = "paired-seeds";
+    public static final String SHARED_SEEDS = "paired-seeds";
 
     /** The fact that is present if the nodes are submissions, which the experiment has found in directories. */
     public static final String SUBMISSIONS = "submissions";
@@ -103,8 +103,9 @@ public record RunManifest(
     }
 
     /** Whether the cell with this id is a setting of a matrix, and yet had a seed of its own. */
-    public boolean leftUnpaired(String cellId) {
-        return !provenance.containsKey(PAIRED) && SETTING_IN_ID.matcher(cellId).find();
+    public boolean hadOwnSeed(String cellId) {
+        return !provenance.containsKey(SHARED_SEEDS)
+                && SETTING_IN_ID.matcher(cellId).find();
     }
 
     RunManifest withRunId(String freeRunId) {

@@ -55,9 +55,9 @@ public record RunTable(RunSummary summary, List<String> columns, List<String[]> 
 
     /** Up to version 1.5, a table had the times of options as the experiment spelt them. */
     private void removeUnits() {
-        parameters().forEach((name, place) -> {
+        parameters().forEach((name, index) -> {
             UnaryOperator<String> field = CellTable.fieldOf(name);
-            rows.forEach(row -> row[place] = field.apply(row[place]));
+            rows.forEach(row -> row[index] = field.apply(row[index]));
         });
     }
 
@@ -71,13 +71,13 @@ public record RunTable(RunSummary summary, List<String> columns, List<String[]> 
         return field.isEmpty() ? Double.NaN : Double.parseDouble(field);
     }
 
-    public int place(String column) {
+    public int index(String column) {
         return columns.indexOf(column);
     }
 
     public List<String> column(String column) {
-        int place = place(column);
-        return rows.stream().map(row -> row[place]).toList();
+        int index = index(column);
+        return rows.stream().map(row -> row[index]).toList();
     }
 
     public long count(String column, String value) {
@@ -86,14 +86,14 @@ public record RunTable(RunSummary summary, List<String> columns, List<String[]> 
 
     /** The indexes of the parameters' columns, by name. */
     public SortedMap<String, Integer> parameters() {
-        SortedMap<String, Integer> places = new TreeMap<>();
-        for (int place = 0; place < columns.size(); place++) {
-            String column = columns.get(place);
+        SortedMap<String, Integer> indexes = new TreeMap<>();
+        for (int index = 0; index < columns.size(); index++) {
+            String column = columns.get(index);
             if (!CellTable.OURS.contains(column)) {
-                places.put(column.startsWith("param:") ? column.substring("param:".length()) : column, place);
+                indexes.put(column.startsWith("param:") ? column.substring("param:".length()) : column, index);
             }
         }
-        return places;
+        return indexes;
     }
 
     /**
@@ -102,7 +102,7 @@ public record RunTable(RunSummary summary, List<String> columns, List<String[]> 
      */
     public Run measurements(Path runDir) {
         RunManifest manifest = Archive.manifest(runDir);
-        int id = place("cell");
+        int id = index("cell");
         Map<String, List<String[]>> byId = CellGroup.by(rows, row -> row[id]);
         List<CellRecord> cells = new ArrayList<>();
         for (RunManifest.PlannedCell planned : manifest.plan()) {
@@ -118,17 +118,17 @@ public record RunTable(RunSummary summary, List<String> columns, List<String[]> 
     private CellRecord cell(RunManifest.PlannedCell planned, String[] row) {
         SortedMap<String, Double> metrics = new TreeMap<>();
         for (Metric metric : Metric.values()) {
-            metrics.put(metric.label(), figure(row[place(metric.label())]));
+            metrics.put(metric.label(), figure(row[index(metric.label())]));
         }
         return new CellRecord(
                 planned.id(),
                 planned.name(),
                 planned.parameters(),
-                Labeled.parse(row[place("status")], CellStatus.UNREADABLE),
-                Labeled.parse(row[place("grade")], Grade.NONE),
+                Labeled.parse(row[index("status")], CellStatus.UNREADABLE),
+                Labeled.parse(row[index("grade")], Grade.NONE),
                 List.of(),
                 metrics,
-                seed(row[place("seed")]),
+                seed(row[index("seed")]),
                 summary.engine(),
                 summary.harness(),
                 List.of(),
@@ -157,8 +157,8 @@ public record RunTable(RunSummary summary, List<String> columns, List<String[]> 
                         .allMatch(ours -> columns.contains(ours) || ours.equals(CellTable.MAELSTROM_VERDICT))
                 && rows.stream().allMatch(row -> row.length == columns.size())
                 && MEASUREMENTS.stream()
-                        .mapToInt(this::place)
-                        .allMatch(place -> rows.stream().allMatch(row -> isNumber(row[place])));
+                        .mapToInt(this::index)
+                        .allMatch(index -> rows.stream().allMatch(row -> isNumber(row[index])));
     }
 
     /** Whether {@link CsvText#figure} can have written this. Without a pattern, since there may be millions. */

@@ -30,7 +30,7 @@ record DaemonAddress(URI uri, Optional<Path> certificates, String name, String f
 
     /**
      * The address that the {@code docker} command would use. If the user didn't choose one, all sockets in the usual
-     * places.
+     * locations.
      *
      * @throws UserError if the settings of Docker are wrong
      * @see <a href="https://docs.docker.com/engine/manage-resources/contexts/">Docker contexts</a>

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * The files of the user's node that a container sees below {@link ImagePaths#USER_NODE}. Most nodes have one directory.
- * A class path can lead to several places, and nothing between those is mounted.
+ * A class path can lead to several locations, and nothing between those is mounted.
  *
  * @param root the directory that corresponds to {@link ImagePaths#USER_NODE}
  * @param sources the files and directories to mount, of which none contains another

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * repeat or neither.
  */
 record Case(
-        Yaml.Place place,
+        Yaml.Position position,
         String name,
         Optional<Yaml.Scalar> workload,
         Optional<Node> node,
@@ -31,9 +31,9 @@ record Case(
      * The node of a case, before the matrix sets further arguments. The {@code spec} has none of the arguments by name.
      */
     record Node(Yaml.Scalar written, NodeSpec spec, SortedMap<String, Yaml.Scalar> arguments) {
-        static Node missing(Yaml.Place place, String why) {
+        static Node missing(Yaml.Position position, String why) {
             NodeSpec none = new NodeSpec.Missing(CellStatus.NOT_HANDED_IN, why);
-            return new Node(new Yaml.Scalar(place, "", Yaml.Kind.NULL), none, new TreeMap<>());
+            return new Node(new Yaml.Scalar(position, "", Yaml.Kind.NULL), none, new TreeMap<>());
         }
     }
 }

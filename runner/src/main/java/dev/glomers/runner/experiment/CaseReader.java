@@ -23,7 +23,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Reads the cases of one experiment. If none has a node, it is {@code nodeless} from that place: one mistake, not one
+ * Reads the cases of one experiment. If none has a node, it is {@code nodeless} from that position: one mistake, not one
  * for each.
  */
 record CaseReader(
@@ -32,7 +32,7 @@ record CaseReader(
         MatrixReader matrixReader,
         ExpectationReader expectationReader,
         Optional<SystemKeys> system,
-        Optional<Yaml.Place> nodeless,
+        Optional<Yaml.Position> nodeless,
         boolean hasNodes,
         boolean needsNode) {
     private static final long MAX_RUNS = 100_000;
@@ -60,7 +60,7 @@ record CaseReader(
                 all.get("scenario").flatMap(value -> CaseScenario.read(submissionReader.folder(), value));
         scenario.ifPresent(played -> played.refuse(matrix));
         return new Case(
-                own.place(),
+                own.position(),
                 name,
                 all.get("workload").map(value -> workload(value, own.has("workload") ? name : "")),
                 node(all, name, own.has("node")),
@@ -92,17 +92,17 @@ record CaseReader(
         }
         if (node.isEmpty() && needsNode) {
             String fix = "add node: broadcast for an example node, or node: ./your-node";
-            nodeless.orElse(all.place()).refuseWhole("no node", "the key node", fix);
+            nodeless.orElse(all.position()).refuseWhole("no node", "the key node", fix);
         }
         // With a mistake in it, which is reported, the rest of the case may still have others.
         String why = node.isEmpty() ? "The experiment has no node for it." : "Its node can't run.";
         String name = isOwn && !caseName.isEmpty() ? caseName : NodeSetup.UNNAMED;
         return node.flatMap(value -> submissionReader.readSingle(name, value, caseName))
-                .or(() -> Optional.of(Case.Node.missing(all.place(), why)));
+                .or(() -> Optional.of(Case.Node.missing(all.position(), why)));
     }
 
     /**
-     * The workload's name, or the place of its definition. The text is empty for anything else, so that the problem is
+     * The workload's name, or the position of its definition. The text is empty for anything else, so that the problem is
      * reported only once.
      *
      * @param caseName the case in which the value is written; empty if it is at the top of the file
@@ -111,14 +111,14 @@ record CaseReader(
         if (value instanceof Yaml.Mapping) {
             Path file = caseName.isEmpty() ? workloadFiles.shared() : workloadFiles.ofCases();
             if (!WorkloadLoader.isDefinition(value, file.resolveSibling(""))) {
-                return new Yaml.Scalar(value.place(), "", Yaml.Kind.NULL);
+                return new Yaml.Scalar(value.position(), "", Yaml.Kind.NULL);
             }
             String name = caseName.isEmpty() ? file.toString() : new CaseWorkload(file.toString(), caseName).flag();
-            return new Yaml.Scalar(value.place(), name, Yaml.Kind.TEXT);
+            return new Yaml.Scalar(value.position(), name, Yaml.Kind.TEXT);
         }
         String fix = value instanceof Yaml.Sequence ? "several go into matrix: {workload: [echo, broadcast]}" : "";
         return value.asValue(ExperimentKeys.expected("workload"), fix)
-                .orElse(new Yaml.Scalar(value.place(), "", Yaml.Kind.NULL));
+                .orElse(new Yaml.Scalar(value.position(), "", Yaml.Kind.NULL));
     }
 
     private SortedMap<String, Yaml.Scalar> options(Yaml.Mapping entries) {

@@ -43,7 +43,7 @@ record CaseScenario(Yaml.Scalar name, Path file, Scenario scenario) {
                     .isPresent()) {
                 String found = "several values of an option that " + name.text() + " sets";
                 String fix = "remove it from the matrix, or from the scenario";
-                axis.place().refuse(found, "parameters that the scenario does not set", fix);
+                axis.position().refuse(found, "parameters that the scenario does not set", fix);
             }
         }
     }

@@ -38,7 +38,7 @@ record CasesOfFile(Yaml.Mapping entries, String comment, Optional<Path> file) {
             name.refuse(name.describe() + ", and " + missing.found(), missing.expected(), missing.fix());
             return none;
         }
-        found.get().warning().ifPresent(warning -> name.place().warn(warning.found(), warning.fix()));
+        found.get().warning().ifPresent(warning -> name.position().warn(warning.found(), warning.fix()));
         ReadResult read = reader.read(found.get().file());
         if (read instanceof ReadResult.Rejected rejected) {
             name.refuse(
@@ -49,17 +49,17 @@ record CasesOfFile(Yaml.Mapping entries, String comment, Optional<Path> file) {
             return none;
         }
         String source = ((ReadResult.Accepted) read).experiment().source();
-        // The user sees only places in this file, so all of the other's problems are here.
-        Yaml.Mapping theirs = (Yaml.Mapping) new YamlReader(name.place())
+        // The user sees only positions in this file, so all of the other's problems are here.
+        Yaml.Mapping theirs = (Yaml.Mapping) new YamlReader(name.position())
                 .read(StoredSecrets.reveal(source, Optional.empty(), found.get().file()))
                 .orElseThrow();
         if (!(theirs.get(CASES).orElse(null) instanceof Yaml.Sequence cases)) {
             name.refuse(name.describe() + ", which has no list of cases", EXPECTED, "");
             return none;
         }
-        Yaml list = new Yaml.Sequence(name.place(), withoutNodes(cases.items()));
+        Yaml list = new Yaml.Sequence(name.position(), withoutNodes(cases.items()));
         return new CasesOfFile(
-                new Yaml.Mapping(entries.place(), Map.of(CASES, new Yaml.Entry(name.place(), list)))
+                new Yaml.Mapping(entries.position(), Map.of(CASES, new Yaml.Entry(name.position(), list)))
                         .over(entries.over(theirs.only(CasesOfFile::comesWithCases))),
                 CaseScenario.comment("The cases of " + name.text(), source),
                 Optional.of(found.get().file().toAbsolutePath().normalize()));
@@ -79,7 +79,7 @@ record CasesOfFile(Yaml.Mapping entries, String comment, Optional<Path> file) {
             // The name of a case is a text.
             Yaml.Scalar name = (Yaml.Scalar) own.get("name").orElseThrow();
             String challenge = Cell.challengeOf(name.text());
-            test.put("name", new Yaml.Entry(own.key("name"), new Yaml.Scalar(name.place(), challenge, name.kind())));
+            test.put("name", new Yaml.Entry(own.key("name"), new Yaml.Scalar(name.position(), challenge, name.kind())));
             if (seen.add(test)) {
                 kept.add(own);
             }

@@ -36,11 +36,11 @@ import java.util.stream.Stream;
 /**
  * One combination of parameters, which an engine runs once. The options are the harness's, without the workload or
  * {@code nemesis: none}. The parameters are all values of the cell: the options, the node's arguments,
- * {@code workload}, {@code program}. The hard limit is on wall time, and the origins are places in the file.
+ * {@code workload}, {@code program}. The hard limit is on wall time, and the origins are locations in the file.
  *
  * @param experiment the absolute path of the file that describes the cell
  * @param unjudged the limits that {@link #underConditions} has taken out of the expectations
- * @param pairing present if the cell shares its seed with the other settings of a matrix
+ * @param sharedSeed present if the cell shares its seed with the other settings of a matrix
  */
 public record Cell(
         Path experiment,
@@ -57,7 +57,7 @@ public record Cell(
         SortedMap<String, Location> origins,
         List<Tunable> tunables,
         UnjudgedLimits unjudged,
-        Optional<Pairing> pairing) {
+        Optional<SharedSeed> sharedSeed) {
     /** The time limit of a {@link #quick} test. */
     public static final int QUICK_SECONDS = 5;
 
@@ -126,13 +126,13 @@ public record Cell(
         return Stream.concat(ofNode.stream(), unjudged.warnings().stream()).toList();
     }
 
-    Cell withPairing(Optional<Pairing> newPairing) {
-        return copy(this, set(Cell::pairing).to(newPairing));
+    Cell withSharedSeed(Optional<SharedSeed> shared) {
+        return copy(this, set(Cell::sharedSeed).to(shared));
     }
 
     /** The cell with a seed of its own, as all cells had up to version 1.3. */
-    public Cell unpaired() {
-        return withPairing(Optional.empty());
+    public Cell withOwnSeed() {
+        return withSharedSeed(Optional.empty());
     }
 
     public Cell with(NodeSpec other) {
@@ -228,7 +228,7 @@ public record Cell(
                 set(Cell::timeout).to(timeout.or(() -> Optional.of(WHILE_TUNING))),
                 set(Cell::tunables).to(List.of()),
                 set(Cell::unjudged).to(UnjudgedLimits.NONE),
-                set(Cell::pairing).to(Optional.empty()));
+                set(Cell::sharedSeed).to(Optional.empty()));
     }
 
     /**

@@ -47,11 +47,11 @@ final class CellMaker {
 
     private final Path file;
     private final Path directory;
-    private final Yaml.Place experiment;
+    private final Yaml.Position experiment;
     private final Optional<Map<String, Submission>> nodes;
     private final Optional<SystemKeys> system;
     private final Set<String> unknown;
-    /** The faults of the cells that match each expectation, by its place: {@code none}, or nothing for a scenario. */
+    /** The faults of the cells that match each expectation, by its position: {@code none}, or nothing for a scenario. */
     private final SortedMap<Location, Set<String>> matched = new TreeMap<>();
 
     private final List<Cell> cells = new ArrayList<>();
@@ -65,7 +65,7 @@ final class CellMaker {
     /** @param unknown names of parameters that are reported already */
     CellMaker(
             Path file,
-            Yaml.Place experiment,
+            Yaml.Position experiment,
             Optional<Map<String, Submission>> nodes,
             Optional<SystemKeys> system,
             Set<String> unknown) {
@@ -92,11 +92,13 @@ final class CellMaker {
 
     /** Reports an expectation for no cell, and a limit on recovery for cells without faults, which miss it. */
     private void check(ExpectationReader.Group expectation) {
-        Set<String> faults = matched.getOrDefault(expectation.place().at(), Set.of());
+        Set<String> faults = matched.getOrDefault(expectation.position().at(), Set.of());
         if (faults.isEmpty()) {
             String found = "an expectation that matches no configuration";
             String fix = "compare them with the names of cases and the values in matrix";
-            expectation.place().refuseAsConsequence(found, "cases and when to match at least one configuration", fix);
+            expectation
+                    .position()
+                    .refuseAsConsequence(found, "cases and when to match at least one configuration", fix);
         } else if (faults.contains(NO_FAULTS)
                 && Metric.of(expectation.metric()).filter(Metric::needsFaults).isPresent()) {
             String some = faults.stream()
@@ -104,7 +106,7 @@ final class CellMaker {
                     .map(each -> each.contains(",") ? '"' + each + '"' : each)
                     .collect(Collectors.joining(", "));
             expectation
-                    .place()
+                    .position()
                     .warn(
                             "a limit for configurations without faults, which have nothing to recover from",
                             some.isEmpty()
@@ -115,16 +117,16 @@ final class CellMaker {
 
     /** Sorts the cells by node, and reports challenges without a case. */
     private void ofNodes(Map<String, Submission> all, List<String> caseNames) {
-        Map<String, Integer> places = new TreeMap<>();
-        all.keySet().forEach(name -> places.put(name, places.size()));
+        Map<String, Integer> indexes = new TreeMap<>();
+        all.keySet().forEach(name -> indexes.put(name, indexes.size()));
         cells.sort(Comparator.comparing(
-                cell -> places.getOrDefault(cell.parameters().getOrDefault(Parameters.NODE, ""), 0)));
+                cell -> indexes.getOrDefault(cell.parameters().getOrDefault(Parameters.NODE, ""), 0)));
         for (Submission node : all.values()) {
             node.challenges().forEach((challenge, its) -> {
                 if (caseNames.stream().noneMatch(name -> Cell.isOf(name, challenge))) {
                     String found = "the challenge \"" + challenge + "\", which has no case";
                     String expected = "the name of a case, or its beginning: " + String.join(", ", caseNames);
-                    its.place().refuse(found, expected, Nearest.hint(challenge, caseNames));
+                    its.position().refuse(found, expected, Nearest.hint(challenge, caseNames));
                 }
             });
         }
@@ -136,8 +138,8 @@ final class CellMaker {
                         .anyMatch(axis -> axis.parameter().equals(Parameters.WORKLOAD));
     }
 
-    private static void refuseWithoutWorkload(Yaml.Place place) {
-        place.refuseWhole("no workload", WORKLOADS, "add a line such as workload: echo");
+    private static void refuseWithoutWorkload(Yaml.Position position) {
+        position.refuseWhole("no workload", WORKLOADS, "add a line such as workload: echo");
     }
 
     private void addCells(Case its) {
@@ -166,7 +168,8 @@ final class CellMaker {
         }
         List<SortedMap<String, Yaml.Scalar>> combinations = matrix.combinations();
         if (combinations.isEmpty()) {
-            its.place().refuseAsConsequence("every combination excluded", "at least one configuration", "exclude less");
+            its.position()
+                    .refuseAsConsequence("every combination excluded", "at least one configuration", "exclude less");
         }
         List<Cell> ofCase = new ArrayList<>();
         for (SortedMap<String, Yaml.Scalar> combination : combinations) {
@@ -174,9 +177,9 @@ final class CellMaker {
                 cell(its, combination, run).ifPresent(ofCase::add);
             }
         }
-        Optional<Pairing> pairing =
-                hasSeveralSettings(combinations) ? Optional.of(Pairing.of(ofCase)) : Optional.empty();
-        ofCase.forEach(cell -> cells.add(cell.withPairing(pairing)));
+        Optional<SharedSeed> sharedSeed =
+                hasSeveralSettings(combinations) ? Optional.of(SharedSeed.of(ofCase)) : Optional.empty();
+        ofCase.forEach(cell -> cells.add(cell.withSharedSeed(sharedSeed)));
     }
 
     /** The experiment's {@code nodes} do not count, since they share their seeds in any case. */
@@ -205,7 +208,7 @@ final class CellMaker {
                 String text = option.get().withoutUnit(value.text());
                 // The error for a wrong value quotes it as it is written.
                 boolean isValid = OptionRules.mistake(option.get(), text).isEmpty();
-                options.put(parameter.name(), isValid ? new Yaml.Scalar(value.place(), text, value.kind()) : value);
+                options.put(parameter.name(), isValid ? new Yaml.Scalar(value.position(), text, value.kind()) : value);
             }
             parameters.put(parameter.name(), value);
         }
@@ -281,9 +284,10 @@ final class CellMaker {
         List<Tunable> tunables = its.tune().of(cellParameters);
         if (node instanceof NodeSpec.Program program) {
             for (Tunable tunable : tunables) {
-                Yaml.Place place = Objects.requireNonNull(its.tune().tunables().get(tunable));
+                Yaml.Position position =
+                        Objects.requireNonNull(its.tune().tunables().get(tunable));
                 refusal(program.name(), tunable)
-                        .ifPresent(why -> place.refuse("values that " + program.name() + " does not take", "", why));
+                        .ifPresent(why -> position.refuse("values that " + program.name() + " does not take", "", why));
             }
         }
         return tunables;
@@ -334,7 +338,7 @@ final class CellMaker {
         } else if (nodes.isEmpty() && node.spec().hasProcesses()) {
             values.parameters.put(
                     "command",
-                    new Yaml.Scalar(node.written().place(), node.spec().label(), Yaml.Kind.TEXT));
+                    new Yaml.Scalar(node.written().position(), node.spec().label(), Yaml.Kind.TEXT));
         }
         its.options().forEach((name, value) -> values.put(Parameters.named(name), value));
         node.arguments().forEach((name, value) -> values.put(Parameters.argument(name), value));
@@ -368,7 +372,7 @@ final class CellMaker {
             areAllValid &= mistake.isEmpty();
             if (option == TestOption.RATE && mistake.isEmpty() && Double.parseDouble(value.text()) == 0) {
                 String fix = "clients make only the final reads; rate: 10 means ten ops a second";
-                value.place().warn("a rate of " + value.text(), fix);
+                value.position().warn("a rate of " + value.text(), fix);
             }
         }
         if (areAllValid) {
@@ -404,7 +408,7 @@ final class CellMaker {
         }
         Yaml.Scalar given = values.options.get(TestOption.CONCURRENCY.label());
         if (given != null && variesNodeCount && spare <= MAX_SPARE_CLIENTS * count) {
-            Yaml.Scalar fitted = new Yaml.Scalar(given.place(), Long.toString(count - spare), given.kind());
+            Yaml.Scalar fitted = new Yaml.Scalar(given.position(), Long.toString(count - spare), given.kind());
             values.options.put(TestOption.CONCURRENCY.label(), fitted);
         } else {
             Objects.requireNonNull(given == null ? values.parameters.get(Parameters.WORKLOAD) : given)
@@ -421,7 +425,7 @@ final class CellMaker {
             return workloads.computeIfAbsent(name.text(), text -> find(name));
         }
         if (hasWorkload) {
-            refuseWithoutWorkload(its.place());
+            refuseWithoutWorkload(its.position());
         }
         return Optional.empty();
     }
@@ -463,7 +467,7 @@ final class CellMaker {
                 : Optional.empty();
     }
 
-    /** Tries each argument alone, to report its place, and then all of them together. */
+    /** Tries each argument alone, to report its position, and then all of them together. */
     private static boolean accepts(Yaml.Scalar program, Values values, List<String> arguments) {
         String name = program.text();
         boolean areGood = true;
@@ -500,7 +504,7 @@ final class CellMaker {
                 its.scenario().isPresent() ? "" : cellParameters.getOrDefault(TestOption.NEMESIS.label(), NO_FAULTS);
         for (ExpectationReader.Group expectation : its.expectations()) {
             if (expectation.appliesTo(its.name(), cellParameters)) {
-                matched.computeIfAbsent(expectation.place().at(), first -> new LinkedHashSet<>())
+                matched.computeIfAbsent(expectation.position().at(), first -> new LinkedHashSet<>())
                         .add(faults);
                 if (expectation.metric().equals(Expectation.Verdict.KEY)) {
                     verdict = expectation.expectation();
@@ -517,11 +521,12 @@ final class CellMaker {
         Set<String> ids = new LinkedHashSet<>();
         for (Cell cell : cells) {
             if (!ids.add(cell.id())) {
-                Stream<Location> places = cell.origins().values().stream();
-                Location at = places.max(Location::compareTo).orElse(Location.START);
+                Stream<Location> locations = cell.origins().values().stream();
+                Location at = locations.max(Location::compareTo).orElse(Location.START);
                 String found = "the configuration " + cell.id() + " a second time";
                 String fix = "an include may repeat a combination of the matrix";
-                new Yaml.Place(experiment.problems(), at, "").refuseAsConsequence(found, "each combination once", fix);
+                new Yaml.Position(experiment.problems(), at, "")
+                        .refuseAsConsequence(found, "each combination once", fix);
             }
         }
     }

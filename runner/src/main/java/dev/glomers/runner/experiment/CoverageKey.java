@@ -32,7 +32,7 @@ public final class CoverageKey {
     private final Optional<Map<String, Yaml.Mapping>> requests;
 
     private CoverageKey(Yaml.Mapping experiment, InitHints hints) {
-        keys = new Yaml.Mapping(experiment.place(), ExperimentKeys.entries(experiment, KEY));
+        keys = new Yaml.Mapping(experiment.position(), ExperimentKeys.entries(experiment, KEY));
         keys.allowOnly(ExperimentKeys.COVERAGE.names());
         skipped = hints.skip().stream().map(Yaml.Scalar::text).toList();
         basePath = keys.text("base-path", "a path, such as /api").orElse("");

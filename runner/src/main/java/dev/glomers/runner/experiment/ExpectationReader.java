@@ -30,9 +30,9 @@ record ExpectationReader(MatrixReader matrixReader, List<String> caseNames) {
             CellStatus.CRASHED,
             CellStatus.TIMED_OUT);
 
-    /** An expectation, empty for any verdict, and its cells. Two in the same place are one, read for several cases. */
+    /** An expectation, empty for any verdict, and its cells. Two in the same position are one, read for several cases. */
     record Group(
-            Yaml.Place place,
+            Yaml.Position position,
             String metric,
             Optional<Expectation> expectation,
             Set<String> cases,
@@ -130,7 +130,7 @@ record ExpectationReader(MatrixReader matrixReader, List<String> caseNames) {
         limit.filter(it ->
                         it.comparison() == Limit.Comparison.EQUAL && !it.text().startsWith("="))
                 .filter(it -> unit == Metric.Unit.RATIO || unit == Metric.Unit.MILLIS)
-                .ifPresent(it -> value.place()
+                .ifPresent(it -> value.position()
                         .warn(
                                 value.describe() + ", which only exactly this value meets",
                                 "write \"< " + it.text() + "\" if less is as good, or \"= " + it.text() + "\""));

@@ -73,7 +73,7 @@ final class ExperimentDocument {
     }
 
     Experiment read(String name, String source, Problems problems) {
-        entries.allowOnly(ExperimentKeys.EXPERIMENT.names(), parameters::place);
+        entries.allowOnly(ExperimentKeys.EXPERIMENT.names(), parameters::location);
         String sentence = "a sentence that says what the experiment asks";
         String question = entries.required(
                         "question", sentence, "begin the file with question: What do you want to know?")
@@ -94,7 +94,8 @@ final class ExperimentDocument {
         }
         List<Case> cases = cases(entries.only(ExperimentKeys::isOfCases));
         matrixReader.reportUnknownNames();
-        List<Cell> cells = new CellMaker(file.toAbsolutePath(), entries.place(), nodes, system, matrixReader.unknown())
+        List<Cell> cells = new CellMaker(
+                        file.toAbsolutePath(), entries.position(), nodes, system, matrixReader.unknown())
                 .cells(cases);
         String scenarios = cases.stream()
                 .flatMap(each -> each.scenario().stream())
@@ -134,13 +135,14 @@ final class ExperimentDocument {
     private List<Case> cases(Yaml.Mapping shared) {
         Optional<Yaml> list = entries.get("cases");
         if (list.isEmpty()) {
-            return List.of(caseReader(List.of(), true).read("", new Yaml.Mapping(entries.place(), Map.of()), shared));
+            return List.of(
+                    caseReader(List.of(), true).read("", new Yaml.Mapping(entries.position(), Map.of()), shared));
         }
         List<Yaml.Mapping> cases = new ArrayList<>();
         List<String> names = new ArrayList<>();
         for (Yaml item : ExperimentKeys.items(entries, "cases")) {
             item.asMap("a map with a name").ifPresent(each -> {
-                each.allowOnly(ExperimentKeys.CASE.names(), parameters::place);
+                each.allowOnly(ExperimentKeys.CASE.names(), parameters::location);
                 cases.add(each);
                 names.add(name(each, names));
             });
@@ -190,7 +192,7 @@ final class ExperimentDocument {
                 matrixReader,
                 new ExpectationReader(matrixReader, names),
                 system,
-                hasNode ? Optional.empty() : Optional.of(entries.place()),
+                hasNode ? Optional.empty() : Optional.of(entries.position()),
                 nodes.isPresent(),
                 needsNodes);
     }

@@ -167,7 +167,7 @@ public record ExperimentFiles(Path bundled) {
         String name = nameOf(Path.of(written));
         Map<String, String> own = new LinkedHashMap<>();
         Stream.of(directoryOf(written, directory), directory.resolve(DIRECTORY))
-                .flatMap(place -> in(place).stream())
+                .flatMap(location -> in(location).stream())
                 .forEach(file -> own.putIfAbsent(nameOf(file), shown(file, directory)));
         return near(name, own.keySet())
                 .map(own::get)
@@ -188,14 +188,14 @@ public record ExperimentFiles(Path bundled) {
     }
 
     private static String others(String written, Path directory) {
-        Path place = directoryOf(written, directory);
-        if (!Files.isDirectory(place)) {
-            return "there is no directory " + place;
+        Path location = directoryOf(written, directory);
+        if (!Files.isDirectory(location)) {
+            return "there is no directory " + location;
         }
         String shown =
-                some(in(place).stream().map(file -> shown(file, directory)).toList());
+                some(in(location).stream().map(file -> shown(file, directory)).toList());
         return shown.isEmpty()
-                ? "are you in the right directory? " + place.toAbsolutePath().normalize() + " has no YAML file"
+                ? "are you in the right directory? " + location.toAbsolutePath().normalize() + " has no YAML file"
                 : "the directory has " + shown;
     }
 

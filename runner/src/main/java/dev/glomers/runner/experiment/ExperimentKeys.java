@@ -45,12 +45,12 @@ public final class ExperimentKeys {
     }
 
     /** Reports a key of the experiment that was written inside one of its maps, and returns whether it did so. */
-    static boolean isMisplaced(String name, Yaml.Place place, String map) {
+    static boolean isMisplaced(String name, Yaml.Position position, String map) {
         boolean isMisplaced = EXPERIMENT.has(name);
         if (isMisplaced) {
             String fix = "write " + name + " beside " + map + ", not in it"
                     + (name.equals("nodes") ? ", or write node-count for the number of nodes" : "");
-            place.refuse("a key of the experiment", "names such as node-count", fix);
+            position.refuse("a key of the experiment", "names such as node-count", fix);
         }
         return isMisplaced;
     }

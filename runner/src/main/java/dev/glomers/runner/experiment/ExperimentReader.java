@@ -55,7 +55,7 @@ public record ExperimentReader(ExperimentFiles files, boolean followsCases, bool
             String fix = "rename it, for example to " + (fitting.isEmpty() ? "my-experiment" : fitting)
                     + ".yaml: results are kept in a directory of that name";
             String found = "the file name \"" + file.getFileName() + "\"";
-            new Yaml.Place(problems, Location.WHOLE_FILE, "").refuse(found, NAME_EXPECTED, fix);
+            new Yaml.Position(problems, Location.WHOLE_FILE, "").refuse(found, NAME_EXPECTED, fix);
         }
         Optional<Experiment> experiment = new YamlReader(problems).read(text).flatMap(yaml -> {
             if (yaml instanceof Yaml.Mapping root) {

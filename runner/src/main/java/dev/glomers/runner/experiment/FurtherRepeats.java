@@ -84,11 +84,11 @@ public final class FurtherRepeats {
             // The workload is the id only where nothing varies.
             parts.clear();
         }
-        int place = 0;
-        while (place < parts.size() && isBeforeRepeat(parts.get(place))) {
-            place++;
+        int index = 0;
+        while (index < parts.size() && isBeforeRepeat(parts.get(index))) {
+            index++;
         }
-        parts.add(place, REPEAT + "=" + number);
+        parts.add(index, REPEAT + "=" + number);
         return copy(
                 plain,
                 set(Cell::id).to(String.join(",", parts)),

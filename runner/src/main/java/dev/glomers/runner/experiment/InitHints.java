@@ -18,7 +18,7 @@ public record InitHints(
     /** Reads the key if the experiment has it, and reports wrong values. */
     public static InitHints read(Yaml.Mapping experiment) {
         Yaml.Mapping keys = new Yaml.Mapping(
-                experiment.place(), experiment.entries("init", "a map of only, skip, parameters and bodies"));
+                experiment.position(), experiment.entries("init", "a map of only, skip, parameters and bodies"));
         keys.allowOnly(ExperimentKeys.INIT.names());
         return new InitHints(
                 patterns(keys, "only"),

@@ -66,7 +66,7 @@ public final class KnownFailuresReader {
         boolean isTestWithSignature = ways == 2 && entry.has("signature") && !entry.has("kind");
         if (ways != 1 && !isTestWithSignature) {
             String found = ways == 0 ? "nothing that says what fails" : "more than one way to say what fails";
-            entry.place().refuseWhole(found, "one of signature, kind, seed and scenario", "");
+            entry.position().refuseWhole(found, "one of signature, kind, seed and scenario", "");
         }
         Optional<String> why = required(entry, "why", "the reason, or a link to it");
         Optional<String> since = required(entry, "since", "a date or a version");
@@ -110,7 +110,7 @@ public final class KnownFailuresReader {
         }
 
         /** Such as {@code known-failures.yaml:3}. */
-        public String place() {
+        public String location() {
             return file + ":" + at.line();
         }
 

@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 record Matrix(List<Axis> axes, List<Exclude> excludes, List<SortedMap<String, Yaml.Scalar>> includes) {
     static final long MAX_COMBINATIONS = 100_000;
 
-    record Axis(String parameter, Yaml.Place place, List<Yaml.Scalar> values) {}
+    record Axis(String parameter, Yaml.Position position, List<Yaml.Scalar> values) {}
 
     /** Leaves out each combination that has one of the given values for each of the given parameters. */
-    record Exclude(Yaml.Place place, SortedMap<String, Set<String>> values) {
+    record Exclude(Yaml.Position position, SortedMap<String, Set<String>> values) {
         int size() {
             return Math.max(1, values.size());
         }
@@ -56,7 +56,7 @@ record Matrix(List<Axis> axes, List<Exclude> excludes, List<SortedMap<String, Ya
         }
         for (Exclude exclude : excludes) {
             if (all.stream().noneMatch(exclude::covers)) {
-                exclude.place()
+                exclude.position()
                         .refuseAsConsequence(
                                 "an exclude that matches no combination",
                                 "values that the matrix has",

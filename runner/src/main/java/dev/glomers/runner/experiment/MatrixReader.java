@@ -27,8 +27,8 @@ final class MatrixReader {
     private final List<Yaml.Scalar> nodes;
     /** By how their names look: macOS writes an accent in a directory's name as a character of its own. */
     private final Map<String, Yaml.Scalar> nodesByLook = new LinkedHashMap<>();
-    /** The places of names that no parameter has: one mistake each, wherever they are used. */
-    private final Map<String, List<Yaml.Place>> unknown = new LinkedHashMap<>();
+    /** The positions of names that no parameter has: one mistake each, wherever they are used. */
+    private final Map<String, List<Yaml.Position>> unknown = new LinkedHashMap<>();
 
     /** @param nodes the names of the experiment's {@code nodes}, an axis of every matrix; may be empty */
     MatrixReader(Parameters parameters, List<Yaml.Scalar> nodes) {
@@ -53,7 +53,7 @@ final class MatrixReader {
             // They vary slowest. A matrix that lists some of them has only these.
             axes.put(
                     Parameters.NODE,
-                    new Matrix.Axis(Parameters.NODE, nodes.get(0).place(), nodes));
+                    new Matrix.Axis(Parameters.NODE, nodes.get(0).position(), nodes));
         }
         axes.putAll(given);
         Yaml.Mapping all = own.over(shared);
@@ -131,7 +131,7 @@ final class MatrixReader {
             }
             values.put(parameter, oneOrMore(parameter, entry.value()));
         });
-        return new Matrix.Exclude(item.place(), values);
+        return new Matrix.Exclude(item.position(), values);
     }
 
     SortedMap<String, Set<String>> when(Yaml value) {
@@ -145,7 +145,7 @@ final class MatrixReader {
 
     private Yaml.Scalar named(String parameter, Yaml.Scalar given) {
         Yaml.Scalar node = parameter.equals(Parameters.NODE) ? nodesByLook.get(LookalikeNames.of(given.text())) : null;
-        return node == null ? given : new Yaml.Scalar(given.place(), node.text(), given.kind());
+        return node == null ? given : new Yaml.Scalar(given.position(), node.text(), given.kind());
     }
 
     /** @param parameter whose values these are; empty if they are names of cases */
@@ -175,21 +175,21 @@ final class MatrixReader {
     }
 
     /** The parameter of that name. An unknown one counts as an argument, so that the rest can be checked. */
-    Parameters.Parameter resolve(String name, Yaml.Place place) {
+    Parameters.Parameter resolve(String name, Yaml.Position position) {
         if (Tunable.isVariable(name)) {
-            checkVariable(name.substring(Tunable.ENVIRONMENT_PREFIX.length()), place);
+            checkVariable(name.substring(Tunable.ENVIRONMENT_PREFIX.length()), position);
         }
         return parameters.resolve(name).orElseGet(() -> {
-            unknown.computeIfAbsent(name, first -> new ArrayList<>()).add(place);
+            unknown.computeIfAbsent(name, first -> new ArrayList<>()).add(position);
             return Parameters.argument(name);
         });
     }
 
-    private static void checkVariable(String variable, Yaml.Place place) {
+    private static void checkVariable(String variable, Yaml.Position position) {
         if (!VARIABLE.matcher(variable).matches()) {
-            place.refuse("\"" + variable + "\"", "an environment variable: letters, digits and underscores", "");
+            position.refuse("\"" + variable + "\"", "an environment variable: letters, digits and underscores", "");
         } else if (Secret.isCredential(variable)) {
-            place.warn(
+            position.warn(
                     "a variable whose name suggests a secret, but results show all values that vary",
                     "if it is one, write it below env in node, where it is masked");
         }
@@ -201,10 +201,10 @@ final class MatrixReader {
 
     /** Reports each unknown name. Call it when everything has been read. */
     void reportUnknownNames() {
-        unknown.forEach((name, places) -> {
-            Yaml.Place first = places.get(0);
+        unknown.forEach((name, positions) -> {
+            Yaml.Position first = positions.get(0);
             Set<Integer> others = new TreeSet<>();
-            places.forEach(place -> others.add(place.at().line()));
+            positions.forEach(position -> others.add(position.at().line()));
             others.remove(first.at().line());
             List<String> lines = others.stream().map(String::valueOf).toList();
             String also = others.isEmpty()

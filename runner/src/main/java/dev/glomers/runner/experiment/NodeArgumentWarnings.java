@@ -20,15 +20,15 @@ final class NodeArgumentWarnings {
     static void warn(List<Yaml.Scalar> arguments, Path experimentDirectory) {
         List<String> words = arguments.stream().map(Yaml.Scalar::text).toList();
         for (int i = 0; i < arguments.size(); i++) {
-            Yaml.Place place = arguments.get(i).place();
+            Yaml.Position position = arguments.get(i).position();
             String argument = words.get(i);
             Optional<String> fix = fix(words, i);
             if (fix.isPresent()) {
-                warn(place, argument, fix.get());
+                warn(position, argument, fix.get());
             } else if (!argument.startsWith("/")) {
                 CommandReader.path(experimentDirectory, argument)
                         .filter(Files::isRegularFile)
-                        .ifPresent(file -> place.warn(
+                        .ifPresent(file -> position.warn(
                                 "\"" + argument + "\", which is a file in the experiment's directory",
                                 "nodes run in another directory, so write its absolute path: " + file));
             }
@@ -45,8 +45,8 @@ final class NodeArgumentWarnings {
         }
     }
 
-    private static void warn(Yaml.Place place, String found, String fix) {
-        place.warn("\"" + found + "\" among the node's arguments, where the harness does not see it", fix);
+    private static void warn(Yaml.Position position, String found, String fix) {
+        position.warn("\"" + found + "\" among the node's arguments, where the harness does not see it", fix);
     }
 
     /** The same for the arguments that a node got, a sentence each. */
@@ -60,13 +60,13 @@ final class NodeArgumentWarnings {
     }
 
     /** The fix for an option; for a word without dashes only if it can't be anything else: not for {@code rate}. */
-    private static Optional<String> fix(List<String> arguments, int place) {
-        String word = arguments.get(place);
+    private static Optional<String> fix(List<String> arguments, int index) {
+        String word = arguments.get(index);
         return OPTIONS.meantBy(word)
                 .filter(meant -> OptionWords.foreignDash(word).isPresent()
                         || word.equals(meant.written())
                         || meant.dashes().isEmpty() && meant.name().contains("-"))
-                .map(meant -> fix(meant, place + 1 < arguments.size() ? arguments.get(place + 1) : ""));
+                .map(meant -> fix(meant, index + 1 < arguments.size() ? arguments.get(index + 1) : ""));
     }
 
     private static String fix(OptionWords.Meant meant, String value) {

@@ -38,7 +38,7 @@ record NodeReader(Path folder) {
         Optional<Yaml> command = node.get("command");
         SortedMap<String, Yaml.Scalar> arguments = arguments(node);
         if (program.isPresent() == command.isPresent()) {
-            return node.place()
+            return node.position()
                     .refuseWhole(
                             program.isEmpty() ? "neither program nor command" : "both program and command",
                             "one of them; the example nodes are " + String.join(", ", Programs.names()),

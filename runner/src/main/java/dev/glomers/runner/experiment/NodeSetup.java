@@ -47,7 +47,7 @@ public record NodeSetup(
         return cells.stream()
                 .flatMap(cell ->
                         cell.node() instanceof NodeSpec.Command command ? command.workplace().stream() : Stream.empty())
-                .filter(place -> place.build().isPresent())
+                .filter(setup -> setup.build().isPresent())
                 .distinct()
                 .toList();
     }
@@ -91,7 +91,7 @@ public record NodeSetup(
          */
         public record Revision(Path folder, String prefix, String name, String commit) {
             /** The path of one of the repository's directories in a checkout of this revision. */
-            public Path placeIn(Path tree, Path other) {
+            public Path directoryIn(Path tree, Path other) {
                 return tree.resolve(prefix).resolve(folder.relativize(other)).normalize();
             }
         }

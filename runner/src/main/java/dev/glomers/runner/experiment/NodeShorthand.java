@@ -21,7 +21,7 @@ final class NodeShorthand {
     /** The node as a map. With {@code build: auto}, the command defaults to the project in the node's directory. */
     static Yaml.Mapping asMap(Yaml value) {
         if (!(value instanceof Yaml.Mapping node)) {
-            return new Yaml.Mapping(value.place(), Map.of(COMMAND, new Yaml.Entry(value.place(), value)));
+            return new Yaml.Mapping(value.position(), Map.of(COMMAND, new Yaml.Entry(value.position(), value)));
         }
         boolean isAuto =
                 text(node, BUILD).filter(NodeSetup.NodeBuild.AUTO::equals).isPresent();
@@ -70,7 +70,7 @@ final class NodeShorthand {
         List<String> words = ShellWords.split(line.text()).orElse(List.of());
         return words.size() > 1 && isJava(words.get(0))
                 ? words.stream()
-                        .map(word -> new Yaml.Scalar(line.place(), word, Yaml.Kind.TEXT))
+                        .map(word -> new Yaml.Scalar(line.position(), word, Yaml.Kind.TEXT))
                         .toList()
                 : List.of(line);
     }
@@ -92,7 +92,7 @@ final class NodeShorthand {
     }
 
     private static Yaml.Mapping with(Yaml.Mapping node, String key, String text) {
-        Yaml value = new Yaml.Scalar(node.place(), text, Yaml.Kind.TEXT);
-        return new Yaml.Mapping(node.place(), Map.of(key, new Yaml.Entry(node.place(), value))).over(node);
+        Yaml value = new Yaml.Scalar(node.position(), text, Yaml.Kind.TEXT);
+        return new Yaml.Mapping(node.position(), Map.of(key, new Yaml.Entry(node.position(), value))).over(node);
     }
 }

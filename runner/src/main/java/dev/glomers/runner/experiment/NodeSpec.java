@@ -127,7 +127,7 @@ public sealed interface NodeSpec {
         /** The same node with this absolute path, which it names from its workplace if it has one. */
         public Command running(Path program) {
             Path named = workplace
-                    .map(place -> Path.of("./" + place.folder().relativize(program)))
+                    .map(setup -> Path.of("./" + setup.folder().relativize(program)))
                     .orElse(program);
             return new Command(named, arguments, workplace);
         }
@@ -154,7 +154,7 @@ public sealed interface NodeSpec {
             return isName()
                     ? SearchPath.ours().find(executable.toString())
                     : Optional.of(workplace
-                            .map(place -> place.folder().resolve(executable).normalize())
+                            .map(setup -> setup.folder().resolve(executable).normalize())
                             .orElse(executable));
         }
 

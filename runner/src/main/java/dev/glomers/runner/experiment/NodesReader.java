@@ -68,8 +68,8 @@ record NodesReader(SubmissionReader submissionReader) {
         Yaml from = map.get(FROM).orElseThrow();
         Yaml.Mapping each = NodeShorthand.asMap(map.without(FROM));
         if (!each.has(COMMAND) && !each.has("challenges")) {
-            Yaml run = new Yaml.Scalar(from.place(), RUN, Yaml.Kind.TEXT);
-            each = new Yaml.Mapping(from.place(), Map.of(COMMAND, new Yaml.Entry(from.place(), run))).over(each);
+            Yaml run = new Yaml.Scalar(from.position(), RUN, Yaml.Kind.TEXT);
+            each = new Yaml.Mapping(from.position(), Map.of(COMMAND, new Yaml.Entry(from.position(), run))).over(each);
         }
         Map<String, Found> seen = new LinkedHashMap<>();
         for (Yaml pattern : from instanceof Yaml.Sequence sequence ? sequence.items() : List.of(from)) {
@@ -83,7 +83,7 @@ record NodesReader(SubmissionReader submissionReader) {
                             "a name of its own for each node",
                             "rename one, or list the nodes by name");
                 }
-                Yaml.Scalar name = new Yaml.Scalar(pattern.place(), found.name(), Yaml.Kind.TEXT);
+                Yaml.Scalar name = new Yaml.Scalar(pattern.position(), found.name(), Yaml.Kind.TEXT);
                 submissionReader
                         .read(name, each, Optional.of(found.folder()))
                         .ifPresent(node -> nodes.putIfAbsent(found.name(), node));
@@ -104,7 +104,7 @@ record NodesReader(SubmissionReader submissionReader) {
             String found = locked.size() == 1
                     ? "a file that is not executable"
                     : locked.size() + " files that are not executable";
-            from.place().warn(found, "allow it with chmod +x " + ShellWords.join(locked));
+            from.position().warn(found, "allow it with chmod +x " + ShellWords.join(locked));
         }
     }
 
@@ -204,7 +204,7 @@ record NodesReader(SubmissionReader submissionReader) {
      * others.
      */
     record Submission(Yaml.Scalar name, Optional<Case.Node> general, Map<String, Challenge> challenges) {
-        record Challenge(Yaml.Place place, Case.Node node) {}
+        record Challenge(Yaml.Position position, Case.Node node) {}
 
         private Stream<NodeSpec> specs() {
             return Stream.concat(general.stream(), challenges.values().stream().map(Challenge::node))
@@ -224,7 +224,7 @@ record NodesReader(SubmissionReader submissionReader) {
             return specs().flatMap(spec -> spec instanceof NodeSpec.Command command
                             && command.executable().toString().contains("/")
                             && command.workplace()
-                                    .filter(place -> place.build().isEmpty())
+                                    .filter(setup -> setup.build().isEmpty())
                                     .isPresent()
                     ? command.file().stream()
                     : Stream.empty());
@@ -238,7 +238,7 @@ record NodesReader(SubmissionReader submissionReader) {
                     .map(entry -> entry.getValue().node())
                     .or(() -> general)
                     .orElseGet(() -> Case.Node.missing(
-                            name.place(),
+                            name.position(),
                             name.text() + " has nothing for " + caseName + ", only for "
                                     + String.join(", ", challenges.keySet()) + "."));
         }

@@ -76,7 +76,7 @@ record Parameters(List<String> programs, boolean hasCommands, boolean hasNodes) 
     }
 
     /** The fix for a name among the keys of a case that belongs below another key; may be empty. */
-    String place(String name) {
+    String location(String name) {
         if (TestOption.of(name).isPresent()) {
             return name + " is a test option: write it below options";
         }

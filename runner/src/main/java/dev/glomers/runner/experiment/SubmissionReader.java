@@ -52,7 +52,7 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
      * If the directory is not fixed, an executable runs in its own. If it was handed in, a missing file is no mistake
      * in the experiment.
      */
-    private record Place(NodeSetup setup, boolean isFixed, boolean isHandedIn) {}
+    private record Site(NodeSetup setup, boolean isFixed, boolean isHandedIn) {}
 
     /**
      * Reads {@code node}. An executable with nothing but arguments runs in a scratch directory. Any other node runs
@@ -65,7 +65,7 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
         }
         boolean hasSetup = KEYS.stream().anyMatch(key -> node.has(key) && !KEYS_WITHOUT_SETUP.contains(key));
         if (hasSetup || runsProgramOfSearchPath(node) || NodeShorthand.runsOnJvm(node)) {
-            Yaml.Scalar written = new Yaml.Scalar(value.place(), name, Yaml.Kind.TEXT);
+            Yaml.Scalar written = new Yaml.Scalar(value.position(), name, Yaml.Kind.TEXT);
             Optional<Submission> submission = read(written, node, Optional.empty());
             return submission.map(each -> each.of(caseName));
         }
@@ -98,21 +98,22 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
         boolean isProgram = node.has("program");
         checkKeys(node, isProgram ? KEYS_OF_PROGRAM : KEYS);
         if (!isProgram && !node.has(COMMAND) && !node.has(CHALLENGES)) {
-            return node.place().refuseWhole("no command", "program, command or challenges", "add command: ./your-node");
+            return node.position()
+                    .refuseWhole("no command", "program, command or challenges", "add command: ./your-node");
         }
-        return place(name.text(), node, handedIn).map(place -> {
+        return site(name.text(), node, handedIn).map(site -> {
             Optional<Case.Node> general = isProgram
                     ? nodeReader.read(node.only(KEYS_OF_PROGRAM::contains))
-                    : node.get(COMMAND).flatMap(command -> command(command, NodeReader.arguments(node), place));
+                    : node.get(COMMAND).flatMap(command -> command(command, NodeReader.arguments(node), site));
             Map<String, Submission.Challenge> challenges = new LinkedHashMap<>();
             node.entries(CHALLENGES, "a map of challenges to commands, such as {5a: ./kafka}")
-                    .forEach((challenge, entry) -> command(entry.value(), new TreeMap<>(), place)
+                    .forEach((challenge, entry) -> command(entry.value(), new TreeMap<>(), site)
                             .ifPresent(its -> challenges.put(challenge, new Submission.Challenge(entry.key(), its))));
             return new Submission(name, general, challenges);
         });
     }
 
-    private Optional<Place> place(String name, Yaml.Mapping node, Optional<Path> handedIn) {
+    private Optional<Site> site(String name, Yaml.Mapping node, Optional<Path> handedIn) {
         SortedMap<String, String> environment =
                 CommandReader.texts(node, "env", VARIABLE, "a variable's name: letters, digits and underscores");
         Optional<NodeBuild.Revision> revision = node.get("git").flatMap(this::revision);
@@ -130,7 +131,7 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
         }
         boolean isFixed = cwd.isPresent() || build.isPresent() || handedIn.isPresent();
         NodeSetup setup = new NodeSetup(name, directory.get(), environment, build, CommandReader.user(node));
-        return Optional.of(new Place(setup, isFixed, handedIn.isPresent()));
+        return Optional.of(new Site(setup, isFixed, handedIn.isPresent()));
     }
 
     private Optional<NodeBuild.Revision> revision(Yaml value) {
@@ -151,7 +152,7 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
     }
 
     /** The command, or our program of that name; empty if something is wrong with it. */
-    private Optional<Case.Node> command(Yaml value, SortedMap<String, Yaml.Scalar> arguments, Place place) {
+    private Optional<Case.Node> command(Yaml value, SortedMap<String, Yaml.Scalar> arguments, Site site) {
         if (value instanceof Yaml.Scalar scalar && Programs.names().contains(scalar.text())) {
             return nodeReader.read(value);
         }
@@ -164,32 +165,31 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
         if (first.text().isBlank() || path.isEmpty()) {
             return first.refuse("a path, or a name that is in the PATH", "");
         }
-        Path named = CommandReader.path(place.setup().folder(), first.text()).orElseThrow();
+        Path named = CommandReader.path(site.setup().folder(), first.text()).orElseThrow();
         if (NodeShorthand.isPath(first.text()) && (Jar.isAt(named) || Files.isDirectory(named))) {
-            return jarOrDirectory(line, named, arguments, place);
+            return jarOrDirectory(line, named, arguments, site);
         }
         boolean runsInItsDirectory = !path.get().endsWith(JavaCommand.JAVA)
-                && !place.isFixed()
+                && !site.isFixed()
                 && first.text().contains("/")
                 && Files.isRegularFile(path.get());
         NodeSetup home = runsInItsDirectory
-                ? place.setup()
-                        .with(path.get().resolveSibling(""), place.setup().build())
-                : place.setup();
+                ? site.setup().with(path.get().resolveSibling(""), site.setup().build())
+                : site.setup();
         List<String> words = new ArrayList<>(NodeReader.words(line));
         // A build can put its files anywhere.
         if (home.build().isEmpty()) {
-            words.replaceAll(word -> located(word, home.folder(), place.isHandedIn()));
+            words.replaceAll(word -> located(word, home.folder(), site.isHandedIn()));
             String program = words.get(0);
             if (!program.contains("/") && SearchPath.ours().find(program).isEmpty() && isFile(home.folder(), program)) {
                 words.set(0, "./" + program);
             }
-            if (place.isHandedIn()) {
+            if (site.isHandedIn()) {
                 Optional<String> missing = missing(words, home.folder());
                 if (missing.isPresent()) {
                     warnOfProject(first, home.folder());
                     return Optional.of(
-                            Case.Node.missing(first.place(), home.node() + " has no " + missing.get() + "."));
+                            Case.Node.missing(first.position(), home.node() + " has no " + missing.get() + "."));
                 }
             } else {
                 check(line, words, home.folder());
@@ -201,11 +201,10 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
 
     /** With a build, the program is chosen after that. Without one, only a jar can run. */
     private static Optional<Case.Node> jarOrDirectory(
-            List<Yaml.Scalar> line, Path named, SortedMap<String, Yaml.Scalar> arguments, Place place) {
+            List<Yaml.Scalar> line, Path named, SortedMap<String, Yaml.Scalar> arguments, Site site) {
         Yaml.Scalar first = line.get(0);
         List<String> fixed = NodeReader.words(line.subList(1, line.size()));
-        NodeSetup setup =
-                place.isFixed() ? place.setup() : place.setup().with(named.resolveSibling(""), Optional.empty());
+        NodeSetup setup = site.isFixed() ? site.setup() : site.setup().with(named.resolveSibling(""), Optional.empty());
         NodeSpec.Command command = new NodeSpec.Command(named, fixed, Optional.of(setup)).running(named);
         if (setup.build().isPresent()) {
             return Optional.of(new Case.Node(first, command, arguments));
@@ -218,17 +217,17 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
             }
             return Optional.of(new Case.Node(first, command.running(new Jar(named)), arguments));
         } catch (UnusableNodeException e) {
-            if (!place.isHandedIn()) {
+            if (!site.isHandedIn()) {
                 return first.refuse(e.found(), "an executable or a jar", e.fix());
             }
             warnOfProject(first, named);
-            return Optional.of(Case.Node.missing(first.place(), setup.node() + ": " + e.getMessage() + "."));
+            return Optional.of(Case.Node.missing(first.position(), setup.node() + ": " + e.getMessage() + "."));
         }
     }
 
     private static void warnOfProject(Yaml command, Path submission) {
         if (!Projects.at(submission).isEmpty()) {
-            command.place().warn("a submission that is a project, and is not built", ASK_FOR_BUILD);
+            command.position().warn("a submission that is a project, and is not built", ASK_FOR_BUILD);
         }
     }
 
@@ -270,11 +269,11 @@ record SubmissionReader(NodeReader nodeReader, Duration limit) {
             CommandReader.ofExperiment(directory).executable(first, program);
         } else if (SearchPath.ours().find(program).isEmpty()) {
             String fix = "install it, unless the nodes run in a container that has it; for a file write ./" + program;
-            first.place().warn("\"" + program + "\", which is not in the PATH here", fix);
+            first.position().warn("\"" + program + "\", which is not in the PATH here", fix);
         } else {
             String fix = "write its path from there, or from the experiment's directory";
             ScriptArgument.missingIn(words, directory)
-                    .ifPresent(i -> line.get(i).place().warn("no file " + words.get(i) + " in " + directory, fix));
+                    .ifPresent(i -> line.get(i).position().warn("no file " + words.get(i) + " in " + directory, fix));
         }
     }
 }

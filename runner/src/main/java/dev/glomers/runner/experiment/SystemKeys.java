@@ -40,7 +40,7 @@ record SystemKeys(Path file, SystemDescription description, Map<List<Object>, In
     }
 
     Case.Node node() {
-        Yaml.Scalar written = new Yaml.Scalar(description.services().place(), file.toString(), Yaml.Kind.TEXT);
+        Yaml.Scalar written = new Yaml.Scalar(description.services().position(), file.toString(), Yaml.Kind.TEXT);
         return new Case.Node(written, new NodeSpec.Services(new SystemFile(file), List.of()), new TreeMap<>());
     }
 
@@ -53,7 +53,7 @@ record SystemKeys(Path file, SystemDescription description, Map<List<Object>, In
         int count = nodeCounts.computeIfAbsent(variant, first -> countNodes(arguments, workload));
         Yaml.Scalar given = options.put(
                 TestOption.NODE_COUNT.label(),
-                new Yaml.Scalar(description.services().place(), Integer.toString(count), Yaml.Kind.NUMBER));
+                new Yaml.Scalar(description.services().position(), Integer.toString(count), Yaml.Kind.NUMBER));
         if (given != null) {
             given.refuse("node-count beside services", "a count in each service", "remove it");
         }
@@ -63,7 +63,7 @@ record SystemKeys(Path file, SystemDescription description, Map<List<Object>, In
         if ((long) nodeCounts.size() * description.names().size() > MAX_CHECKED_SERVICES) {
             description
                     .services()
-                    .place()
+                    .position()
                     .refuseWhole(
                             "more than " + MAX_CHECKED_SERVICES + " services in all variants of the system",
                             "a matrix that can be run",
@@ -103,11 +103,11 @@ record SystemKeys(Path file, SystemDescription description, Map<List<Object>, In
         if (!labels.isEmpty()) {
             options.put(
                     TestOption.NEMESIS.label(),
-                    new Yaml.Scalar(faults.place(), String.join(",", labels), Yaml.Kind.TEXT));
+                    new Yaml.Scalar(faults.position(), String.join(",", labels), Yaml.Kind.TEXT));
         }
         if (!scopes.isEmpty()) {
             String text = new FaultScopes(scopes).toString();
-            options.put(TestOption.NEMESIS_TARGETS.label(), new Yaml.Scalar(faults.place(), text, Yaml.Kind.TEXT));
+            options.put(TestOption.NEMESIS_TARGETS.label(), new Yaml.Scalar(faults.position(), text, Yaml.Kind.TEXT));
         }
         return options;
     }

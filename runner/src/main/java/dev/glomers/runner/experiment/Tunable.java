@@ -55,9 +55,9 @@ public record Tunable(String name, List<String> values, boolean isRange) {
                 return;
             }
             String flag = "--" + Parameters.named(name).bare();
-            int place = arguments.indexOf(flag);
-            if (place >= 0 && place + 1 < arguments.size()) {
-                arguments.set(place + 1, value);
+            int index = arguments.indexOf(flag);
+            if (index >= 0 && index + 1 < arguments.size()) {
+                arguments.set(index + 1, value);
             } else {
                 arguments.addAll(List.of(flag, value));
             }
@@ -66,13 +66,13 @@ public record Tunable(String name, List<String> values, boolean isRange) {
             return node.withArguments(arguments);
         }
         // Without a workplace, the executable's path is absolute.
-        NodeSetup place = command.workplace()
+        NodeSetup setup = command.workplace()
                 .orElseGet(() -> new NodeSetup(
                         command.label(), command.executable().resolveSibling(""), new TreeMap<>(), Optional.empty()));
-        SortedMap<String, String> all = new TreeMap<>(place.environment());
+        SortedMap<String, String> all = new TreeMap<>(setup.environment());
         all.putAll(environment);
         NodeSetup changed =
-                new NodeSetup(place.node(), place.folder(), all, place.build(), place.user(), place.builtBy());
+                new NodeSetup(setup.node(), setup.folder(), all, setup.build(), setup.user(), setup.builtBy());
         return new NodeSpec.Command(command.executable(), arguments, Optional.of(changed));
     }
 }

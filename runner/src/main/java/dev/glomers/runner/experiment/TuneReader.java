@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * A case's {@code tune}: parameters of the node, each with a range or a list of values, for the cells that fit
  * {@code when}.
  */
-record TuneReader(Map<Tunable, Yaml.Place> tunables, SortedMap<String, Set<String>> when) {
+record TuneReader(Map<Tunable, Yaml.Position> tunables, SortedMap<String, Set<String>> when) {
     private static final String EXPECTED = "a range such as {from: 50 ms, to: 2 s}, or a list of values";
     private static final Pattern NUMBER = Pattern.compile("([0-9]{1,12}(?:\\.[0-9]{1,6})?) *([A-Za-z%]*)");
     private static final Map<String, Double> MILLIS = Map.of("ms", 1.0, "s", 1000.0, "min", 60_000.0);
@@ -31,7 +31,7 @@ record TuneReader(Map<Tunable, Yaml.Place> tunables, SortedMap<String, Set<Strin
     }
 
     static TuneReader read(Yaml.Mapping entries, MatrixReader matrixReader) {
-        Map<Tunable, Yaml.Place> tunables = new LinkedHashMap<>();
+        Map<Tunable, Yaml.Position> tunables = new LinkedHashMap<>();
         SortedMap<String, Set<String>> when = new TreeMap<>();
         ExperimentKeys.entries(entries, "tune").forEach((name, entry) -> {
             if (name.equals("when")) {
@@ -50,12 +50,12 @@ record TuneReader(Map<Tunable, Yaml.Place> tunables, SortedMap<String, Set<Strin
         return ExpectationReader.matches(when, parameters) ? List.copyOf(tunables.keySet()) : List.of();
     }
 
-    private static Optional<String> name(String name, Yaml.Place place, MatrixReader matrixReader) {
-        Parameters.Parameter parameter = matrixReader.resolve(name, place);
+    private static Optional<String> name(String name, Yaml.Position position, MatrixReader matrixReader) {
+        Parameters.Parameter parameter = matrixReader.resolve(name, position);
         if (parameter.isArgument() || Tunable.isVariable(name)) {
             return Optional.of(parameter.name());
         }
-        return place.refuse(
+        return position.refuse(
                 name + ", which is not a parameter of the node",
                 "an argument or an environment variable of the node",
                 "write it below matrix, or " + Parameters.ARGUMENT_PREFIX + name + " if the node has such an argument");
@@ -91,7 +91,7 @@ record TuneReader(Map<Tunable, Yaml.Place> tunables, SortedMap<String, Set<Strin
         return Optional.of(new Bound(number, !form.group(1).contains("."), form.group(2)));
     }
 
-    private static Optional<Tunable> range(String name, Yaml.Place end, Bound first, Bound last) {
+    private static Optional<Tunable> range(String name, Yaml.Position end, Bound first, Bound last) {
         boolean areTimes = MILLIS.containsKey(first.unit()) && MILLIS.containsKey(last.unit());
         Bound from = areTimes ? first.inMillis() : first;
         Bound to = areTimes ? last.inMillis() : last;

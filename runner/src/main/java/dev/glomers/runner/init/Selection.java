@@ -35,9 +35,9 @@ record Selection(Api api, InitHints hints, List<String> resources) {
                 throw UserError.badValue("--resource", name, "a path, or one of " + Cut.at(names, 400));
             }
         }
-        Map<String, Yaml.Place> places = new LinkedHashMap<>();
+        Map<String, Yaml.Position> places = new LinkedHashMap<>();
         Stream.concat(hints.only().stream(), hints.skip().stream())
-                .forEach(each -> places.put(each.text(), each.place()));
+                .forEach(each -> places.put(each.text(), each.position()));
         hints.bodies().forEach((name, entry) -> places.put(name, entry.key()));
         places.forEach((name, place) -> {
             if (isUnknown(name)) {

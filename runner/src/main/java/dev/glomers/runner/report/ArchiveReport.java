@@ -157,11 +157,11 @@ public record ArchiveReport(
         }
         Map<Integer, List<RunSteps.Shown>> steps = runSteps.find();
         List<Row> rows = new ArrayList<>();
-        for (int place = 0; place < runs.size(); place++) {
-            ListedRun run = runs.get(place);
+        for (int index = 0; index < runs.size(); index++) {
+            ListedRun run = runs.get(index);
             Optional<ListedRun> previous =
-                    runs.stream().skip(place + 1).filter(run::hasEngineOf).findFirst();
-            rows.add(row(run, comparisons.ofRow(run, previous), steps.getOrDefault(place, List.of())));
+                    runs.stream().skip(index + 1).filter(run::hasEngineOf).findFirst();
+            rows.add(row(run, comparisons.ofRow(run, previous), steps.getOrDefault(index, List.of())));
         }
         List<HuntRow> hunts = archive.huntsOf(name).stream()
                 .limit(HUNTS_SHOWN)

@@ -63,23 +63,23 @@ public record CellPage(
         Path shared = CellDirectory.create(variation.run().directory().resolve(SHARED));
         Assets.shared().forEach((name, text) -> AtomicFile.write(shared.resolve(name), text));
         // In parallel, since there may be a thousand pages, and they don't depend on each other.
-        IntStream.range(0, cells.size()).parallel().forEach(place -> {
+        IntStream.range(0, cells.size()).parallel().forEach(index -> {
             Path directory = Archive.cellFolder(
-                    variation.run().directory(), cells.get(place).id());
-            AtomicFile.write(directory.resolve(FILE), render(variation, cells, place));
+                    variation.run().directory(), cells.get(index).id());
+            AtomicFile.write(directory.resolve(FILE), render(variation, cells, index));
         });
     }
 
-    static String render(Variation variation, List<CellRecord> cells, int place) {
-        CellRecord cell = cells.get(place);
+    static String render(Variation variation, List<CellRecord> cells, int index) {
+        CellRecord cell = cells.get(index);
         Run run = variation.run();
         Path directory = Archive.cellFolder(run.directory(), cell.id());
         CellPage page = new CellPage(
                 run,
                 cell,
                 variation.label(cell),
-                place == 0 ? null : neighbour(variation, cells.get(place - 1)),
-                place + 1 == cells.size() ? null : neighbour(variation, cells.get(place + 1)),
+                index == 0 ? null : neighbour(variation, cells.get(index - 1)),
+                index + 1 == cells.size() ? null : neighbour(variation, cells.get(index + 1)),
                 Archive.detail(run.directory(), cell.id()).orElse(CellDetail.NONE),
                 CellFiles.links(directory));
         return Assets.render("cell.jte", page);

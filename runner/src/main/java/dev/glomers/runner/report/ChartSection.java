@@ -180,12 +180,12 @@ public record ChartSection(
         return setups;
     }
 
-    private static List<Entry> draw(int place, List<Content> contents, DotLayout layout, ChartData data) {
+    private static List<Entry> draw(int index, List<Content> contents, DotLayout layout, ChartData data) {
         return contents.stream()
                 .map(content -> new Entry(
                         content.metric(),
                         DotChart.of(content.metric(), content.cells(), layout, data::link),
-                        "report-%s-%s.svg".formatted(place + 1, content.metric().label())))
+                        "report-%s-%s.svg".formatted(index + 1, content.metric().label())))
                 .toList();
     }
 

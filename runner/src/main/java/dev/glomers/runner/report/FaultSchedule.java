@@ -32,24 +32,24 @@ public final class FaultSchedule {
         }
 
         /** A fault that outlasts the time limit ends with the last request, whose time the nemesis does not choose. */
-        private double end(int place) {
+        private double end(int index) {
             String limit = Axes.value(cell, TestOption.TIME_LIMIT.label());
-            FaultImpact fault = faults.get(place);
+            FaultImpact fault = faults.get(index);
             double seconds = Axes.isNumber(limit) ? Double.parseDouble(limit) : fault.to();
             return fault.from() < seconds ? Math.min(fault.to(), seconds) : fault.to();
         }
 
         private boolean hasTimesOf(Member other) {
             return faults.size() == other.faults.size()
-                    && IntStream.range(0, faults.size()).allMatch(place -> coincides(other, place));
+                    && IntStream.range(0, faults.size()).allMatch(index -> coincides(other, index));
         }
 
-        private boolean coincides(Member other, int place) {
-            FaultImpact own = faults.get(place);
-            FaultImpact theirs = other.faults.get(place);
+        private boolean coincides(Member other, int index) {
+            FaultImpact own = faults.get(index);
+            FaultImpact theirs = other.faults.get(index);
             return own.fault().equals(theirs.fault())
                     && Math.abs(own.from() - theirs.from()) <= TOLERANCE_SECONDS
-                    && Math.abs(end(place) - other.end(place)) <= TOLERANCE_SECONDS;
+                    && Math.abs(end(index) - other.end(index)) <= TOLERANCE_SECONDS;
         }
 
         private List<String> kinds() {

@@ -67,7 +67,7 @@ public record FaultSchedules(List<FaultSchedule> all) {
                 .reduce(1, Math::max));
     }
 
-    /** The place of a span on a time axis of this length, in CSS. */
+    /** The position of a span on a time axis of this length, in CSS. */
     public static String position(FaultSchedule.Span span, int seconds) {
         double percent = 100.0 / seconds;
         return String.format(

@@ -49,24 +49,24 @@ public record FaultTable(List<String> columns, List<Row> rows, FaultSchedules sc
     public record Row(String system, String kind, String majority, List<Count> counts) {}
 
     /** One fault in one test. */
-    public record Strike(String system, CellRecord cell, FaultImpact impact) {
+    public record Injected(String system, CellRecord cell, FaultImpact impact) {
         boolean hasStopped() {
             return impact.downtime() > 0;
         }
     }
 
     /** The faults of one row and one column. */
-    public record Count(List<Strike> strikes) {
-        private List<Strike> stoppingShortestFirst() {
-            return strikes.stream()
-                    .filter(Strike::hasStopped)
-                    .sorted(comparingDouble(strike -> strike.impact().downtime()))
+    public record Count(List<Injected> injections) {
+        private List<Injected> stoppingShortestFirst() {
+            return injections.stream()
+                    .filter(Injected::hasStopped)
+                    .sorted(comparingDouble(injection -> injection.impact().downtime()))
                     .toList();
         }
 
         /** The address of the test with the longest outage; empty if there was none. */
         public String link(CellAddresses addresses) {
-            List<Strike> stopping = stoppingShortestFirst();
+            List<Injected> stopping = stoppingShortestFirst();
             return stopping.isEmpty()
                     ? ""
                     : addresses.ofFaults(stopping.get(stopping.size() - 1).cell());
@@ -74,23 +74,23 @@ public record FaultTable(List<String> columns, List<Row> rows, FaultSchedules sc
 
         /** The share of these faults that stopped the service. */
         public int percent() {
-            return 100 * stoppingShortestFirst().size() / Math.max(1, strikes.size());
+            return 100 * stoppingShortestFirst().size() / Math.max(1, injections.size());
         }
 
         /** {@code 4 of 5, for 1.2–5.6 s}. */
         public String words() {
-            List<Strike> stopping = stoppingShortestFirst();
-            String count = UnitFormat.count(stopping.size()) + " of " + UnitFormat.count(strikes.size());
+            List<Injected> stopping = stoppingShortestFirst();
+            String count = UnitFormat.count(stopping.size()) + " of " + UnitFormat.count(injections.size());
             if (stopping.isEmpty()) {
-                return strikes.isEmpty() ? Numbers.NOTHING : count;
+                return injections.isEmpty() ? Numbers.NOTHING : count;
             }
             String range = Stream.of(stopping.get(0), stopping.get(stopping.size() - 1))
-                    .map(strike ->
-                            String.format(Locale.ROOT, "%.1f", strike.impact().downtime()))
+                    .map(injection -> String.format(
+                            Locale.ROOT, "%.1f", injection.impact().downtime()))
                     .distinct()
                     .collect(joining("–"));
             long shared = stopping.stream()
-                    .filter(strike -> strike.impact().isShared())
+                    .filter(injection -> injection.impact().isShared())
                     .count();
             return count + ", for " + range + " s" + (shared == 0 ? "" : " (" + shared + " with other faults)");
         }
@@ -100,7 +100,7 @@ public record FaultTable(List<String> columns, List<Row> rows, FaultSchedules sc
         Run run = variation.run();
         List<String> onlyInGrid = FaultCases.of(variation).withoutCharts();
         List<FaultSchedule.Member> tests = new ArrayList<>();
-        List<Strike> strikes = new ArrayList<>();
+        List<Injected> injections = new ArrayList<>();
         for (List<CellRecord> ofCase :
                 CellGroup.by(run.cells(), CellRecord::name).values()) {
             List<String> programs = Axes.ofPrograms(ofCase);
@@ -112,20 +112,22 @@ public record FaultTable(List<String> columns, List<Row> rows, FaultSchedules sc
                 }
                 test.faults().stream()
                         .filter(impact -> impact.shape() != PartitionShape.NO_CUT)
-                        .forEach(impact -> strikes.add(new Strike(system, test.cell(), impact)));
+                        .forEach(impact -> injections.add(new Injected(system, test.cell(), impact)));
             }
         }
-        Set<String> stopped =
-                strikes.stream().filter(Strike::hasStopped).map(Strike::system).collect(toSet());
-        List<Strike> listed = strikes.stream()
-                .filter(strike -> stopped.contains(strike.system()))
+        Set<String> stopped = injections.stream()
+                .filter(Injected::hasStopped)
+                .map(Injected::system)
+                .collect(toSet());
+        List<Injected> listed = injections.stream()
+                .filter(injection -> stopped.contains(injection.system()))
                 .toList();
         List<String> nodeCounts = listed.stream()
                 .map(FaultTable::nodeCount)
                 .distinct()
                 .sorted(NODE_COUNT_ORDER)
                 .toList();
-        List<Row> rows = CellGroup.by(listed, Strike::system).values().stream()
+        List<Row> rows = CellGroup.by(listed, Injected::system).values().stream()
                 .flatMap(ofSystem -> rows(ofSystem, nodeCounts).stream())
                 .toList();
         return new FaultTable(
@@ -145,20 +147,20 @@ public record FaultTable(List<String> columns, List<Row> rows, FaultSchedules sc
     }
 
     /** Empty if the experiment does not set it, as in a system of services. */
-    private static String nodeCount(Strike strike) {
-        return strike.cell().parameters().getOrDefault(NODE_COUNT, "");
+    private static String nodeCount(Injected injection) {
+        return injection.cell().parameters().getOrDefault(NODE_COUNT, "");
     }
 
     /** The kinds that stopped the service most often come first. */
-    private static List<Row> rows(List<Strike> ofSystem, List<String> nodeCounts) {
-        List<List<Strike>> kinds = new ArrayList<>(CellGroup.by(
+    private static List<Row> rows(List<Injected> ofSystem, List<String> nodeCounts) {
+        List<List<Injected>> kinds = new ArrayList<>(CellGroup.by(
                         ofSystem, it -> List.of(it.impact().kind(), it.impact().majorityInWords()))
                 .values());
         kinds.sort(comparingInt(alike -> -new Count(alike).percent()));
         List<Row> rows = new ArrayList<>();
-        for (List<Strike> alike : kinds) {
-            Strike first = alike.get(0);
-            Map<String, List<Strike>> byCount = CellGroup.by(alike, FaultTable::nodeCount);
+        for (List<Injected> alike : kinds) {
+            Injected first = alike.get(0);
+            Map<String, List<Injected>> byCount = CellGroup.by(alike, FaultTable::nodeCount);
             List<Count> counts = nodeCounts.stream()
                     .map(count -> new Count(byCount.getOrDefault(count, List.of())))
                     .toList();

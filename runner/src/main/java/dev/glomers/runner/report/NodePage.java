@@ -184,13 +184,13 @@ public record NodePage(Run run, NodeTable.Row row, List<Part> parts) {
                     .count();
             String words =
                     "Better than %s of %s.".formatted(UnitFormat.count(worse), Plural.of(others.size(), "other"));
-            List<String> places =
+            List<String> locations =
                     others.stream().sorted().map(other -> at(scale, other)).toList();
-            return Optional.of(new NodeRank(words, places, at(scale, own), at(scale, limit.value())));
+            return Optional.of(new NodeRank(words, locations, at(scale, own), at(scale, limit.value())));
         }
 
         private static String at(Scale scale, double measurement) {
-            return String.format(Locale.ROOT, "%.1f", MARGIN + scale.place(measurement) * (WIDTH - 2 * MARGIN));
+            return String.format(Locale.ROOT, "%.1f", MARGIN + scale.coordinate(measurement) * (WIDTH - 2 * MARGIN));
         }
     }
 }

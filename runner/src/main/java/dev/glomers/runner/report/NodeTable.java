@@ -121,21 +121,21 @@ public record NodeTable(List<Challenge> challenges, List<Row> rows) {
     String csv() {
         List<Map<String, Object>> lines = new ArrayList<>();
         rows.forEach(row ->
-                lines.add(line(row.node(), place -> row.slots().get(place).word(), row.rate())));
+                lines.add(line(row.node(), index -> row.slots().get(index).word(), row.rate())));
         List<PassRate> rates =
                 IntStream.range(0, challenges.size()).mapToObj(this::rate).toList();
         int passed = rates.stream().mapToInt(PassRate::passes).sum();
         int judged = rates.stream().mapToInt(PassRate::total).sum();
-        lines.add(line("all nodes", place -> rates.get(place).passes(), new PassRate(passed, judged)));
+        lines.add(line("all nodes", index -> rates.get(index).passes(), new PassRate(passed, judged)));
         return BYTE_ORDER_MARK + CsvText.table(lines);
     }
 
     private Map<String, Object> line(String node, IntFunction<Object> slot, PassRate all) {
         Map<String, Object> line = new LinkedHashMap<>();
         line.put("node", node);
-        for (int place = 0; place < challenges.size(); place++) {
-            String name = challenges.get(place).name();
-            line.put(OUR_COLUMNS.contains(name) ? "challenge:" + name : name, slot.apply(place));
+        for (int index = 0; index < challenges.size(); index++) {
+            String name = challenges.get(index).name();
+            line.put(OUR_COLUMNS.contains(name) ? "challenge:" + name : name, slot.apply(index));
         }
         line.put("passed", all.passes());
         line.put("judged", all.total());

@@ -59,9 +59,9 @@ public final class PackedRunPages {
     private static Optional<String> cellPage(Run run, Path directory) {
         List<CellRecord> cells = addresses(run).cellsWithPages();
         return IntStream.range(0, cells.size())
-                .filter(place -> directory.equals(
-                        Archive.cellFolder(run.directory(), cells.get(place).id())))
-                .mapToObj(place -> CellPage.render(Variation.of(run), cells, place))
+                .filter(index -> directory.equals(
+                        Archive.cellFolder(run.directory(), cells.get(index).id())))
+                .mapToObj(index -> CellPage.render(Variation.of(run), cells, index))
                 .findFirst();
     }
 }

@@ -113,7 +113,7 @@ public record Page(
                 .toList();
     }
 
-    /** The address of the cell's page, or of its place on this page. */
+    /** The address of the cell's page, or of its position on this page. */
     public String link(CellRecord cell) {
         return addresses.of(cell);
     }

@@ -18,9 +18,9 @@ public record PublishedComparison(
         @Nullable Double here) {
     static List<PublishedComparison> of(Run run) {
         List<PublishedComparison> comparisons = new ArrayList<>();
-        for (int place = 0; place < run.cells().size(); place++) {
-            CellRecord cell = run.cells().get(place);
-            for (PublishedRecord published : run.manifest().plan().get(place).records()) {
+        for (int index = 0; index < run.cells().size(); index++) {
+            CellRecord cell = run.cells().get(index);
+            for (PublishedRecord published : run.manifest().plan().get(index).records()) {
                 Metric.of(published.metric()).ifPresent(metric -> {
                     Double here = cell.status() == CellStatus.VALID ? cell.metric(metric) : null;
                     comparisons.add(new PublishedComparison(cell, metric, published, here));

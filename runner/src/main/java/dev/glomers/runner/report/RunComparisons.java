@@ -99,8 +99,8 @@ public final class RunComparisons {
     }
 
     private static Set<String> testsThatRan(RunTable run) {
-        int id = run.place("cell");
-        int status = run.place("status");
+        int id = run.index("cell");
+        int status = run.index("status");
         return run.rows().stream()
                 .filter(row -> !row[status].equals(CellStatus.NOT_RUN.label()))
                 .map(row -> row[id])

@@ -24,8 +24,8 @@ public record RunVerdict(List<Outcome> outcomes) {
     }
 
     static RunVerdict of(RunTable table) {
-        int status = table.place("status");
-        int grade = table.place("grade");
+        int status = table.index("status");
+        int grade = table.index("grade");
         return new RunVerdict(table.rows().stream()
                 .map(row -> new Outcome(
                         Labeled.parse(row[status], CellStatus.UNREADABLE), Labeled.parse(row[grade], Grade.NONE)))

@@ -65,7 +65,7 @@ final class BuildSteps {
 
     /** Checks the revision out into an empty directory, and runs the script there. Returns the node's directory in it. */
     Path runScriptAt(NodeSetup.NodeBuild.Revision revision, Path tree) throws InterruptedException {
-        Path folder = revision.placeIn(tree, setup.folder());
+        Path folder = revision.directoryIn(tree, setup.folder());
         announce(build.describe(), () -> {
             Optional<String> why =
                     log.run(checkOut(revision, tree), "git read-tree " + revision.name(), build.limit(), stopSwitch);
@@ -159,12 +159,12 @@ final class BuildSteps {
     private List<Product> built(Project project, Announcement announcement)
             throws InterruptedException, UnusableNodeException {
         Path root = project.root();
-        String place = root.equals(setup.folder()) ? "" : "in " + shown(root) + ", ";
+        String location = root.equals(setup.folder()) ? "" : "in " + shown(root) + ", ";
         try {
             return isSkipped
                     ? project.lastBuilt()
                     : project.build(command ->
-                            announcement.run(() -> shell(command, root).map(why -> place + why)));
+                            announcement.run(() -> shell(command, root).map(why -> location + why)));
         } catch (IOException e) {
             throw new UnusableNodeException(
                     "a project whose files can't be read or written (" + e + ")",

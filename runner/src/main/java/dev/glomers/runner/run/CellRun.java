@@ -41,7 +41,7 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
     void run(Cell planned, HarnessTurns.Turn turn) throws InterruptedException {
         RunWriter writer = context.writer();
         // A resumed run goes on as it began.
-        Cell cell = writer.manifest().leftUnpaired(planned.id()) ? planned.unpaired() : planned;
+        Cell cell = writer.manifest().hadOwnSeed(planned.id()) ? planned.withOwnSeed() : planned;
         PreparedTest task = CellTask.of(cell, runSeed);
         try (turn;
                 CpuAccounts.Account account = cpu.open()) {

@@ -11,7 +11,7 @@ import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSpec;
-import dev.glomers.runner.experiment.Pairing;
+import dev.glomers.runner.experiment.SharedSeed;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * Chooses the seeds of the tests of a cell. Unless the experiment has one, the first seed follows from the run's seed and
- * the cell's id or its {@link Pairing}, and each further seed from the one before, whatever the engine. The cell runs with
+ * the cell's id or its {@link SharedSeed}, and each further seed from the one before, whatever the engine. The cell runs with
  * the first one whose faults hit a node, in all settings that share it.
  */
 public final class CellTask {
@@ -53,20 +53,20 @@ public final class CellTask {
     public static long seedOf(Cell cell, long runSeed) {
         return cell.seed().orElseGet(() -> {
             long first = seed(runSeed, seedName(cell));
-            long shared = cell.pairing()
-                    .map(pairing -> seedThatHitsAll(cell, pairing, first))
+            long shared = cell.sharedSeed()
+                    .map(sharedSeed -> seedThatHitsAll(cell, sharedSeed, first))
                     .orElse(first);
             // The command line may have changed the cell's faults.
-            return seedThatHits(cell, Pairing.faultOptionsOf(cell), shared).orElse(shared);
+            return seedThatHits(cell, SharedSeed.faultOptionsOf(cell), shared).orElse(shared);
         });
     }
 
     /** Each setting in turn skips the seeds that miss there, until all accept one. A setting that no seed hits has no say. */
-    private static long seedThatHitsAll(Cell cell, Pairing pairing, long first) {
+    private static long seedThatHitsAll(Cell cell, SharedSeed sharedSeed, long first) {
         long seed = first;
         for (int round = 0; round < MAX_ROUNDS; round++) {
             long proposed = seed;
-            for (Map<TestOption, String> options : pairing.faultOptions()) {
+            for (Map<TestOption, String> options : sharedSeed.faultOptions()) {
                 seed = seedThatHits(cell, options, seed).orElse(seed);
             }
             if (seed == proposed) {
@@ -79,7 +79,7 @@ public final class CellTask {
     /** The test of a cell with the next seed, if there is one with which the faults of the cell hit a node. */
     static Optional<PreparedTest> next(Cell cell, PreparedTest last) {
         OptionalLong seed = seedThatHits(
-                cell, Pairing.faultOptionsOf(cell), seed(last.plan().seed(), seedName(cell)));
+                cell, SharedSeed.faultOptionsOf(cell), seed(last.plan().seed(), seedName(cell)));
         return seed.isPresent() ? Optional.of(outsideHunt(cell).test(seed.getAsLong())) : Optional.empty();
     }
 
@@ -98,7 +98,7 @@ public final class CellTask {
     private static OptionalLong seedThatHits(Cell cell, Map<TestOption, String> options, long first) {
         LongStream seeds = LongStream.iterate(first, last -> seed(last, seedName(cell)));
         return FaultSeeds.first(
-                Pairing.nodes(options), option -> options.getOrDefault(option, option.defaultValue()), seeds);
+                SharedSeed.nodes(options), option -> options.getOrDefault(option, option.defaultValue()), seeds);
     }
 
     /** Whether an engine runs the cell in virtual time. True for a cell without a node, which does not run at all. */
@@ -114,8 +114,8 @@ public final class CellTask {
 
     /** Does not depend on the node, so that all nodes of an experiment get the same requests. */
     private static String seedName(Cell cell) {
-        if (cell.pairing().isPresent()) {
-            return cell.pairing().get().seedName(cell);
+        if (cell.sharedSeed().isPresent()) {
+            return cell.sharedSeed().get().seedName(cell);
         }
         return cell.parameters().containsKey(Experiment.NODE)
                 ? cell.name() + cell.options() + cell.parameters().getOrDefault("repeat", "")

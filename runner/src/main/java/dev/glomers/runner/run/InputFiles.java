@@ -98,8 +98,8 @@ public record InputFiles(Path bundled, Optional<Path> checkoutJar, boolean isInC
                     .filter(path -> !SHARED_DIRECTORIES.contains(path))
                     .forEach(paths::add);
             command.workplace()
-                    .filter(place -> !SHARED_DIRECTORIES.contains(place.folder()))
-                    .ifPresent(place -> paths.add(place.folder()));
+                    .filter(directory -> !SHARED_DIRECTORIES.contains(directory.folder()))
+                    .ifPresent(directory -> paths.add(directory.folder()));
         }
         for (String word : words) {
             if (word.startsWith("/") && word.indexOf('\0') < 0 && Files.isRegularFile(Path.of(word))) {

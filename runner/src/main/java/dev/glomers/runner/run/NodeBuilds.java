@@ -103,15 +103,15 @@ public final class NodeBuilds implements AutoCloseable {
     public List<Cell> ready(List<Cell> cells) throws InterruptedException {
         Map<Cell, NodeSpec> built = new LinkedHashMap<>();
         SortedMap<String, String> facts = new TreeMap<>();
-        for (NodeSetup place : NodeSetup.toBuild(cells)) {
-            NodeBuild build = place.build().orElseThrow();
+        for (NodeSetup setup : NodeSetup.toBuild(cells)) {
+            NodeBuild build = setup.build().orElseThrow();
             built.putAll(build(
-                    place,
+                    setup,
                     cells.stream()
                             .filter(cell -> cell.node() instanceof NodeSpec.Command command
-                                    && command.workplace().equals(Optional.of(place)))
+                                    && command.workplace().equals(Optional.of(setup)))
                             .toList()));
-            build.revision().ifPresent(revision -> facts.put("node " + place.node() + "-commit", revision.commit()));
+            build.revision().ifPresent(revision -> facts.put("node " + setup.node() + "-commit", revision.commit()));
         }
         if (built.isEmpty()) {
             return cells;
@@ -127,39 +127,39 @@ public final class NodeBuilds implements AutoCloseable {
     }
 
     /** Builds one node, and returns what each of its cells runs. */
-    private Map<Cell, NodeSpec> build(NodeSetup place, List<Cell> cells) throws InterruptedException {
-        BuildSteps steps = steps(place);
+    private Map<Cell, NodeSpec> build(NodeSetup setup, List<Cell> cells) throws InterruptedException {
+        BuildSteps steps = steps(setup);
         Map<Cell, NodeSpec> nodes = new LinkedHashMap<>();
         try {
-            NodeSetup built = place.builtIn(runScript(place, steps));
+            NodeSetup built = setup.builtIn(runScript(setup, steps));
             for (List<Cell> same : CellGroup.by(
                             cells, cell -> commandIn(built, cell).program())
                     .values()) {
                 nodes.putAll(nodesOf(same, built, steps));
             }
         } catch (BuildSteps.FailedException e) {
-            NodeSpec missing = notBuilt(place.node() + " was not built: " + e.getMessage() + ". " + logHint(place));
+            NodeSpec missing = notBuilt(setup.node() + " was not built: " + e.getMessage() + ". " + logHint(setup));
             cells.forEach(cell -> nodes.putIfAbsent(cell, missing));
         }
         return nodes;
     }
 
     /** Returns the directory in which the node now is. */
-    private Path runScript(NodeSetup place, BuildSteps steps) throws InterruptedException {
-        Optional<NodeBuild.Revision> revision = place.build().orElseThrow().revision();
+    private Path runScript(NodeSetup setup, BuildSteps steps) throws InterruptedException {
+        Optional<NodeBuild.Revision> revision = setup.build().orElseThrow().revision();
         if (revision.isEmpty()) {
             steps.runScript();
-            return place.folder();
+            return setup.folder();
         }
         try {
-            Path tree = scratch().resolve(fileName(place));
+            Path tree = scratch().resolve(fileName(setup));
             // Two nodes of the command line can have the same name.
             for (int number = 2; Files.exists(tree); number++) {
-                tree = tree.resolveSibling(fileName(place) + "-" + number);
+                tree = tree.resolveSibling(fileName(setup) + "-" + number);
             }
             return steps.runScriptAt(revision.get(), Files.createDirectory(tree));
         } catch (IOException e) {
-            throw ArchiveException.notWritten(directory.resolve(log(place)), e);
+            throw ArchiveException.notWritten(directory.resolve(log(setup)), e);
         }
     }
 
@@ -194,12 +194,12 @@ public final class NodeBuilds implements AutoCloseable {
         return new NodeSpec.Command(planned.executable(), planned.arguments(), Optional.of(built));
     }
 
-    private static NodeSpec checked(NodeSpec.Command command, NodeSetup place) {
+    private static NodeSpec checked(NodeSpec.Command command, NodeSetup setup) {
         return command.file()
                 .filter(file -> !Files.isRegularFile(file) || !Files.isExecutable(file))
                 .flatMap(file -> new ProgramFile(file).problem())
                 .map(problem -> notBuilt("%s was built, but not %s: %s. %s"
-                        .formatted(place.node(), command.executable(), problem, logHint(place))))
+                        .formatted(setup.node(), command.executable(), problem, logHint(setup))))
                 .orElse(command);
     }
 
@@ -207,21 +207,21 @@ public final class NodeBuilds implements AutoCloseable {
         return new NodeSpec.Missing(CellStatus.NOT_BUILT, why);
     }
 
-    private BuildSteps steps(NodeSetup place) {
+    private BuildSteps steps(NodeSetup setup) {
         return new BuildSteps(
-                place, logs.computeIfAbsent(directory.resolve(log(place)), BuildLog::new), stopSwitch, events);
+                setup, logs.computeIfAbsent(directory.resolve(log(setup)), BuildLog::new), stopSwitch, events);
     }
 
-    private static String fileName(NodeSetup place) {
-        return Cell.idOf(place.node(), Collections.emptySortedMap(), "node");
+    private static String fileName(NodeSetup setup) {
+        return Cell.idOf(setup.node(), Collections.emptySortedMap(), "node");
     }
 
-    private static Path log(NodeSetup place) {
-        return Path.of("builds", fileName(place) + ".log");
+    private static Path log(NodeSetup setup) {
+        return Path.of("builds", fileName(setup) + ".log");
     }
 
-    private static String logHint(NodeSetup place) {
-        return "The output of its build is in " + log(place) + " in the run's directory.";
+    private static String logHint(NodeSetup setup) {
+        return "The output of its build is in " + log(setup) + " in the run's directory.";
     }
 
     private Path scratch() throws IOException {

@@ -89,12 +89,12 @@ public final class Provenance {
                     || command.workplace().get().build().isPresent()) {
                 continue;
             }
-            NodeSetup place = command.workplace().get();
-            String name = NODE + place.node();
-            Path file = command.ownFile().orElse(place.folder());
+            NodeSetup setup = command.workplace().get();
+            String name = NODE + setup.node();
+            Path file = command.ownFile().orElse(setup.folder());
             boolean isFurther = !files.getOrDefault(name, file).equals(file);
             if (files.putIfAbsent(isFurther ? name + " " + file : name, file) == null && !isFurther) {
-                commit(place.folder()).ifPresent(commit -> facts.put(name + COMMIT, commit));
+                commit(setup.folder()).ifPresent(commit -> facts.put(name + COMMIT, commit));
             }
         }
         String suffix = isBuilt ? "-sha256-as-built" : "-sha256";

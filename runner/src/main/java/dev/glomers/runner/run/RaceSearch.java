@@ -166,13 +166,13 @@ final class RaceSearch {
     /** Runs a test again up to where the budget has ended its requests, and leaves its files in this directory. */
     private GradedTest rerun(GradedTest test, boolean preempts, Path directory)
             throws IOException, InterruptedException {
-        TestPlan played = test.outcome().plan().orElse(test.task().plan());
-        OptionalDouble end = played.settings().limits().windDownSeconds();
+        TestPlan actual = test.outcome().plan().orElse(test.task().plan());
+        OptionalDouble end = actual.settings().limits().windDownSeconds();
         Cell dense = ChallengeRaces.testOf(cell, preempts);
         if (end.isPresent()) {
             dense = dense.withOptions(Map.of(TestOption.WIND_DOWN, Double.toString(end.getAsDouble())));
         }
-        return runTest(dense, played.seed(), context.newAttempt(dense, directory, PURPOSE));
+        return runTest(dense, actual.seed(), context.newAttempt(dense, directory, PURPOSE));
     }
 
     /** Replaces the cell's files by those of the test with the race, and returns that test as the cell's. */

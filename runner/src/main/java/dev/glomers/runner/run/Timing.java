@@ -90,11 +90,11 @@ public final class Timing {
                 .toList();
         List<Duration> loads = new ArrayList<>(Collections.nCopies(count, Duration.ZERO));
         List<Integer> ours = new ArrayList<>();
-        for (int place : longestFirst) {
+        for (int position : longestFirst) {
             int min = loads.indexOf(Collections.min(loads));
-            loads.set(min, loads.get(min).plus(times.get(place)));
+            loads.set(min, loads.get(min).plus(times.get(position)));
             if (min == index - 1) {
-                ours.add(place);
+                ours.add(position);
             }
         }
         return ours.stream().sorted().map(cells::get).toList();

@@ -23,8 +23,8 @@ final class BehaviourCurveTest {
         HuntWriter writer =
                 HuntWriter.start(Archive.open(folder), SampleHunts.manifest(SampleCells.START, null, "a", "b"));
         for (long seed = 1; seed <= 20; seed++) {
-            writer.add(SampleHunts.play("a", seed, ""));
-            writer.add(SampleHunts.play("b", seed, ""));
+            writer.add(SampleHunts.test("a", seed, ""));
+            writer.add(SampleHunts.test("b", seed, ""));
         }
         List.of(rows).forEach(writer::add);
         writer.release();

@@ -20,12 +20,12 @@ final class HuntMergeTest {
     @TempDir
     private Path folder = Path.of("");
 
-    private Path shard(int index, int count, TestRecord... plays) {
+    private Path shard(int index, int count, TestRecord... tests) {
         Shard shard = new Shard(index, count, List.of("a"));
         return SampleHunts.write(
                 Archive.open(folder.resolve("shard-" + index)),
                 SampleHunts.manifest(SampleCells.START.plusSeconds(index), shard, "a"),
-                List.of(plays));
+                List.of(tests));
     }
 
     private HuntRecord merged(Path... shards) {
@@ -36,13 +36,13 @@ final class HuntMergeTest {
 
     @Test
     void whatSeveralShardsMetIsOneFindWithAllItsPlays() {
-        Path first = shard(1, 2, SampleHunts.play("a", 5, "lost"), SampleHunts.play("a", 7, "stale"));
+        Path first = shard(1, 2, SampleHunts.test("a", 5, "lost"), SampleHunts.test("a", 7, "stale"));
         Path second = shard(
-                2, 2, SampleHunts.play("a", 2, "lost"), SampleHunts.play("a", 4, "lost"), SampleHunts.play("a", 6, ""));
+                2, 2, SampleHunts.test("a", 2, "lost"), SampleHunts.test("a", 4, "lost"), SampleHunts.test("a", 6, ""));
 
         HuntRecord hunt = merged(first, second);
 
-        assertEquals(5, hunt.played());
+        assertEquals(5, hunt.testCount());
         assertEquals(
                 List.of("lost", "stale"),
                 hunt.finds().stream().map(HuntFailure::failure).toList());
@@ -56,8 +56,8 @@ final class HuntMergeTest {
 
     @Test
     void theFindThatWasMadeSmallIsTheOneThatStays() throws IOException {
-        Path first = shard(1, 2, SampleHunts.play("a", 5, "lost"));
-        Path second = shard(2, 2, SampleHunts.play("a", 2, "lost"));
+        Path first = shard(1, 2, SampleHunts.test("a", 5, "lost"));
+        Path second = shard(2, 2, SampleHunts.test("a", 2, "lost"));
         HuntWriter writer =
                 HuntWriter.resume(first, new Resumption(SampleCells.START.plusSeconds(9), List.of()), 100, 60_000);
         HuntFailure.Small small = new HuntFailure.Small("1 op", true, "", null, List.of());
@@ -76,8 +76,8 @@ final class HuntMergeTest {
 
     @Test
     void aKnownFindDoesNotHideANewOneWithTheSameSignature() {
-        Path first = shard(1, 2, SampleHunts.play("a", 1, "lost"));
-        Path second = shard(2, 2, SampleHunts.play("a", 2, "lost"));
+        Path first = shard(1, 2, SampleHunts.test("a", 1, "lost"));
+        Path second = shard(2, 2, SampleHunts.test("a", 2, "lost"));
         HuntWriter writer =
                 HuntWriter.resume(first, new Resumption(SampleCells.START.plusSeconds(9), List.of()), 100, 60_000);
         writer.write(SampleHunts.find("a", 1, "lost", "gone").asKnown("accepted beside another anomaly"));
@@ -125,17 +125,17 @@ final class HuntMergeTest {
 
     @Test
     void ofAShardThatWasBegunTwiceTheNewerCounts() {
-        Path first = shard(1, 2, SampleHunts.play("a", 1, ""));
-        Path again = shard(1, 2, SampleHunts.play("a", 1, ""), SampleHunts.play("a", 3, ""));
+        Path first = shard(1, 2, SampleHunts.test("a", 1, ""));
+        Path again = shard(1, 2, SampleHunts.test("a", 1, ""), SampleHunts.test("a", 3, ""));
         Path second = shard(2, 2);
         Merge merge = Merge.of(List.of(first, again, second));
         assertEquals(1, merge.passedOver().size());
-        assertEquals(2, merged(first, again, second).played());
+        assertEquals(2, merged(first, again, second).testCount());
     }
 
     @Test
     void shardsPassTogetherUnlessOneWasInterrupted() {
-        Path first = shard(1, 2, SampleHunts.play("a", 1, ""));
+        Path first = shard(1, 2, SampleHunts.test("a", 1, ""));
         Path second = shard(
                 2,
                 2,

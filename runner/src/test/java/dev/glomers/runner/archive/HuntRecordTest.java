@@ -35,9 +35,9 @@ final class HuntRecordTest {
     void whatWasPlayedAndFoundIsThereAlthoughItsWriterWasCutOff() {
         HuntWriter writer = started();
         writer.write(SampleHunts.find("a", 2, "lost", "gone"));
-        writer.add(SampleHunts.play("a", 1, ""));
-        writer.add(SampleHunts.play("a", 2, "lost"));
-        writer.add(SampleHunts.play("b=1,c=2", 1, ""));
+        writer.add(SampleHunts.test("a", 1, ""));
+        writer.add(SampleHunts.test("a", 2, "lost"));
+        writer.add(SampleHunts.test("b=1,c=2", 1, ""));
 
         HuntRecord hunt = HuntRecord.read(writer.directory());
 
@@ -51,7 +51,7 @@ final class HuntRecordTest {
     @Test
     void theTimeAfterTheLastVerdictCountsAlsoInAResumedHunt() {
         HuntWriter writer = started();
-        writer.add(SampleHunts.play("a", 1, ""));
+        writer.add(SampleHunts.test("a", 1, ""));
         writer.writeSpent(new HuntManifest.TimeSpent(70_000, 60_000));
         writer.release();
         HuntWriter.resume(writer.directory(), new Resumption(SampleCells.START, List.of("hunt")), 200, 90_000)
@@ -77,31 +77,31 @@ final class HuntRecordTest {
     @Test
     void conditionsComeBackAsTheyWere() {
         HuntWriter writer = started();
-        TestRecord play =
+        TestRecord test =
                 new TestRecord("a", 7, 3, "", new TreeMap<>(Map.of("nemesis", "kill, \"x\"=&;\n%", "ü", "=1")));
-        writer.add(play);
+        writer.add(test);
         writer.release();
-        List<TestRecord> plays = new ArrayList<>();
-        HuntRecord.read(writer.directory()).plays(plays::add);
-        assertEquals(List.of(play), plays);
+        List<TestRecord> tests = new ArrayList<>();
+        HuntRecord.read(writer.directory()).readTests(tests::add);
+        assertEquals(List.of(test), tests);
     }
 
     @Test
     void aRowThatWasCutIsNoneAndTheNextOneStandsOnALineOfItsOwn() throws IOException {
         HuntWriter writer = started();
-        writer.add(SampleHunts.play("a", 1, ""));
+        writer.add(SampleHunts.test("a", 1, ""));
         writer.release();
-        Path plays = writer.directory().resolve("plays.csv");
-        Files.writeString(plays, "a,99", StandardOpenOption.APPEND);
-        assertEquals(1, HuntRecord.read(writer.directory()).played());
+        Path tests = writer.directory().resolve("plays.csv");
+        Files.writeString(tests, "a,99", StandardOpenOption.APPEND);
+        assertEquals(1, HuntRecord.read(writer.directory()).testCount());
 
         HuntWriter again = HuntWriter.resume(
                 writer.directory(), new Resumption(SampleCells.START, List.of("explore")), 200, 90_000);
-        again.add(SampleHunts.play("a", 2, ""));
+        again.add(SampleHunts.test("a", 2, ""));
         again.release();
 
         HuntRecord hunt = HuntRecord.read(writer.directory());
-        assertEquals(2, hunt.played());
+        assertEquals(2, hunt.testCount());
         assertEquals(200, hunt.manifest().seeds());
         assertEquals(1, hunt.manifest().run().resumptions().size());
     }
@@ -109,10 +109,10 @@ final class HuntRecordTest {
     @Test
     void aPlayThatStandsThereTwiceCountsOnce() {
         HuntWriter writer = started();
-        writer.add(SampleHunts.play("a", 1, ""));
-        writer.add(SampleHunts.play("a", 1, ""));
+        writer.add(SampleHunts.test("a", 1, ""));
+        writer.add(SampleHunts.test("a", 1, ""));
         writer.release();
-        assertEquals(1, HuntRecord.read(writer.directory()).played());
+        assertEquals(1, HuntRecord.read(writer.directory()).testCount());
     }
 
     @Test
@@ -120,8 +120,8 @@ final class HuntRecordTest {
         HuntWriter writer = started();
         writer.write(SampleHunts.find("a", 2, "lost", "gone"));
         writer.write(SampleHunts.find("a", 3, "stale", "late"));
-        writer.add(SampleHunts.play("a", 2, "lost"));
-        writer.add(SampleHunts.play("a", 3, "stale"));
+        writer.add(SampleHunts.test("a", 2, "lost"));
+        writer.add(SampleHunts.test("a", 3, "stale"));
         writer.release();
         Path cut = writer.finds().resolve("a,seed=2.json");
         Files.writeString(cut, Files.readString(cut).substring(0, 60));

@@ -100,10 +100,10 @@ final class PublishedResultsIT {
         assertEquals(cells.stream().map(CellRecord::id).toList(), table.column("cell"));
         for (int i = 0; i < cells.size(); i++) {
             String[] row = table.rows().get(i);
-            assertEquals(cells.get(i).status().label(), row[table.place("status")]);
+            assertEquals(cells.get(i).status().label(), row[table.index("status")]);
             cells.get(i)
                     .metrics()
-                    .forEach((metric, value) -> assertEquals(value, RunTable.figure(row[table.place(metric)]), metric));
+                    .forEach((metric, value) -> assertEquals(value, RunTable.figure(row[table.index(metric)]), metric));
         }
     }
 

@@ -44,7 +44,7 @@ public final class SampleCells {
         return new SampleCells(id);
     }
 
-    /** A cell at this place of a matrix, with the id that a run would give it. */
+    /** A cell at this position of a matrix, with the id that a run would give it. */
     public static SampleCells at(Map<String, String> varying) {
         List<String> parts = new ArrayList<>();
         new TreeMap<>(varying).forEach((key, value) -> parts.add(key + "=" + value));

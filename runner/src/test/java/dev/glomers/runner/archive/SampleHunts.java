@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Hunts as an archive might hold them. */
 public final class SampleHunts {
-    /** The way in which a play of {@link #swarm} fails that has kills and a short interval. */
+    /** The way in which a test of {@link #swarm} fails that has kills and a short interval. */
     public static final String LOST = "lost";
 
     private SampleHunts() {}
@@ -55,20 +55,20 @@ public final class SampleHunts {
     private static SortedMap<String, String> parameters(String id) {
         SortedMap<String, String> parameters = new TreeMap<>(Map.of("rate", "10"));
         for (String part : id.split(",", -1)) {
-            String[] pair = part.split("=", 2);
-            if (pair.length == 2) {
-                parameters.put(pair[0], pair[1]);
+            String[] entry = part.split("=", 2);
+            if (entry.length == 2) {
+                parameters.put(entry[0], entry[1]);
             }
         }
         return parameters;
     }
 
-    /** A play without conditions of its own. */
-    public static TestRecord play(String cell, long seed, String failure) {
+    /** A test without conditions of its own. */
+    public static TestRecord test(String cell, long seed, String failure) {
         return new TestRecord(cell, seed, 100 * seed, failure, Collections.emptySortedMap());
     }
 
-    /** A find of the first play that met it. */
+    /** A find of the first test that met it. */
     public static HuntFailure find(String cell, long seed, String failure, String explanation) {
         return new HuntFailure(
                 cell,
@@ -81,12 +81,12 @@ public final class SampleHunts {
                 Collections.emptySortedMap());
     }
 
-    /** A hunt that has ended, with these plays and what they found. */
-    public static Path write(Archive archive, HuntManifest manifest, List<TestRecord> plays) {
+    /** A hunt that has ended, with these tests and what they found. */
+    public static Path write(Archive archive, HuntManifest manifest, List<TestRecord> tests) {
         HuntWriter writer = HuntWriter.start(archive, manifest);
-        plays.forEach(writer::add);
-        plays.stream().filter(TestRecord::hasFailed).forEach(play -> {
-            HuntFailure find = find(play.cell(), play.seed(), play.failure(), "It was not as expected.");
+        tests.forEach(writer::add);
+        tests.stream().filter(TestRecord::hasFailed).forEach(test -> {
+            HuntFailure find = find(test.cell(), test.seed(), test.failure(), "It was not as expected.");
             if (HuntRecord.read(writer.directory()).finds().stream().noneMatch(find::isSameAs)) {
                 writer.write(find);
             }
@@ -98,7 +98,7 @@ public final class SampleHunts {
     }
 
     /**
-     * 2,000 plays of a cell, each with conditions of its own; those with kills and short intervals fail now and then.
+     * 2,000 tests of a cell, each with conditions of its own; those with kills and short intervals fail now and then.
      */
     public static Path swarm(Archive archive, Instant start) {
         Random random = new Random(7);

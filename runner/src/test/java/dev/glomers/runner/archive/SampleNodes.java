@@ -56,23 +56,23 @@ public final class SampleNodes {
     public static Path course(Archive archive, List<String> names) {
         List<SampleCells> cells = new ArrayList<>();
         for (String challenge : CHALLENGES) {
-            for (int place = 0; place < names.size(); place++) {
-                cells.add(cell(challenge, names.get(place), place));
+            for (int index = 0; index < names.size(); index++) {
+                cells.add(cell(challenge, names.get(index), index));
             }
         }
         return SampleRuns.write(archive, "course", "Whose nodes pass the fly.io challenges?", cells, cells.size());
     }
 
     /** A cell as an experiment with nodes has it: its node's name is a parameter, its case the challenge. */
-    public static SampleCells cell(String challenge, String node, int place) {
-        SampleCells cell = SampleCells.cell(challenge + ",node=" + place)
+    public static SampleCells cell(String challenge, String node, int index) {
+        SampleCells cell = SampleCells.cell(challenge + ",node=" + index)
                 .named(challenge)
-                .with(Map.of("node", node, "command", "run-" + place, "workload", "broadcast", "node-count", "5"));
-        Random random = new Random(31L * challenge.hashCode() + place);
-        if (place == 4) {
+                .with(Map.of("node", node, "command", "run-" + index, "workload", "broadcast", "node-count", "5"));
+        Random random = new Random(31L * challenge.hashCode() + index);
+        if (index == 4) {
             return cell.expectValid().ended(CellStatus.NOT_BUILT, null, BUILD);
         }
-        if (CHALLENGES.indexOf(challenge) > 16 - place % 7) {
+        if (CHALLENGES.indexOf(challenge) > 16 - index % 7) {
             return cell.ended(CellStatus.NOT_HANDED_IN, null, "");
         }
         double messages = 1 + random.nextInt(200) / 7.0;
@@ -84,7 +84,7 @@ public final class SampleNodes {
         if (challenge.startsWith("3d-") || challenge.startsWith("3e")) {
             cell.expectBelow(Metric.MSGS_PER_OP, 20, "< 20").expectBelow(Metric.STABLE_P50, 400, "< 400 ms");
         }
-        if (place == 0) {
+        if (index == 0) {
             return cell;
         }
         return switch (random.nextInt(12)) {

@@ -85,11 +85,11 @@ final class ReportInBrowserIT {
     }
 
     private static List<String> column(String name) {
-        int place = browser.texts("#table thead th").stream()
+        int index = browser.texts("#table thead th").stream()
                 .map(heading -> heading.split("\\s", 2)[0])
                 .toList()
                 .indexOf(name);
-        return browser.texts("#table tbody td:nth-child(" + (place + 1) + ")");
+        return browser.texts("#table tbody td:nth-child(" + (index + 1) + ")");
     }
 
     @Test

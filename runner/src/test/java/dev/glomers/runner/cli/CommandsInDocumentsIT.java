@@ -77,7 +77,7 @@ final class CommandsInDocumentsIT {
                 .filter(block -> block.whyNotRun().isEmpty())
                 .toList();
         assertTrue(blocks.size() > 20, () -> blocks.size() + " blocks");
-        return blocks.stream().map(block -> dynamicTest(block.place(), () -> play(block.script())));
+        return blocks.stream().map(block -> dynamicTest(block.location(), () -> play(block.script())));
     }
 
     private void play(String block) throws IOException, InterruptedException {

@@ -173,12 +173,12 @@ final class ContinuousIntegrationIT {
                     input.getKey(), input.getValue().path("default").asString(""));
             values.put("inputs." + input.getKey(), value);
         }
-        Path place = Files.createDirectories(folder.resolve("glomers/.github/actions/challenges"));
+        Path directory = Files.createDirectories(folder.resolve("glomers/.github/actions/challenges"));
         String artifact = "";
         for (JsonNode step : action.at("/runs/steps")) {
             Path output = Files.writeString(folder.resolve("github-output"), "");
             Map<String, String> environment = new TreeMap<>(Map.of(
-                    "GITHUB_ACTION_PATH", place.toString(),
+                    "GITHUB_ACTION_PATH", directory.toString(),
                     "GITHUB_OUTPUT", output.toString(),
                     "GITHUB_RUN_ATTEMPT", "2",
                     "GITHUB_STEP_SUMMARY", folder.resolve("shown.md").toString()));

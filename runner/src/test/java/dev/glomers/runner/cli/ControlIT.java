@@ -65,7 +65,7 @@ final class ControlIT {
         String screen = hunt(0, workload, "last");
         HuntRecord hunt =
                 HuntRecord.read(Archive.open(folder.resolve("results")).hunts().get(0));
-        assertEquals(1, hunt.played());
+        assertEquals(1, hunt.testCount());
         assertEquals(List.of(), hunt.finds());
         assertTrue(screen.contains(words), screen);
         for (String report : List.of("report.md", "report.html")) {

@@ -8,7 +8,7 @@ import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.AvoidedCause;
 import dev.glomers.runner.archive.HuntRecord;
-import dev.glomers.runner.archive.StrikeFile;
+import dev.glomers.runner.archive.InjectionFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,7 +104,7 @@ final class HuntAvoidanceIT {
 
     private static Map<Long, List<Object>> testsOf(HuntRecord hunt) {
         Map<Long, List<Object>> tests = new TreeMap<>();
-        StrikeFile.read(
+        InjectionFile.read(
                 hunt,
                 row -> tests.put(
                         row.seed(), List.of(row.causes().avoided(), row.causes().survived())));

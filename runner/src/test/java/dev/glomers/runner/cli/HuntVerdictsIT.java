@@ -11,7 +11,7 @@ import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.HuntRecord;
-import dev.glomers.runner.archive.StrikeFile;
+import dev.glomers.runner.archive.InjectionFile;
 import dev.glomers.runner.report.hunt.HuntJUnitXml;
 import dev.glomers.runner.report.hunt.HuntReport;
 import dev.glomers.runner.report.hunt.ReportedFailure;
@@ -218,7 +218,7 @@ final class HuntVerdictsIT {
         String pauses = KILLS.replace("kill", "pause");
         glomers(0, "hunt --seeds 2", pauses, "");
         glomers(0, "hunt --seeds 4 --resume", pauses, "");
-        Map<Long, List<StrikeFile.Count>> resumed = strikesBySeed();
+        Map<Long, List<InjectionFile.Count>> resumed = injectionsBySeed();
 
         Printed parallel = Printed.by(
                 "hunt",
@@ -230,23 +230,23 @@ final class HuntVerdictsIT {
                 "--results",
                 folder.resolve("results").toString());
         assertEquals(0, parallel.exitCode(), parallel::toString);
-        assertEquals(resumed, strikesBySeed());
+        assertEquals(resumed, injectionsBySeed());
 
         glomers(0, "hunt --from 3 --seeds 2", pauses, "");
         resumed.keySet().removeAll(List.of(1L, 2L));
-        assertNotEquals(resumed, strikesBySeed(), "Without the earlier tests, the same seeds strike elsewhere.");
+        assertNotEquals(resumed, injectionsBySeed(), "Without the earlier tests, the same seeds strike elsewhere.");
     }
 
-    private Map<Long, List<StrikeFile.Count>> strikesBySeed() {
-        Map<Long, List<StrikeFile.Count>> strikes = new TreeMap<>();
-        StrikeFile.read(
+    private Map<Long, List<InjectionFile.Count>> injectionsBySeed() {
+        Map<Long, List<InjectionFile.Count>> injections = new TreeMap<>();
+        InjectionFile.read(
                 lastHunt(),
-                row -> strikes.put(
+                row -> injections.put(
                         row.seed(),
                         row.points().stream()
                                 .filter(count -> count.struck() > 0)
                                 .toList()));
-        return strikes;
+        return injections;
     }
 
     @Test

@@ -94,7 +94,7 @@ final class SignaturesIT {
         HuntRecord hunt = hunt("--seeds", "12");
 
         assertEquals(List.of(BAD_KEY, NO_ROOM), news(hunt), printed::toString);
-        assertEquals(12, hunt.played());
+        assertEquals(12, hunt.testCount());
         assertEquals(12 + 2, Files.readAllLines(folder.resolve("starts")).size());
     }
 
@@ -215,7 +215,7 @@ final class SignaturesIT {
         node("[ -n \"$spun\" ] || ( (head -c 300M /dev/zero | md5sum >&2; exec sleep 99) & ); spun=yes");
         Duration before = ofChildren();
 
-        assertEquals(1, hunt("--seeds", "1").played());
+        assertEquals(1, hunt("--seeds", "1").testCount());
 
         assertTrue(ofChildren().minus(before).toMillis() >= 300, printed::toString);
     }

@@ -71,10 +71,10 @@ final class DockerDocumentsIT {
         List<DocumentedCommands> blocks = DocumentedCommands.all().stream()
                 .filter(block -> block.whyNotRun()
                         .map(DocumentedCommands.NEEDS_DOCKER::equals)
-                        .orElse(block.place().startsWith("docs/guides/maelstrom.md:")))
+                        .orElse(block.location().startsWith("docs/guides/maelstrom.md:")))
                 .toList();
         assertFalse(blocks.isEmpty());
-        return blocks.stream().map(block -> dynamicTest(block.place(), () -> run(block.script())));
+        return blocks.stream().map(block -> dynamicTest(block.location(), () -> run(block.script())));
     }
 
     private void run(String script) throws IOException, InterruptedException {

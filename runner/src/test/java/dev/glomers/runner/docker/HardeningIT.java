@@ -63,21 +63,21 @@ final class HardeningIT {
                 "interfaces", "lo"));
         // In KiB.
         expected.put("file-size", Long.toString(1L << 20));
-        for (String place : List.of("/", "/etc", "/opt/glomers", "/node")) {
-            expected.put("writes " + place, "no");
+        for (String location : List.of("/", "/etc", "/opt/glomers", "/node")) {
+            expected.put("writes " + location, "no");
         }
         expected.put("writes /tmp", "yes");
         expected.forEach((name, value) -> assertEquals(value, seen.get(name), () -> name + " in " + seen));
-        for (String place : List.of("/", "/node")) {
-            assertTrue(options(seen, place).contains("ro"), seen::toString);
+        for (String location : List.of("/", "/node")) {
+            assertTrue(options(seen, location).contains("ro"), seen::toString);
         }
         assertTrue(options(seen, "/tmp").containsAll(List.of("rw", "nosuid", "nodev", "size=524288k")), seen::toString);
         String quota = String.valueOf(seen.get("quota")).split(" ", 2)[0];
         assertEquals(CPU_PERIOD_MICROS * Runtime.getRuntime().availableProcessors(), Long.parseLong(quota));
     }
 
-    private static List<String> options(Map<String, String> seen, String place) {
-        String[] mount = String.valueOf(seen.get("mount " + place)).split(" ", 2);
+    private static List<String> options(Map<String, String> seen, String location) {
+        String[] mount = String.valueOf(seen.get("mount " + location)).split(" ", 2);
         return List.of(mount[mount.length - 1].split(",", -1));
     }
 }

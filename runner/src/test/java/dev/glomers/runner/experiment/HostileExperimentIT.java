@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files that were made to harm their reader: each is refused in words, with the place, and soon. */
+/** Files that were made to harm their reader: each is refused in words, with the position, and soon. */
 final class HostileExperimentIT {
     private static final String WELL = "question: q\nworkload: echo\nnode: echo\n";
 

@@ -93,7 +93,7 @@ final class NodesTest {
         return assertInstanceOf(NodeSpec.Command.class, cell.node());
     }
 
-    private static NodeSetup place(Cell cell) {
+    private static NodeSetup setup(Cell cell) {
         return command(cell).workplace().orElseThrow();
     }
 
@@ -273,14 +273,14 @@ final class NodesTest {
         assertEquals(Path.of("./run"), command(cells.get(0)).executable());
         assertEquals(
                 new NodeSetup("alice", folder.resolve("alice"), new TreeMap<>(), Optional.empty()),
-                place(cells.get(0)));
+                setup(cells.get(0)));
         assertEquals(Path.of("sh"), command(cells.get(1)).executable());
         assertEquals(List.of("./node.py", "-v"), command(cells.get(1)).arguments());
-        assertEquals(Map.of("PYTHONUNBUFFERED", "1"), place(cells.get(1)).environment());
+        assertEquals(Map.of("PYTHONUNBUFFERED", "1"), setup(cells.get(1)).environment());
         assertEquals(
                 Optional.of(folder.resolve("bob/node.py")),
                 command(cells.get(1)).ownFile());
-        assertEquals(folder, place(cells.get(2)).folder());
+        assertEquals(folder, setup(cells.get(2)).folder());
         assertEquals(List.of("bob/node.py"), command(cells.get(2)).arguments());
     }
 
@@ -299,7 +299,7 @@ final class NodesTest {
             """).get(0);
         assertEquals(
                 Optional.of(new NodeBuild(Optional.empty(), "make", Duration.ofSeconds(90))),
-                place(cell).build());
+                setup(cell).build());
         assertEquals(Path.of("./bin/x"), command(cell).executable());
     }
 
@@ -336,8 +336,8 @@ final class NodesTest {
         assertEquals(
                 List.of("alice", "bob the <b>", "zoe"),
                 cells.stream().map(cell -> cell.parameters().get("node")).toList());
-        assertEquals(folder.resolve("students/alice"), place(cells.get(0)).folder());
-        assertEquals(Map.of("A", "b"), place(cells.get(1)).environment());
+        assertEquals(folder.resolve("students/alice"), setup(cells.get(0)).folder());
+        assertEquals(Map.of("A", "b"), setup(cells.get(1)).environment());
         assertEquals(
                 new NodeSpec.Missing(CellStatus.NOT_HANDED_IN, "zoe has no ./run."),
                 cells.get(2).node());

@@ -57,7 +57,7 @@ final class Mutations {
         this.corpus = corpus;
     }
 
-    /** One of the corpus, changed in one to five places. */
+    /** One of the corpus, changed in one to five positions. */
     byte[] next() {
         byte[] input = any();
         for (int i = random.nextInt(1, 6); i > 0; i--) {
@@ -107,7 +107,7 @@ final class Mutations {
         return slice(other, from, Math.min(other.length, from + random.nextInt(512)));
     }
 
-    /** The input with what lies between the two places replaced. */
+    /** The input with what lies between the two positions replaced. */
     private static byte[] spliced(byte[] input, int from, byte[] middle, int to) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         all.write(input, 0, from);

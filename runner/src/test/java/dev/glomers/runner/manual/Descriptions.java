@@ -15,9 +15,9 @@ import java.util.TreeSet;
  * A map in a YAML resource that describes the entries of one of the product's lists for the manual. Asking for a missing
  * key fails the test, and says where to add the key.
  *
- * @param place the resource and the keys that lead to this map
+ * @param location the resource and the keys that lead to this map
  */
-record Descriptions(String place, Yaml.Mapping map) {
+record Descriptions(String location, Yaml.Mapping map) {
     /** Reads the resource with this name in the package of a class. */
     static Descriptions beside(Class<?> list, String name) {
         Problems problems = new Problems(name);
@@ -28,7 +28,7 @@ record Descriptions(String place, Yaml.Mapping map) {
 
     /** Fails unless exactly these entries are described. */
     Descriptions ofExactly(Collection<String> entries) {
-        assertEquals(new TreeSet<>(entries), new TreeSet<>(keys()), "the entries that " + place + " must describe");
+        assertEquals(new TreeSet<>(entries), new TreeSet<>(keys()), "the entries that " + location + " must describe");
         return this;
     }
 
@@ -41,7 +41,7 @@ record Descriptions(String place, Yaml.Mapping map) {
     }
 
     Descriptions get(String key) {
-        return new Descriptions(place + ": " + key, (Yaml.Mapping) required(key));
+        return new Descriptions(location + ": " + key, (Yaml.Mapping) required(key));
     }
 
     String text(String key) {
@@ -50,7 +50,7 @@ record Descriptions(String place, Yaml.Mapping map) {
 
     /** Returns a text that must consist of whole sentences. */
     String sentences(String key) {
-        return GeneratedSection.described(place + ": " + key, text(key));
+        return GeneratedSection.described(location + ": " + key, text(key));
     }
 
     List<String> list(String key) {
@@ -62,12 +62,12 @@ record Descriptions(String place, Yaml.Mapping map) {
     String paragraphs(String key) {
         StringBuilder markdown = new StringBuilder();
         for (String paragraph : list(key)) {
-            markdown.append(GeneratedSection.paragraph(GeneratedSection.described(place + ": " + key, paragraph)));
+            markdown.append(GeneratedSection.paragraph(GeneratedSection.described(location + ": " + key, paragraph)));
         }
         return markdown.toString();
     }
 
     private Yaml required(String key) {
-        return map.get(key).orElseThrow(() -> new AssertionError(place + " needs the key '" + key + "'"));
+        return map.get(key).orElseThrow(() -> new AssertionError(location + " needs the key '" + key + "'"));
     }
 }

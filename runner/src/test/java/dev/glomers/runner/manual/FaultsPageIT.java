@@ -68,10 +68,10 @@ final class FaultsPageIT {
         GeneratedSection.check(PAGE, "faults", sections.toString());
     }
 
-    /** Returns the targets or shapes of a fault. A form that is a pair has one as its first element. */
+    /** Returns the targets or shapes of a fault. A form that is a tuple has one as its first element. */
     private static List<String> targets(Fault fault) {
         return FaultDefinition.of(fault).forms().stream()
-                .map(form -> Edn.read(form) instanceof List<?> pair ? Edn.write(pair.get(0)) : form)
+                .map(form -> Edn.read(form) instanceof List<?> tuple ? Edn.write(tuple.get(0)) : form)
                 .toList();
     }
 

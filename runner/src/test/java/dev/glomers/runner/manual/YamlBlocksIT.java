@@ -34,12 +34,12 @@ final class YamlBlocksIT {
         for (Path page : pages()) {
             String text = Files.readString(page);
             for (Matcher block = BLOCK.matcher(text); block.find(); ) {
-                String place =
+                String location =
                         page + ":" + (text.substring(0, block.start()).lines().count() + 1);
                 String yaml = block.group(1);
-                tests.add(dynamicTest(place, () -> {
+                tests.add(dynamicTest(location, () -> {
                     ExampleProject project = new ExampleProject(Files.createTempDirectory(directory, "block"));
-                    assertEquals(List.of(), problemsOf(yaml, project), place);
+                    assertEquals(List.of(), problemsOf(yaml, project), location);
                 }));
             }
         }

@@ -243,12 +243,12 @@ final class ReportsIT {
             List<String> marks = mark.matcher(svg.substring(svg.lastIndexOf("</defs>") + 1))
                     .results()
                     .map(MatchResult::group)
-                    .filter(place -> place.contains("%"))
+                    .filter(location -> location.contains("%"))
                     .toList();
             assertTrue(marks.size() >= 4, picture + " has " + marks.size() + " marks");
             assertEquals(
                     List.of(),
-                    marks.stream().filter(place -> !page.contains(place)).toList(),
+                    marks.stream().filter(location -> !page.contains(location)).toList(),
                     picture);
         }
     }
@@ -259,13 +259,13 @@ final class ReportsIT {
         String page = Files.readString(run.resolve("report.html"));
         JsonNode data = dataOf(page);
         assertEquals(32, data.at("/cells/id").size());
-        for (int place = 0; place < 32; place++) {
-            boolean ran = data.at("/cells/page/" + place).asInt() == 1;
+        for (int index = 0; index < 32; index++) {
+            boolean ran = data.at("/cells/page/" + index).asInt() == 1;
             String link = ran
                     ? "cells/%s/cell.html"
-                            .formatted(data.at("/cells/id/" + place).asString())
-                    : "#c" + place;
-            assertTrue(page.contains("href=\"" + link + "\""), "no link to cell " + place);
+                            .formatted(data.at("/cells/id/" + index).asString())
+                    : "#c" + index;
+            assertTrue(page.contains("href=\"" + link + "\""), "no link to cell " + index);
         }
     }
 }

@@ -212,7 +212,7 @@ class FaultsThatMissIT {
                 "The fault partition needs more than one node.\nFix: test with two nodes or more.", cell.explanation());
     }
 
-    private final List<TestRecord> plays = new ArrayList<>();
+    private final List<TestRecord> tests = new ArrayList<>();
 
     private final class Listener implements HuntRun.Watcher {
         @Override
@@ -229,8 +229,8 @@ class FaultsThatMissIT {
         public void found(HuntFailure find) {}
 
         @Override
-        public void played(TestRecord play, long played, int failed) {
-            plays.add(play);
+        public void ended(TestRecord test, long count, int failed) {
+            tests.add(test);
         }
     }
 
@@ -246,7 +246,7 @@ class FaultsThatMissIT {
         hunt(MISS, HIT);
         assertEquals(
                 List.of(List.of("partition"), List.of()),
-                plays.stream().map(TestRecord::missedFaults).toList());
+                tests.stream().map(TestRecord::missedFaults).toList());
         assertEquals(List.of(1L, 2L), seeds, "a hunt repeats no test");
     }
 
@@ -255,8 +255,8 @@ class FaultsThatMissIT {
         hunt(HIT + " 2", HIT);
         assertEquals(
                 List.of(1L, 0L),
-                plays.stream()
-                        .map(play -> play.evidence().testsWithoutEvidence())
+                tests.stream()
+                        .map(test -> test.evidence().testsWithoutEvidence())
                         .toList());
     }
 }

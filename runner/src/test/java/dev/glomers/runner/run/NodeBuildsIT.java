@@ -43,8 +43,8 @@ final class NodeBuildsIT {
     private final List<Launch> nodes = Collections.synchronizedList(new ArrayList<>());
 
     private Cell cell(String node, NodeBuild nodeBuild) {
-        NodeSetup place = new NodeSetup(node, folder, new TreeMap<>(Map.of("WHO", node)), Optional.of(nodeBuild));
-        NodeSpec command = new NodeSpec.Command(Path.of("./out"), List.of(), Optional.of(place));
+        NodeSetup setup = new NodeSetup(node, folder, new TreeMap<>(Map.of("WHO", node)), Optional.of(nodeBuild));
+        NodeSpec command = new NodeSpec.Command(Path.of("./out"), List.of(), Optional.of(setup));
         return Cells.of(
                         Cell.idOf(node, new TreeMap<>(), "x"),
                         "echo",

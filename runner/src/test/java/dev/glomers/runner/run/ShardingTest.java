@@ -21,10 +21,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class ShardingTest {
     /** A cell that takes as many seconds as its name says. */
-    private static Cell cell(int place, int seconds) {
+    private static Cell cell(int index, int seconds) {
         return new Cell(
                 Path.of("/experiment.yaml"),
-                "%d-takes-%d".formatted(place, seconds),
+                "%d-takes-%d".formatted(index, seconds),
                 Integer.toString(seconds),
                 "echo",
                 new NodeSpec.Program("echo", List.of()),
@@ -46,7 +46,7 @@ final class ShardingTest {
 
     private static List<Cell> cells(int... seconds) {
         return IntStream.range(0, seconds.length)
-                .mapToObj(place -> cell(place, seconds[place]))
+                .mapToObj(index -> cell(index, seconds[index]))
                 .toList();
     }
 

@@ -32,7 +32,7 @@ public record Database(String service, int port, String user, String password, S
                 && all.get(service).orElse(null) instanceof Yaml.Mapping entry) {
             return entry;
         }
-        return new Yaml.Mapping(workload.place(), Map.of());
+        return new Yaml.Mapping(workload.position(), Map.of());
     }
 
     static Database read(Yaml.Mapping workload, String service, int usualPort) {

@@ -36,7 +36,7 @@ public record DatabaseRequest<O>(
                 .map(service -> new DatabaseRequest<>(
                         source.name(),
                         Database.read(source.workload(), service, usualPort),
-                        Optional.of(new Yaml.Scalar(written.place(), service, Yaml.Kind.TEXT)),
+                        Optional.of(new Yaml.Scalar(written.position(), service, Yaml.Kind.TEXT)),
                         source.timeout(),
                         operation,
                         template));

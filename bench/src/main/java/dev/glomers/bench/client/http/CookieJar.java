@@ -103,8 +103,8 @@ public final class CookieJar {
 
     private void store(String setCookie, String requestPath, long serverSeconds, long nowNanos) {
         String[] parts = setCookie.split(";", -1);
-        String[] pair = parts[0].split("=", 2);
-        if (pair.length < 2 || pair[0].isBlank()) {
+        String[] cookie = parts[0].split("=", 2);
+        if (cookie.length < 2 || cookie[0].isBlank()) {
             return;
         }
         String defaultPath = requestPath.substring(0, Math.max(1, requestPath.lastIndexOf('/')));
@@ -124,9 +124,9 @@ public final class CookieJar {
             }
         }
         long seconds = Math.max(0, Math.min(maxAge.orElse(untilExpires), MAX_AGE_SECONDS));
-        String name = pair[0].strip();
+        String name = cookie[0].strip();
         cookies.put(
-                List.of(name, path), new Cookie(name, pair[1].strip(), path, nowNanos + seconds * NANOS_PER_SECOND));
+                List.of(name, path), new Cookie(name, cookie[1].strip(), path, nowNanos + seconds * NANOS_PER_SECOND));
     }
 
     /**

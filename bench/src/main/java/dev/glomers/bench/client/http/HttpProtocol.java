@@ -99,9 +99,9 @@ public final class HttpProtocol implements ClientProtocol<HttpRequestSpec> {
         if (request.isEmpty()) {
             return Optional.empty();
         }
-        Yaml.Place place = written.get().place();
+        Yaml.Position position = written.get().position();
         Template url = reader.readEscaped(
-                new Yaml.Scalar(place, request.get().group(2), Yaml.Kind.TEXT),
+                new Yaml.Scalar(position, request.get().group(2), Yaml.Kind.TEXT),
                 UrlEncoding::ofLiteral,
                 UrlEncoding::ofValue);
         Template headers = headers(source);
@@ -169,7 +169,7 @@ public final class HttpProtocol implements ClientProtocol<HttpRequestSpec> {
             }
         });
         all.putAll(own);
-        return source.templates().read(new Yaml.Mapping(source.keys().place(), all));
+        return source.templates().read(new Yaml.Mapping(source.keys().position(), all));
     }
 
     /** The names of the variables before the query. */

@@ -72,7 +72,7 @@ record Pages(Kind kind, Template next, String parameter) {
                 .filter(each -> map.has(each.label()))
                 .toList();
         if (kinds.size() != 1) {
-            map.place().refuseAsConsequence(map.describe(), expected, "");
+            map.position().refuseAsConsequence(map.describe(), expected, "");
             return new Pages(Kind.NONE, NO_VALUE, "");
         }
         return read(kinds.get(0), map);
@@ -153,10 +153,11 @@ record Pages(Kind kind, Template next, String parameter) {
     }
 
     private String withParameter(String target, String value) {
-        List<String> pairs = new ArrayList<>(List.of(query(target).split("&", -1)));
-        pairs.removeIf(pair -> pair.isEmpty() || UrlEncoding.decodeForm(pair).containsKey(parameter));
-        pairs.add(UrlEncoding.ofValue(parameter) + "=" + UrlEncoding.ofValue(value));
-        return target.split("\\?", 2)[0] + "?" + String.join("&", pairs);
+        List<String> fields = new ArrayList<>(List.of(query(target).split("&", -1)));
+        fields.removeIf(
+                field -> field.isEmpty() || UrlEncoding.decodeForm(field).containsKey(parameter));
+        fields.add(UrlEncoding.ofValue(parameter) + "=" + UrlEncoding.ofValue(value));
+        return target.split("\\?", 2)[0] + "?" + String.join("&", fields);
     }
 
     private static String query(String target) {

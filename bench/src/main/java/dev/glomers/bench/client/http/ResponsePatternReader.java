@@ -38,7 +38,7 @@ final class ResponsePatternReader {
                 }
                 if (meaning == Meaning.ABSENT
                         && pattern.statuses().stream().anyMatch(ResponsePatternReader::isTransientError)) {
-                    entry.place()
+                    entry.position()
                             .warn(
                                     "a status of a transient error below absent",
                                     "leave it out, or a read that gets it counts as having found no value");

@@ -34,18 +34,18 @@ public final class UrlEncoding {
      * Encodes fields as a form. A list repeats its name, and the fields of a nested map are named {@code outer[inner]}.
      */
     public static String ofForm(Map<?, ?> fields) {
-        List<String> pairs = new ArrayList<>();
-        fields.forEach((name, value) -> addPairs(String.valueOf(name), value == null ? "" : value, pairs));
-        return String.join("&", pairs);
+        List<String> encoded = new ArrayList<>();
+        fields.forEach((name, value) -> addFields(String.valueOf(name), value == null ? "" : value, encoded));
+        return String.join("&", encoded);
     }
 
-    private static void addPairs(String name, Object value, List<String> pairs) {
+    private static void addFields(String name, Object value, List<String> encoded) {
         if (value instanceof Map<?, ?> map) {
-            map.forEach((inner, each) -> addPairs(name + "[" + inner + "]", each == null ? "" : each, pairs));
+            map.forEach((inner, each) -> addFields(name + "[" + inner + "]", each == null ? "" : each, encoded));
         } else if (value instanceof Collection<?> list) {
-            list.forEach(each -> addPairs(name, each == null ? "" : each, pairs));
+            list.forEach(each -> addFields(name, each == null ? "" : each, encoded));
         } else {
-            pairs.add(URLEncoder.encode(name, StandardCharsets.UTF_8) + "="
+            encoded.add(URLEncoder.encode(name, StandardCharsets.UTF_8) + "="
                     + URLEncoder.encode(value.toString(), StandardCharsets.UTF_8));
         }
     }
@@ -58,9 +58,9 @@ public final class UrlEncoding {
     /** Decodes a form or a query. The values of each name are in the order of the text. */
     public static Map<String, List<String>> decodeForm(String text) {
         Map<String, List<String>> fields = new LinkedHashMap<>();
-        for (String pair : text.split("&", -1)) {
-            String[] parts = pair.split("=", 2);
-            if (!pair.isEmpty()) {
+        for (String field : text.split("&", -1)) {
+            String[] parts = field.split("=", 2);
+            if (!field.isEmpty()) {
                 fields.computeIfAbsent(decode(parts[0]), name -> new ArrayList<>())
                         .add(parts.length < 2 ? "" : decode(parts[1]));
             }

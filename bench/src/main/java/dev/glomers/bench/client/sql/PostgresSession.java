@@ -24,7 +24,7 @@ final class PostgresSession implements SqlSession {
     private static final List<String> MISTAKES = List.of("0A", "22", "3F", "42");
     /** Outside a transaction block, these can commit a part of their work and then raise an error. */
     private static final List<String> PROCEDURAL = List.of("CALL", "DO");
-    /** A parameter of this type gets the type that its place in the statement needs. */
+    /** A parameter of this type gets the type that its position in the statement needs. */
     private static final int INFERRED = 0;
 
     private static final String COMMIT = "COMMIT";

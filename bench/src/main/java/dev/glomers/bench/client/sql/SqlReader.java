@@ -104,7 +104,7 @@ final class SqlReader {
             return new SqlTransaction.OfRow(name.substring(ROW.length() + 1));
         }
         if (name.matches("[A-Za-z].*")) {
-            values.add(reader.read(new Yaml.Scalar(source.place(), "${" + name + "}", Yaml.Kind.TEXT)));
+            values.add(reader.read(new Yaml.Scalar(source.position(), "${" + name + "}", Yaml.Kind.TEXT)));
         } else {
             source.refuse("$" + name, "a variable such as $value or $key", "draw random numbers below value");
         }

@@ -11,7 +11,7 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A value with places to fill in, such as {@code {from: $a|b|c, amount: $1..9}}. */
+/** A value with slots to fill in, such as {@code {from: $a|b|c, amount: $1..9}}. */
 @FunctionalInterface
 public interface Template {
     // The variables that a request can use, besides the results of other requests.

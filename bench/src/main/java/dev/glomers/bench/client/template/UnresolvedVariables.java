@@ -40,11 +40,11 @@ public final class UnresolvedVariables {
     /**
      * Where a template is used.
      *
-     * @param place such as {@code the result of read}
+     * @param location such as {@code the result of read}
      * @param consequence a clause that says what happens if a variable does not resolve
      * @param fix what the user can do about it
      */
-    public record Use(String place, String consequence, String fix) {}
+    public record Use(String location, String consequence, String fix) {}
 
     /** @param problem names the first variable that makes the value unusable */
     public record Filled(@Nullable Object value, Optional<String> problem) {}
@@ -105,7 +105,7 @@ public final class UnresolvedVariables {
             Variable variable = entry.getKey();
             Tally tally = entry.getValue();
             if (tally.isRequired && !tally.hasResolved) {
-                String cause = "The test has no verdict, because " + variable.written + " in " + variable.use.place
+                String cause = "The test has no verdict, because " + variable.written + " in " + variable.use.location
                         + " never resolved";
                 return Optional.of(advice(cause, variable, tally));
             }
@@ -116,7 +116,7 @@ public final class UnresolvedVariables {
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>();
         tallies.forEach((variable, tally) -> {
-            String subject = variable.written + " in " + variable.use.place;
+            String subject = variable.written + " in " + variable.use.location;
             String consequence = ", so " + variable.use.consequence;
             if (tally.failures > 0) {
                 String times = tally.failures == 1 ? "once" : tally.failures + " times";

@@ -121,7 +121,7 @@ final class CounterInService {
                                 change.register().equals(last.register()) && change.increase() == delta(add))) {
             return Optional.of(Sentences.withHint(
                     "%s applied %s to %s %s times: it tried again after a %s that had succeeded"
-                            .formatted(add.node(), addition, last.place(), changes.size(), last.call.type()),
+                            .formatted(add.node(), addition, last.location(), changes.size(), last.call.type()),
                     "a request that timed out may have succeeded, so retry only after an error"));
         }
         return KeyValueLog.outdatedRetry(last, attempts)
@@ -131,7 +131,7 @@ final class CounterInService {
                                         .formatted(
                                                 addition,
                                                 add.node(),
-                                                last.place(),
+                                                last.location(),
                                                 KeyValueLog.shown(last.current()),
                                                 KeyValueLog.shown(last.value())),
                                 "the new value must be the key's current value plus the request's delta"))
@@ -172,7 +172,7 @@ final class CounterInService {
                                     .sum()) {
                 return Optional.of(Sentences.withHint(
                         "%s never stored additions of %s after its cas of %s with them had failed"
-                                .formatted(cas.node(), cas.intendedIncrease(), cas.place()),
+                                .formatted(cas.node(), cas.intendedIncrease(), cas.location()),
                         KEEP_PENDING));
             }
         }

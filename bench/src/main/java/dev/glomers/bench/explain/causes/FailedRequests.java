@@ -127,7 +127,7 @@ record FailedRequests(TestTraffic traffic) {
         }
         return Optional.of(Sentences.withHint(
                 "%s tried a cas of %s at least %s times during one %s request, and the last one still failed with %s"
-                        .formatted(span.node(), last.place(), attempts.size(), function, error(last.call)),
+                        .formatted(span.node(), last.location(), attempts.size(), function, error(last.call)),
                 hint));
     }
 
@@ -142,7 +142,7 @@ record FailedRequests(TestTraffic traffic) {
                                 .formatted(
                                         failure,
                                         TestTraffic.shown(access.call.type()),
-                                        access.place(),
+                                        access.location(),
                                         error(access.call)),
                         has(access.call, ErrorCode.KEY_DOES_NOT_EXIST)
                                 ? "treat a key that does not exist as empty, and give a cas create_if_not_exists"

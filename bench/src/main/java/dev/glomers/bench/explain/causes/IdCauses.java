@@ -179,12 +179,12 @@ record IdCauses(TestTraffic traffic, AnsweredRequest first, AnsweredRequest seco
         List<List<String>> numbers = calls.stream()
                 .map(call -> NestedNumbers.inText(id(call).toString()))
                 .toList();
-        int places = numbers.stream().mapToInt(List::size).min().orElse(0);
-        return IntStream.range(0, places)
-                .anyMatch(place -> isLinear(
+        int indexes = numbers.stream().mapToInt(List::size).min().orElse(0);
+        return IntStream.range(0, indexes)
+                .anyMatch(index -> isLinear(
                         calls,
                         numbers.stream()
-                                .map(each -> Double.valueOf(each.get(place)))
+                                .map(each -> Double.valueOf(each.get(index)))
                                 .toList()));
     }
 

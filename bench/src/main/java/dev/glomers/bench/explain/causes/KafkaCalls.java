@@ -88,14 +88,14 @@ final class KafkaCalls {
         }
         for (AnsweredRequest call : traffic.acknowledged("poll")) {
             call.asked().path("offsets").forEachEntry((key, from) -> {
-                JsonNode pairs = call.answer().path("msgs").path(key);
-                polls.add(new Poll(call, key, from.asLong(0), column(pairs, 0), column(pairs, 1)));
+                JsonNode entries = call.answer().path("msgs").path(key);
+                polls.add(new Poll(call, key, from.asLong(0), column(entries, 0), column(entries, 1)));
             });
         }
     }
 
-    private static List<Long> column(JsonNode pairs, int place) {
-        return pairs.valueStream().map(pair -> pair.path(place).asLong(-1)).toList();
+    private static List<Long> column(JsonNode entries, int index) {
+        return entries.valueStream().map(entry -> entry.path(index).asLong(-1)).toList();
     }
 
     boolean hasUnsentMessage(History history) {

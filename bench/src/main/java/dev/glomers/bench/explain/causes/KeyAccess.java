@@ -35,7 +35,7 @@ final class KeyAccess {
     }
 
     /** {@code key sum of seq-kv}. */
-    String place() {
+    String location() {
         return "key " + TestTraffic.shown(call.key()) + " of " + service();
     }
 

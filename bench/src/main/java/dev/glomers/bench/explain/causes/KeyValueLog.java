@@ -76,7 +76,8 @@ final class KeyValueLog {
         }
         return Optional.of(Sentences.withHint(
                 "%s stored %s in %s, but %s answered without reading that key%s"
-                        .formatted(stored.node(), value, stored.place(), reader.node(), last == null ? "" : " again"),
+                        .formatted(
+                                stored.node(), value, stored.location(), reader.node(), last == null ? "" : " again"),
                 "read what the other nodes have stored, instead of answering from the node's own copy"));
     }
 
@@ -106,15 +107,15 @@ final class KeyValueLog {
                             "%s's cas of %s succeeded on an old value, %s instead of %s, which that service allows"
                                     .formatted(
                                             change.node(),
-                                            change.place(),
+                                            change.location(),
                                             shown(change.expected()),
                                             shown(change.current())),
                             "use lin-kv, whose cas sees every earlier write"));
         }
         KeyAccess replaced = change.lastChange.get();
         String other = replaced.node().equals(change.node()) ? "another of its requests" : replaced.node();
-        String cause =
-                "%s's write to %s replaced what %s had written there".formatted(change.node(), change.place(), other);
+        String cause = "%s's write to %s replaced what %s had written there"
+                .formatted(change.node(), change.location(), other);
         if (change.lastRead.isEmpty()) {
             return Optional.of(Sentences.withHint(
                     cause + ", without reading it",
@@ -140,7 +141,7 @@ final class KeyValueLog {
                         .formatted(
                                 cas.node(),
                                 action,
-                                cas.place(),
+                                cas.location(),
                                 cas.call.answer().path("code")),
                 "when a cas fails, read again and retry, and answer only after one has succeeded");
     }
@@ -155,7 +156,7 @@ final class KeyValueLog {
                 .findFirst()
                 .map(first -> Sentences.withHint(
                         "%s retried a failed cas of %s with a new \"from\", %s, but with the old \"to\", %s"
-                                .formatted(cas.node(), cas.place(), shown(cas.expected()), shown(cas.value())),
+                                .formatted(cas.node(), cas.location(), shown(cas.expected()), shown(cas.value())),
                         "compute the new value again after each read"));
     }
 
@@ -185,7 +186,7 @@ final class KeyValueLog {
                     .anyMatch(taken -> taken.isChange() && taken.register().equals(refused.register()));
             if (refused.isRefusedCas() && wasTaken) {
                 String cause = "Two clients got %s: %s gave it out although its cas of %s had failed"
-                        .formatted(number, refused.node(), refused.place());
+                        .formatted(number, refused.node(), refused.location());
                 return Optional.of(Sentences.withHint(
                         cause, "retry a failed cas, and answer with the number of the attempt that succeeded"));
             }

@@ -34,13 +34,13 @@ final class TestTraffic {
                 .filter(message -> scene.nodes().contains(message.packet().src()))
                 .filter(message -> scene.nodes().contains(message.packet().dest()))
                 .toList();
-        this.ofClients = new Lazy<>(() -> paired(journal.messages(), (caller, node) -> Packet.isClient(caller)));
+        this.ofClients = new Lazy<>(() -> withReplies(journal.messages(), (caller, node) -> Packet.isClient(caller)));
         this.services = new Lazy<>(
-                () -> new KeyValueLog(paired(journal.messages(), (caller, node) -> SERVICES.contains(node))));
+                () -> new KeyValueLog(withReplies(journal.messages(), (caller, node) -> SERVICES.contains(node))));
     }
 
     /** The answered requests between such callers and receivers, in the order of their responses. */
-    static List<AnsweredRequest> paired(List<Message> messages, BiPredicate<String, String> isWanted) {
+    static List<AnsweredRequest> withReplies(List<Message> messages, BiPredicate<String, String> isWanted) {
         record Pending(Message request, JsonNode body) {}
         Map<String, Pending> pending = new LinkedHashMap<>();
         List<AnsweredRequest> all = new ArrayList<>();

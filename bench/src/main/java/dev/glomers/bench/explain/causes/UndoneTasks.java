@@ -126,7 +126,7 @@ public final class UndoneTasks {
                 .toList();
         Set<String> committed = new TreeSet<>();
         int chances = 0;
-        for (AnsweredRequest call : TestTraffic.paired(first, (caller, node) -> Packet.isClient(caller))) {
+        for (AnsweredRequest call : TestTraffic.withReplies(first, (caller, node) -> Packet.isClient(caller))) {
             if (call.isOk() && call.type().equals("commit_offsets")) {
                 call.asked()
                         .path("offsets")

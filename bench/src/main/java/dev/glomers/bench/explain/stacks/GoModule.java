@@ -225,7 +225,7 @@ final class GoModule {
         return offset < 0 ? "" : memory.cString(field(FILETAB) + offset);
     }
 
-    /** Looks up an instruction in a table of pairs: a change of the value, and the length of the code that has it. */
+    /** Looks up an instruction in a table of entries: a change of the value, and the length of the code that has it. */
     private int valueAt(Function function, int tableField, long pc) {
         long offset = memory.u32(function.address + tableField);
         if (offset == 0) {

@@ -21,11 +21,11 @@ final class PythonLines {
     static int distance(int minorVersion, Cursor table, long tableEnd, long offset) {
         return minorVersion >= 11
                 ? inLocations(table, tableEnd, offset)
-                : inPairs(minorVersion == 10, table, tableEnd, offset);
+                : inEntries(minorVersion == 10, table, tableEnd, offset);
     }
 
-    /** Each pair has a length of code and a change of the line, which applies before or after that code. */
-    private static int inPairs(boolean changesBefore, Cursor table, long tableEnd, long offset) {
+    /** Each entry has a length of code and a change of the line, which applies before or after that code. */
+    private static int inEntries(boolean changesBefore, Cursor table, long tableEnd, long offset) {
         int line = 0;
         long end = 0;
         while (table.address() < tableEnd && end <= offset) {

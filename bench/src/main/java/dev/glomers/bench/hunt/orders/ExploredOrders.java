@@ -11,40 +11,40 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The orders that were played. What a node has received so far, in its order, is a place. An order is the set of all
- * places that its nodes come through. So it does not matter which of two nodes received its message first.
+ * The orders that were played. What a node has received so far, in its order, is a stage. An order is the set of all
+ * stages that its nodes come through. So it does not matter which of two nodes received its message first.
  */
 final class ExploredOrders {
     private static final int NOWHERE = -1;
     /** Finding out how many orders are left takes the square of this. */
     private static final int MAX_COMPARED = 500;
 
-    private final Map<Place, Integer> numbers = new LinkedHashMap<>();
-    private final List<Place> places = new ArrayList<>();
+    private final Map<Stage, Integer> numbers = new LinkedHashMap<>();
+    private final List<Stage> stages = new ArrayList<>();
     private final Set<Set<Integer>> orders = new LinkedHashSet<>();
-    /** The orders that come through each place. */
+    /** The orders that come through each stage. */
     private final Map<Integer, List<Set<Integer>>> through = new LinkedHashMap<>();
 
     /**
      * The beginning of an order that may not have been played yet.
      *
      * @param delays the delays that lead to it, where they differ from the scenario's, by the names of the messages
-     * @param places where each node is at its end; empty if only a play can tell
+     * @param stages where each node is at its end; empty if only a run can tell
      */
-    record Beginning(Map<String, Delay> delays, List<Integer> places) {}
+    record Beginning(Map<String, Delay> delays, List<Integer> stages) {}
 
-    /** @param before the place before this one, or {@link #NOWHERE} */
-    private record Place(int before, String step) {}
+    /** @param before the stage before this one, or {@link #NOWHERE} */
+    private record Stage(int before, String step) {}
 
     int start(String node) {
         return after(NOWHERE, node);
     }
 
-    /** The place of a node that was at a place, and has received one more message. */
+    /** The stage of a node that was at a stage, and has received one more message. */
     int after(int before, String step) {
-        return numbers.computeIfAbsent(new Place(before, step), place -> {
-            places.add(place);
-            return places.size() - 1;
+        return numbers.computeIfAbsent(new Stage(before, step), stage -> {
+            stages.add(stage);
+            return stages.size() - 1;
         });
     }
 
@@ -53,8 +53,8 @@ final class ExploredOrders {
         Set<Integer> all = new LinkedHashSet<>(order);
         boolean isNew = orders.add(all);
         if (isNew) {
-            all.forEach(place ->
-                    through.computeIfAbsent(place, key -> new ArrayList<>()).add(all));
+            all.forEach(stage ->
+                    through.computeIfAbsent(stage, key -> new ArrayList<>()).add(all));
         }
         return isNew;
     }
@@ -64,10 +64,10 @@ final class ExploredOrders {
     }
 
     boolean include(Beginning beginning) {
-        return beginning.places().stream()
-                .map(place -> through.getOrDefault(place, List.of()))
+        return beginning.stages().stream()
+                .map(stage -> through.getOrDefault(stage, List.of()))
                 .min(Comparator.comparingInt(List::size))
-                .filter(some -> some.stream().anyMatch(order -> order.containsAll(beginning.places())))
+                .filter(some -> some.stream().anyMatch(order -> order.containsAll(beginning.stages())))
                 .isPresent();
     }
 
@@ -75,7 +75,7 @@ final class ExploredOrders {
     int leastLeft(Collection<Beginning> beginnings) {
         List<Set<Integer>> apart = new ArrayList<>();
         beginnings.stream()
-                .filter(each -> !each.places().isEmpty() && !include(each))
+                .filter(each -> !each.stages().isEmpty() && !include(each))
                 .limit(MAX_COMPARED)
                 .map(this::all)
                 .filter(each -> apart.stream().allMatch(other -> excludes(each, other)))
@@ -83,24 +83,24 @@ final class ExploredOrders {
         return apart.size();
     }
 
-    /** All places of the nodes until the end of a beginning. */
+    /** All stages of the nodes until the end of a beginning. */
     private Set<Integer> all(Beginning beginning) {
         Set<Integer> all = new LinkedHashSet<>();
-        for (int end : beginning.places()) {
-            for (int place = end; place != NOWHERE; place = places.get(place).before) {
-                all.add(place);
+        for (int end : beginning.stages()) {
+            for (int stage = end; stage != NOWHERE; stage = stages.get(stage).before) {
+                all.add(stage);
             }
         }
         return all;
     }
 
-    /** Whether no order comes through all of these places, since a node can't go on from one place in two ways. */
+    /** Whether no order comes through all of these stages, since a node can't go on from one stage in two ways. */
     private boolean excludes(Set<Integer> one, Set<Integer> other) {
         Set<Integer> left = new LinkedHashSet<>();
-        other.stream().filter(place -> !one.contains(place)).forEach(place -> left.add(places.get(place).before));
+        other.stream().filter(stage -> !one.contains(stage)).forEach(stage -> left.add(stages.get(stage).before));
         return one.stream()
-                .filter(place -> !other.contains(place))
-                .map(place -> places.get(place).before)
+                .filter(stage -> !other.contains(stage))
+                .map(stage -> stages.get(stage).before)
                 .anyMatch(before -> before != NOWHERE && left.contains(before));
     }
 }

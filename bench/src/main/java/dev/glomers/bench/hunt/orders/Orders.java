@@ -54,7 +54,7 @@ public final class Orders {
     /** The messages that have been as late as possible. */
     private final Set<String> late = new LinkedHashSet<>();
 
-    private int plays;
+    private int runs;
     private int messages;
     private int undecided;
     private boolean isLimited;
@@ -122,12 +122,12 @@ public final class Orders {
                     + TracerProgram.ourProblem().map(problem -> ": " + problem).orElse(""));
         }
         return new Orders(new ScenarioRun(test.plan(), test.scenario().get()), maxLate.toNanos(), budget.start())
-                .play();
+                .runOrder();
     }
 
     /** Plays until an order fails, all have passed, or it is stopped. */
-    public Result play() {
-        while (failure == null && !waiting.isEmpty() && continues.test(plays)) {
+    public Result runOrder() {
+        while (failure == null && !waiting.isEmpty() && continues.test(runs)) {
             List<Beginning> some = next();
             List<ScenarioRun> runs = some.stream().map(this::run).toList();
             @Nullable Watched[] watched = new Watched[runs.size()];
@@ -139,11 +139,11 @@ public final class Orders {
                         return false;
                     });
             for (int i = 0; i < watched.length && failure == null; i++) {
-                Watched play = watched[i];
-                if (play == null) {
+                Watched run = watched[i];
+                if (run == null) {
                     return result(); // interrupted
                 }
-                take(some.get(i), runs.get(i), play);
+                take(some.get(i), runs.get(i), run);
             }
         }
         return result();
@@ -167,7 +167,7 @@ public final class Orders {
     }
 
     private ScenarioRun run(Beginning beginning) {
-        if (plays == 0) {
+        if (runs == 0) {
             return scenario;
         }
         List<MessageRule> rules = new ArrayList<>(delays(beginning));
@@ -181,19 +181,19 @@ public final class Orders {
         return beginning.delays().values().stream().map(Delay::rule).toList();
     }
 
-    private void take(Beginning beginning, ScenarioRun run, Watched play) {
-        plays++;
-        Validity validity = judge(run, play.outcome(), !beginning.delays().isEmpty());
+    private void take(Beginning beginning, ScenarioRun run, Watched trial) {
+        runs++;
+        Validity validity = judge(run, trial.outcome(), !beginning.delays().isEmpty());
         if (validity == Validity.INVALID) {
-            failure = new Failure(played.count() + 1, run, delays(beginning), play.outcome());
+            failure = new Failure(played.count() + 1, run, delays(beginning), trial.outcome());
             return;
         }
-        Trace trace = trace(play, beginning);
-        if (!played.add(trace.places())) {
+        Trace trace = trace(trial, beginning);
+        if (!played.add(trace.positions())) {
             return;
         }
         undecided += validity == Validity.UNKNOWN ? 1 : 0;
-        messages = plays == 1 ? trace.messages() : messages;
+        messages = runs == 1 ? trace.messages() : messages;
         for (Beginning other : trace.others(maxLateNanos, late::add)) {
             if (waiting.size() >= MAX_WAITING) {
                 isFull = true;
@@ -204,19 +204,19 @@ public final class Orders {
         isLimited |= trace.isLimited();
     }
 
-    private Trace trace(Watched play, Beginning beginning) {
-        if (play.recording().messages().unseen() > 0) {
+    private Trace trace(Watched run, Beginning beginning) {
+        if (run.recording().messages().unseen() > 0) {
             throw new ScenarioException("This scenario has too many messages to explore every order: shrink it first");
         }
-        History history = play.outcome().historyOrEmpty();
+        History history = run.outcome().historyOrEmpty();
         long startNanos = history.ops().isEmpty() ? 0 : history.ops().get(0).timeNanos();
-        return new Trace(play.recording(), beginning.delays(), startNanos, played);
+        return new Trace(run.recording(), beginning.delays(), startNanos, played);
     }
 
     /** Whether the messages of this run arrived in an order that was played. */
     boolean include(Watched run) {
         return played.include(new Beginning(
-                Map.of(), trace(run, new Beginning(Map.of(), List.of())).places()));
+                Map.of(), trace(run, new Beginning(Map.of(), List.of())).positions()));
     }
 
     /** As in a hunt, too few replies are no failure if messages are late on purpose. */

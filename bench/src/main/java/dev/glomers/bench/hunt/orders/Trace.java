@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each node and service received in a play, in its order. A message that a node sends by itself, for example after
- * a timer, has a place in this order, too.
+ * What each node and service received in a run, in its order. A message that a node sends by itself, for example after
+ * a timer, has a position in this order, too.
  *
  * <p>From this follow other orders: if a node received two messages, and the second one was not caused by the first,
  * then they can change places. After Flanagan and Godefroid, <em>Dynamic Partial-Order Reduction for Model Checking
@@ -63,13 +63,13 @@ final class Trace {
      * Without a message, the node sent one by itself. {@code past} is how many steps of each node led to this one, with
      * itself.
      */
-    private record Step(int place, String what, @Nullable Sent message, long timeNanos, Map<String, Integer> past) {}
+    private record Step(int position, String what, @Nullable Sent message, long timeNanos, Map<String, Integer> past) {}
 
     /**
      * @param delays those that differ from the scenario's
      * @param startNanos when the first op began. Before that, nothing can change places
      */
-    Trace(Recording play, Map<String, Delay> delays, long startNanos, ExploredOrders played) {
+    Trace(Recording run, Map<String, Delay> delays, long startNanos, ExploredOrders played) {
         this.played = played;
         this.startNanos = startNanos;
         this.delays = new LinkedHashMap<>(delays);
@@ -77,8 +77,8 @@ final class Trace {
         List<Sent> underWay = new ArrayList<>();
         Map<String, Map<String, Integer>> clients = new LinkedHashMap<>();
         long endNanos = 0;
-        List<MessageRule> rules = play.delays();
-        for (MessageJournal.Event event : play.messages().events()) {
+        List<MessageRule> rules = run.delays();
+        for (MessageJournal.Event event : run.messages().events()) {
             endNanos = event.timeNanos();
             if (event.isSend()) {
                 Sent message = sent(rules.get(all.size()), endNanos, clients);
@@ -144,7 +144,7 @@ final class Trace {
                 latest(last == null ? Map.of() : last.past, message == null ? Map.of() : message.past);
         past.put(node, own.size() + 1);
         Step step = new Step(
-                played.after(last == null ? played.start(node) : last.place, what), what, message, nowNanos, past);
+                played.after(last == null ? played.start(node) : last.position, what), what, message, nowNanos, past);
         own.add(step);
         return step;
     }
@@ -155,8 +155,8 @@ final class Trace {
         return latest;
     }
 
-    List<Integer> places() {
-        return steps.values().stream().flatMap(List::stream).map(Step::place).toList();
+    List<Integer> positions() {
+        return steps.values().stream().flatMap(List::stream).map(Step::position).toList();
     }
 
     /** How many messages the nodes and services received, or would have, since the first op. */
@@ -191,7 +191,7 @@ final class Trace {
                         && message.isMovable()
                         && own.get(i).timeNanos >= startNanos
                         && !Packet.isClient(message.usual.src().get(0))
-                        && isNew.test(message.isAnswer ? own.get(i).place + " " : message.name)) {
+                        && isNew.test(message.isAnswer ? own.get(i).position + " " : message.name)) {
                     Map<String, Delay> changed = unaffected(node, i + 1);
                     move(changed, message, message.usuallyDueNanos() + maxLateNanos);
                     others.add(new Beginning(changed, List.of()));
@@ -228,9 +228,9 @@ final class Trace {
             }
             move(changed, first.message, firstNanos);
         }
-        List<Integer> places = placesBefore(secondNanos, node, index);
-        places.add(played.after(index > 1 ? own.get(index - 2).place : played.start(node), second.what));
-        return Optional.of(new Beginning(changed, places));
+        List<Integer> positions = positionsBefore(secondNanos, node, index);
+        positions.add(played.after(index > 1 ? own.get(index - 2).position : played.start(node), second.what));
+        return Optional.of(new Beginning(changed, positions));
     }
 
     private static void move(Map<String, Delay> changed, Sent message, long timeNanos) {
@@ -251,13 +251,13 @@ final class Trace {
     }
 
     /** Where all other nodes are at a time, without what was caused by a node's step with this number. */
-    private List<Integer> placesBefore(long timeNanos, String node, int number) {
-        List<Integer> places = new ArrayList<>();
+    private List<Integer> positionsBefore(long timeNanos, String node, int number) {
+        List<Integer> positions = new ArrayList<>();
         steps.forEach((other, own) -> own.stream()
                 .takeWhile(step -> step.timeNanos < timeNanos && step.past.getOrDefault(node, 0) < number)
                 .reduce((before, last) -> last)
                 .filter(last -> !other.equals(node))
-                .ifPresent(last -> places.add(last.place)));
-        return places;
+                .ifPresent(last -> positions.add(last.position)));
+        return positions;
     }
 }

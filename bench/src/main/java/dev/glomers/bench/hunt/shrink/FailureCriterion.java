@@ -45,7 +45,7 @@ public record FailureCriterion(Function<TestResult, FailureKind> judge, int need
         return new FailureCriterion(judge, 1, 1);
     }
 
-    /** Plays a test until it is clear whether enough of its runs fail in this way. If so, the last one has failed. */
+    /** Runs a test until it is clear whether enough of its runs fail in this way. If so, the last one has failed. */
     boolean isMetBy(FailureKind kind, Supplier<TestResult> test) {
         int failed = 0;
         for (int left = runs; failed < needed && failed + left >= needed; left--) {

@@ -42,7 +42,7 @@ record LastFault(SmallestRun search) {
         }
         int needed = countNeeded(whole, faults);
         if (search.takeAny(alone(whole, faults.get(needed - 1)))) {
-            removeOpsAfterStrike();
+            removeOpsAfterInjection();
             return;
         }
         search.takeAny(IntStream.rangeClosed(1, Math.min(MAX_KEPT_FAULTS, needed - 1))
@@ -114,15 +114,15 @@ record LastFault(SmallestRun search) {
         return new Event(0, wait.fromNanos(), fault.client(), fault.f(), fault.value(), point, fault.aim());
     }
 
-    private void removeOpsAfterStrike() {
+    private void removeOpsAfterInjection() {
         Timeline timeline = search.ranked(0).timeline();
         search.takeAny(timeline.faults().stream().limit(1).map(fault -> {
-            long strikeNanos = timeline.period(fault.get(0)).untilNanos();
+            long injectionNanos = timeline.period(fault.get(0)).untilNanos();
             return timeline.run()
                     .with(timeline.indexes()
                             .filter(i -> timeline.isOfEnding(i)
                                     || timeline.event(i).isFault()
-                                    || timeline.event(i).timeNanos() <= strikeNanos)
+                                    || timeline.event(i).timeNanos() <= injectionNanos)
                             .map(timeline::event)
                             .toList());
         }));

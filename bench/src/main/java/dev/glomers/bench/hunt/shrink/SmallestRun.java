@@ -92,7 +92,7 @@ final class SmallestRun {
     /**
      * @param evidence the trial of the first run
      * @param isEligible whether a run may replace the first; the others are not tried
-     * @param fails plays a trial, and says whether it fails in the same way as the first
+     * @param fails runs a trial, and says whether it fails in the same way as the first
      */
     SmallestRun(
             ScenarioRun first,
@@ -158,7 +158,7 @@ final class SmallestRun {
         return !control.isStopped() && control.hasBudget().test(trials);
     }
 
-    /** Plays the smallest run again, outside the budget. Returns whether it fails in this sense. */
+    /** Runs the smallest run again, outside the budget. Returns whether it fails in this sense. */
     boolean repeat(Predicate<ShrinkTrial> failsAgain) {
         ShrinkTrial trial = new ShrinkTrial(smallest, false);
         boolean hasFailed = control.await(() -> failsAgain.test(trial)).orElse(false);

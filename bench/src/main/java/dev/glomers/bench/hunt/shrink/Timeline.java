@@ -46,7 +46,7 @@ final class Timeline {
     private final Map<Integer, Op> invocations = new TreeMap<>();
 
     /** When each fault that has waited for a point struck there. */
-    private final Map<Integer, Long> strikeNanos = new TreeMap<>();
+    private final Map<Integer, Long> injectionNanos = new TreeMap<>();
 
     private final Map<String, Long> fastestNanos = new TreeMap<>();
     private final List<List<Integer>> chains = new ArrayList<>();
@@ -60,7 +60,7 @@ final class Timeline {
                 .findFirst()
                 .orElse(events.size());
         matchInvocations();
-        matchStrikes();
+        matchInjections();
         findChains(rule);
     }
 
@@ -84,7 +84,7 @@ final class Timeline {
     }
 
     /** A fault that has not reached its point has no such op. */
-    private void matchStrikes() {
+    private void matchInjections() {
         List<Op> left = new ArrayList<>(history.nemesisOps());
         for (int i : indexes().filter(i -> event(i).point().isPresent()).toList()) {
             Event fault = event(i);
@@ -98,7 +98,7 @@ final class Timeline {
                     .findFirst()
                     .ifPresent(op -> {
                         left.remove(op);
-                        strikeNanos.put(i, op.timeNanos());
+                        injectionNanos.put(i, op.timeNanos());
                     });
         }
     }
@@ -143,7 +143,7 @@ final class Timeline {
     Period period(int index) {
         Op invocation = invocations.get(index);
         long nanos = event(index).timeNanos();
-        return invocation == null ? new Period(nanos, strikeNanos.getOrDefault(index, nanos)) : period(invocation);
+        return invocation == null ? new Period(nanos, injectionNanos.getOrDefault(index, nanos)) : period(invocation);
     }
 
     /** From the first of these events until the last one has ended. */

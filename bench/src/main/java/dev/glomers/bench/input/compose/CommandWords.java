@@ -56,7 +56,7 @@ final class CommandWords {
             line.refuse("a quote that does not end", "a second " + quote, "");
         }
         endWord();
-        return new Yaml.Sequence(line.place(), words);
+        return new Yaml.Sequence(line.position(), words);
     }
 
     private static char unescaped(char c) {
@@ -68,7 +68,7 @@ final class CommandWords {
     }
 
     private void dropRest(char operator) {
-        line.place()
+        line.position()
                 .warn(
                         "the shell's operator " + operator + ", at which Compose ends the command",
                         "to run all of it, write sh -c '...'");
@@ -87,7 +87,7 @@ final class CommandWords {
 
     private void endWord() {
         if (word != null) {
-            words.add(Trees.text(line.place(), word.toString()));
+            words.add(Trees.text(line.position(), word.toString()));
             word = null;
         }
     }

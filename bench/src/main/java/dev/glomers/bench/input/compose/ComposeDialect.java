@@ -23,16 +23,16 @@ final class ComposeDialect implements YamlReader.Dialect {
     }
 
     @Override
-    public Yaml.Scalar plain(Yaml.Place place, String text) {
+    public Yaml.Scalar plain(Yaml.Position position, String text) {
         if (text.matches("|~|null|Null|NULL")) {
-            return Trees.nothing(place);
+            return Trees.nothing(position);
         }
         if (text.matches("true|True|TRUE|false|False|FALSE")) {
-            return new Yaml.Scalar(place, text.toLowerCase(Locale.ROOT), Yaml.Kind.BOOLEAN);
+            return new Yaml.Scalar(position, text.toLowerCase(Locale.ROOT), Yaml.Kind.BOOLEAN);
         }
         return number(text.startsWith("_") ? text : text.replace("_", ""))
-                .map(number -> new Yaml.Scalar(place, number, Yaml.Kind.NUMBER))
-                .orElse(Trees.text(place, text));
+                .map(number -> new Yaml.Scalar(position, number, Yaml.Kind.NUMBER))
+                .orElse(Trees.text(position, text));
     }
 
     private static Optional<String> number(String text) {

@@ -66,7 +66,8 @@ public record ComposeSystem(
     }
 
     private static ComposeSystem none(Yaml compose) {
-        return new ComposeSystem(Trees.emptyMap(compose.place()), List.of(), List.of(), Map.of(), List.of(), List.of());
+        return new ComposeSystem(
+                Trees.emptyMap(compose.position()), List.of(), List.of(), Map.of(), List.of(), List.of());
     }
 
     private static ComposeSystem translate(
@@ -79,14 +80,14 @@ public record ComposeSystem(
         options.allowOnly(KEYS.names());
         List<ProjectLoader.Named> files = ProjectLoader.Named.all(Trees.itemsAt(options, FILES), directory);
         Yaml.Mapping own = changes.flatMap(map -> map.asMap("a map from names to services"))
-                .orElse(Trees.emptyMap(compose.place()));
+                .orElse(Trees.emptyMap(compose.position()));
         if (files.isEmpty()) {
             compose.refuse("no file", "the path of a Compose file", "write compose: compose.yaml");
             return none(compose);
         }
         Notices notices = new Notices();
         Expansion expansion = new Expansion();
-        Sources sources = new Sources(compose.place().problems(), directory, expansion);
+        Sources sources = new Sources(compose.position().problems(), directory, expansion);
         Support support = new Support(notices, Trees.valuesAt(options, "ignore"));
         Project project = new ProjectLoader(sources, support, expansion)
                 .load(
@@ -96,7 +97,8 @@ public record ComposeSystem(
                         variables(options, shell, notices, expansion),
                         List.of());
         if (project.services().isEmpty()) {
-            compose.place().refuseAsConsequence("no service in the Compose files", "a map with the key services", "");
+            compose.position()
+                    .refuseAsConsequence("no service in the Compose files", "a map with the key services", "");
         }
 
         Set<String> leftOut = new TreeSet<>();
@@ -131,10 +133,10 @@ public record ComposeSystem(
         Yaml.Mapping added = own.only(name -> !project.services().containsKey(name) && !leftOut.contains(name));
         checkAdded(added, project);
         services.putAll(added.entries());
-        notices.warnAt(compose.place());
+        notices.warnAt(compose.position());
         support.warnOfUnused();
         return new ComposeSystem(
-                new Yaml.Mapping(own.place(), services),
+                new Yaml.Mapping(own.position(), services),
                 ports,
                 otherPorts,
                 sources.records(),
@@ -145,7 +147,7 @@ public record ComposeSystem(
     /** Reports a system with too many services. Comparing all pairs of them would take minutes. */
     public static boolean isFewEnough(int services, Yaml where) {
         if (services > MAX_SERVICES) {
-            where.place().refuseWhole(services + " services", "at most " + MAX_SERVICES, "");
+            where.position().refuseWhole(services + " services", "at most " + MAX_SERVICES, "");
         }
         return services <= MAX_SERVICES;
     }
@@ -171,7 +173,7 @@ public record ComposeSystem(
     private static List<String> profiles(Yaml.Mapping options, Project project) {
         if (!options.has("profiles")) {
             return List.of(project.variables()
-                    .get("COMPOSE_PROFILES", options.place())
+                    .get("COMPOSE_PROFILES", options.position())
                     .orElse("")
                     .split(" *, *", -1));
         }

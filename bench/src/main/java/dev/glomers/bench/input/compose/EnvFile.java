@@ -90,34 +90,34 @@ final class EnvFile {
 
     private void readEntry(boolean isRaw) {
         Location at = location();
-        variables.expansion().addValue("", new Yaml.Place(problems, at, ""));
+        variables.expansion().addValue("", new Yaml.Position(problems, at, ""));
         Optional<Matcher> start = next(NAME);
         if (start.isEmpty()) {
             // The message does not quote the line, which may have a secret.
-            new Yaml.Place(problems, at, "").refuse("a line that does not start with a name", "NAME=value", "");
+            new Yaml.Position(problems, at, "").refuse("a line that does not start with a name", "NAME=value", "");
             restOfLine();
             return;
         }
         String name = start.get().group(1);
-        Yaml.Place place = new Yaml.Place(problems, at, name);
+        Yaml.Position position = new Yaml.Position(problems, at, name);
         Optional<String> value = start.get().group(2) == null
-                ? variables.get(name, place)
-                : Optional.of(isRaw ? restOfLine() : readValue(place));
+                ? variables.get(name, position)
+                : Optional.of(isRaw ? restOfLine() : readValue(position));
         value.ifPresent(known -> {
-            values.put(name, Trees.text(place, known));
+            values.put(name, Trees.text(position, known));
             texts.put(name, known);
         });
     }
 
-    private String readValue(Yaml.Place place) {
+    private String readValue(Yaml.Position where) {
         if (text.startsWith("'", position)) {
-            return readQuoted('\'', place).replace("\\'", "'");
+            return readQuoted('\'', where).replace("\\'", "'");
         }
         String value = text.startsWith("\"", position)
-                ? ESCAPE.matcher(readQuoted('"', place))
+                ? ESCAPE.matcher(readQuoted('"', where))
                         .replaceAll(escape -> Matcher.quoteReplacement(unescaped(escape.group(1))))
                 : restOfLine().split(" #", 2)[0].strip();
-        return value.contains("$") ? variables.over(texts).interpolate(value, place) : value;
+        return value.contains("$") ? variables.over(texts).interpolate(value, where) : value;
     }
 
     private static String unescaped(String letter) {
@@ -125,7 +125,7 @@ final class EnvFile {
         return index >= 0 ? UNESCAPED.substring(index, index + 1) : letter.replace("$", "$$");
     }
 
-    private String readQuoted(char quote, Yaml.Place place) {
+    private String readQuoted(char quote, Yaml.Position where) {
         int start = position + 1;
         int end = start;
         while (end < text.length() && text.charAt(end) != quote) {
@@ -133,7 +133,7 @@ final class EnvFile {
         }
         position = Math.min(end + 1, text.length());
         if (end >= text.length()) {
-            place.refuse("a quote that does not end", "a second " + quote, "");
+            where.refuse("a quote that does not end", "a second " + quote, "");
             return "";
         }
         return text.substring(start, end);

@@ -23,28 +23,28 @@ final class Expansion {
     }
 
     /** Counts a file that the experiment or an {@code include} names. */
-    void addFile(Yaml.Place place) {
-        require(++files, MAX_FILES, "uses of Compose files", place);
+    void addFile(Yaml.Position position) {
+        require(++files, MAX_FILES, "uses of Compose files", position);
     }
 
     /** Counts a file that is read for the first time. */
-    void addRead(String text, Yaml.Place place) {
+    void addRead(String text, Yaml.Position position) {
         readCharacters += text.length();
-        require(readCharacters, MAX_READ_CHARACTERS, "characters in the files of the project", place);
+        require(readCharacters, MAX_READ_CHARACTERS, "characters in the files of the project", position);
     }
 
-    void addValue(String text, Yaml.Place place) {
-        require(++values, MAX_VALUES, "values after variables, include, extends and env_file are expanded", place);
+    void addValue(String text, Yaml.Position position) {
+        require(++values, MAX_VALUES, "values after variables, include, extends and env_file are expanded", position);
         characters += text.length();
         require(
                 characters,
                 MAX_CHARACTERS,
                 "characters after variables, include, extends and env_file are expanded",
-                place);
+                position);
     }
 
     void addTree(Yaml tree) {
-        addValue(tree instanceof Yaml.Scalar scalar ? scalar.text() : "", tree.place());
+        addValue(tree instanceof Yaml.Scalar scalar ? scalar.text() : "", tree.position());
         if (tree instanceof Yaml.Sequence list) {
             list.items().forEach(this::addTree);
         } else if (tree instanceof Yaml.Mapping map) {
@@ -55,9 +55,9 @@ final class Expansion {
         }
     }
 
-    private static void require(long count, int limit, String what, Yaml.Place place) {
+    private static void require(long count, int limit, String what, Yaml.Position position) {
         if (count > limit) {
-            place.refuseWhole("more than " + limit + " " + what, "at most " + limit, "");
+            position.refuseWhole("more than " + limit + " " + what, "at most " + limit, "");
             throw new LimitExceeded();
         }
     }

@@ -24,14 +24,14 @@ final class HealthCheck {
                         && !test.items().isEmpty()
                         && Trees.is(test.items().get(0), "NONE");
         if (isDisabled) {
-            return Optional.of(Trees.text(check.place(), "none"));
+            return Optional.of(Trees.text(check.position(), "none"));
         }
         return Trees.get(check, "test")
                 .flatMap(HealthCheck::command)
                 .map(command -> Trees.with(
                         Trees.map("command", command),
                         "within",
-                        Trees.text(check.place(), secondsUntilUnhealthy(check) + " s")));
+                        Trees.text(check.position(), secondsUntilUnhealthy(check) + " s")));
     }
 
     private static Optional<Yaml> command(Yaml test) {
@@ -43,15 +43,15 @@ final class HealthCheck {
             return Optional.empty();
         }
         if (items.size() > 1 && Trees.is(items.get(0), "CMD")) {
-            return Optional.of(new Yaml.Sequence(test.place(), items.subList(1, items.size())));
+            return Optional.of(new Yaml.Sequence(test.position(), items.subList(1, items.size())));
         }
         if (items.size() > 1 && Trees.is(items.get(0), "CMD-SHELL")) {
             // Docker passes further items to the shell as its parameters, and not as a part of the script.
             List<Yaml> words =
                     // shell: the user has asked for one with CMD-SHELL.
-                    new ArrayList<>(List.of(Trees.text(test.place(), "/bin/sh"), Trees.text(test.place(), "-c")));
+                    new ArrayList<>(List.of(Trees.text(test.position(), "/bin/sh"), Trees.text(test.position(), "-c")));
             words.addAll(items.subList(1, items.size()));
-            return Optional.of(items.size() == 2 ? items.get(1) : new Yaml.Sequence(test.place(), words));
+            return Optional.of(items.size() == 2 ? items.get(1) : new Yaml.Sequence(test.position(), words));
         }
         return test.refuse("a list of CMD or CMD-SHELL and a command, or [NONE]", "");
     }

@@ -53,7 +53,7 @@ final class ImageChoice {
         if (Trees.get(keys, IMAGE).isEmpty() || policy.equals(BUILD) || build.has("dockerfile_inline")) {
             return true;
         }
-        Yaml dockerfile = Trees.nonEmpty(build, "dockerfile").orElse(Trees.text(build.place(), "Dockerfile"));
+        Yaml dockerfile = Trees.nonEmpty(build, "dockerfile").orElse(Trees.text(build.position(), "Dockerfile"));
         return !policy.equals("always")
                 && Trees.path(context(service), Path.of("/"))
                         .flatMap(context -> Trees.path(dockerfile, context))
@@ -64,7 +64,7 @@ final class ImageChoice {
     private static Yaml context(Project.Service service) {
         Yaml.Mapping build = Trees.mapAt(service.keys(), BUILD);
         return Trees.get(build, "context")
-                .orElse(Trees.text(build.place(), service.directory().toString()));
+                .orElse(Trees.text(build.position(), service.directory().toString()));
     }
 
     /** Returns a map with {@code build}, or with {@code image} and perhaps {@code pull}. */
@@ -76,9 +76,9 @@ final class ImageChoice {
         Optional<Yaml> image = Trees.get(keys, IMAGE);
         if (image.isEmpty()) {
             if (!keys.has("provider")) {
-                keys.place().refuseWhole("neither image nor build", "one of them", "");
+                keys.position().refuseWhole("neither image nor build", "one of them", "");
             }
-            return Trees.emptyMap(keys.place());
+            return Trees.emptyMap(keys.position());
         }
         // A registry would not have the image that another service builds, or a stranger's with the same name.
         Project.Service builder =
@@ -113,7 +113,7 @@ final class ImageChoice {
         Yaml context = context(service);
         if (LongForms.isRemote(context)) {
             support.refuse(
-                    context.place(),
+                    context.position(),
                     new Unsupported(name, "a remote build context", Optional.empty()),
                     "build the image, and name it below services in the experiment");
         }

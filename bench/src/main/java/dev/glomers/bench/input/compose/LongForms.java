@@ -49,7 +49,7 @@ record LongForms(Path directory) {
 
     private static Yaml each(Yaml list, UnaryOperator<Yaml> change) {
         return new Yaml.Sequence(
-                list.place(), Trees.items(list).stream().map(change).toList());
+                list.position(), Trees.items(list).stream().map(change).toList());
     }
 
     private static Yaml asMap(Yaml value, String key) {
@@ -62,7 +62,7 @@ record LongForms(Path directory) {
 
     private Yaml absolute(Yaml path) {
         return Trees.path(path, directory)
-                .<Yaml>map(file -> Trees.text(path.place(), file.toString()))
+                .<Yaml>map(file -> Trees.text(path.position(), file.toString()))
                 .orElse(path);
     }
 
@@ -75,13 +75,15 @@ record LongForms(Path directory) {
         for (Yaml item : list.items()) {
             item.asValue("NAME=value").ifPresent(scalar -> {
                 String[] parts = scalar.text().split("=", 2);
-                Yaml.Place place = item.place();
+                Yaml.Position position = item.position();
                 entries.put(
                         parts[0],
-                        new Yaml.Entry(place, parts.length == 1 ? Trees.nothing(place) : Trees.text(place, parts[1])));
+                        new Yaml.Entry(
+                                position,
+                                parts.length == 1 ? Trees.nothing(position) : Trees.text(position, parts[1])));
             });
         }
-        return new Yaml.Mapping(value.place(), entries);
+        return new Yaml.Mapping(value.position(), entries);
     }
 
     /** Turns a map into a list of {@code NAME=value}. */
@@ -91,27 +93,30 @@ record LongForms(Path directory) {
         }
         List<Yaml> items = new ArrayList<>();
         for (String name : map.entries().keySet()) {
-            Trees.valuesAt(map, name).forEach(each -> items.add(Trees.text(each.place(), name + "=" + each.text())));
+            Trees.valuesAt(map, name).forEach(each -> items.add(Trees.text(each.position(), name + "=" + each.text())));
         }
-        return new Yaml.Sequence(value.place(), items);
+        return new Yaml.Sequence(value.position(), items);
     }
 
     /** The short form also replaces what an earlier file says about the dependency. */
-    private static Yaml plainDependency(Yaml.Place place) {
+    private static Yaml plainDependency(Yaml.Position position) {
         return Trees.with(
-                Trees.map("condition", Trees.text(place, Relations.STARTED)), "required", Trees.text(place, "true"));
+                Trees.map("condition", Trees.text(position, Relations.STARTED)),
+                "required",
+                Trees.text(position, "true"));
     }
 
-    private static Yaml byName(Yaml value, Function<Yaml.Place, Yaml> settings) {
+    private static Yaml byName(Yaml value, Function<Yaml.Position, Yaml> settings) {
         if (!(value instanceof Yaml.Sequence list)) {
             return value;
         }
         Map<String, Yaml.Entry> entries = new LinkedHashMap<>();
         for (Yaml item : list.items()) {
             item.asText("a name")
-                    .ifPresent(name -> entries.put(name, new Yaml.Entry(item.place(), settings.apply(item.place()))));
+                    .ifPresent(name ->
+                            entries.put(name, new Yaml.Entry(item.position(), settings.apply(item.position()))));
         }
-        return new Yaml.Mapping(value.place(), entries);
+        return new Yaml.Mapping(value.position(), entries);
     }
 
     static boolean isRemote(Yaml context) {
@@ -131,23 +136,24 @@ record LongForms(Path directory) {
     }
 
     private static Yaml shortVolume(Yaml.Scalar line) {
-        Yaml.Place place = line.place();
+        Yaml.Position position = line.position();
         List<String> parts = List.of(line.text().split(":", -1));
         if (parts.size() > 3 || parts.contains("")) {
             return Trees.map("invalid", line);
         }
-        Yaml.Mapping volume = Trees.map(TARGET, Trees.text(place, parts.get(parts.size() == 1 ? 0 : 1)));
+        Yaml.Mapping volume = Trees.map(TARGET, Trees.text(position, parts.get(parts.size() == 1 ? 0 : 1)));
         boolean isBind = parts.size() > 1 && parts.get(0).matches("[./~].*");
-        volume = Trees.with(volume, TYPE, Trees.text(place, isBind ? BIND : "volume"));
+        volume = Trees.with(volume, TYPE, Trees.text(position, isBind ? BIND : "volume"));
         if (parts.size() > 1) {
-            volume = Trees.with(volume, SOURCE, Trees.text(place, parts.get(0).equals("~") ? "~/" : parts.get(0)));
+            volume =
+                    Trees.with(volume, SOURCE, Trees.text(position, parts.get(0).equals("~") ? "~/" : parts.get(0)));
         }
         // Compose passes over unknown options, and the others concern the host.
         for (String option : parts.size() == 3 ? parts.get(2).split(",", -1) : new String[0]) {
             if (option.equals("ro") || option.equals("rw")) {
-                volume = Trees.with(volume, "read_only", Trees.text(place, String.valueOf(option.equals("ro"))));
+                volume = Trees.with(volume, "read_only", Trees.text(position, String.valueOf(option.equals("ro"))));
             } else if (option.equals("nocopy")) {
-                volume = Trees.with(volume, "volume", Trees.map(option, Trees.text(place, "true")));
+                volume = Trees.with(volume, "volume", Trees.map(option, Trees.text(position, "true")));
             }
         }
         return volume;

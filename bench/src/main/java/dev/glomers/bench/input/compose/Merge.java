@@ -28,7 +28,7 @@ final class Merge {
                         key,
                         entry,
                         (first, second) -> new Yaml.Entry(second.key(), of(key, first.value(), second.value()))));
-        return new Yaml.Mapping(earlier.place(), entries);
+        return new Yaml.Mapping(earlier.position(), entries);
     }
 
     private static Yaml of(String key, Yaml earlier, Yaml later) {
@@ -43,7 +43,7 @@ final class Merge {
         }
         if (earlier instanceof Yaml.Sequence first && later instanceof Yaml.Sequence second) {
             return new Yaml.Sequence(
-                    first.place(),
+                    first.position(),
                     Stream.concat(first.items().stream(), second.items().stream())
                             .toList());
         }

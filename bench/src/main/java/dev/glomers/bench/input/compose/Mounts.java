@@ -44,17 +44,18 @@ final class Mounts {
     private final Map<String, Map<String, Mount>> lendable = new TreeMap<>();
 
     /** @param source a name or a path; empty if the directory belongs to one node */
-    private record Mount(Yaml.Place place, String source, String target, boolean isReadOnly, List<String> options) {
-        static Mount anonymous(Yaml.Place place, String target) {
-            return new Mount(place, "", target, false, List.of());
+    private record Mount(
+            Yaml.Position position, String source, String target, boolean isReadOnly, List<String> options) {
+        static Mount anonymous(Yaml.Position position, String target) {
+            return new Mount(position, "", target, false, List.of());
         }
 
-        static Mount tmpfs(Yaml.Place place, String target) {
-            return new Mount(place, "", target, false, List.of("tmpfs"));
+        static Mount tmpfs(Yaml.Position position, String target) {
+            return new Mount(position, "", target, false, List.of("tmpfs"));
         }
 
         Mount readOnly(boolean value) {
-            return new Mount(place, source, target, value, options);
+            return new Mount(position, source, target, value, options);
         }
 
         Yaml entry() {
@@ -63,7 +64,7 @@ final class Mounts {
                 all.add(READ_ONLY);
             }
             return Trees.text(
-                    place,
+                    position,
                     Stream.of(source, target, String.join(",", all))
                             .filter(part -> !part.isEmpty())
                             .collect(Collectors.joining(":")));
@@ -97,7 +98,7 @@ final class Mounts {
     static List<Yaml.Scalar> lenders(Yaml.Mapping keys) {
         return Trees.valuesAt(keys, VOLUMES_FROM).stream()
                 .filter(entry -> !entry.text().startsWith(OF_CONTAINER))
-                .map(entry -> Trees.text(entry.place(), entry.text().split(":", 2)[0]))
+                .map(entry -> Trees.text(entry.position(), entry.text().split(":", 2)[0]))
                 .toList();
     }
 
@@ -112,14 +113,14 @@ final class Mounts {
         Yaml.Mapping keys = keysOf(service).orElseThrow();
         Map<String, Mount> byTarget = new LinkedHashMap<>(lendable(service));
         for (Yaml.Scalar tmpfs : Trees.valuesAt(keys, "tmpfs")) {
-            path(Trees.text(tmpfs.place(), tmpfs.text().split(":", 2)[0]))
-                    .ifPresent(target -> byTarget.put(target, Mount.tmpfs(tmpfs.place(), target)));
+            path(Trees.text(tmpfs.position(), tmpfs.text().split(":", 2)[0]))
+                    .ifPresent(target -> byTarget.put(target, Mount.tmpfs(tmpfs.position(), target)));
         }
         for (Grant grant : grants(service, keys)) {
             byTarget.remove(grant.target());
             Trees.get(grant.definition(), "file")
                     .ifPresent(file -> path(file)
-                            .map(source -> new Mount(file.place(), source, grant.target(), true, List.of()))
+                            .map(source -> new Mount(file.position(), source, grant.target(), true, List.of()))
                             .ifPresent(mount -> byTarget.put(grant.target(), mount)));
         }
         return byTarget.values().stream().map(Mount::entry).toList();
@@ -153,7 +154,7 @@ final class Mounts {
         written.forEach((target, mount) -> mount.get().ifPresent(found -> byTarget.put(target, found)));
         if (lenders.contains(service)) {
             for (String target : volumesOfImage.apply(service)) {
-                byTarget.putIfAbsent(target, anonymous(service, keys.get().place(), target));
+                byTarget.putIfAbsent(target, anonymous(service, keys.get().position(), target));
             }
         }
         lendable.put(service, byTarget);
@@ -163,7 +164,7 @@ final class Mounts {
     private void borrow(String service, Yaml.Scalar entry, Map<String, Mount> byTarget) {
         if (entry.text().startsWith(OF_CONTAINER)) {
             support.refuse(
-                    entry.place(),
+                    entry.position(),
                     new Unsupported(service, "the volumes of a container outside the project", Optional.empty()),
                     "add " + service + "." + VOLUMES_FROM + " to compose.ignore in the experiment");
             return;
@@ -194,9 +195,9 @@ final class Mounts {
                         .flatMap(path -> bind(service, volume, path, target));
             case "volume" ->
                 Trees.nonEmpty(volume, LongForms.SOURCE).isEmpty()
-                        ? Optional.of(anonymous(service, volume.place(), target))
+                        ? Optional.of(anonymous(service, volume.position(), target))
                         : named(service, volume, target);
-            case "tmpfs" -> Optional.of(Mount.tmpfs(volume.place(), target));
+            case "tmpfs" -> Optional.of(Mount.tmpfs(volume.position(), target));
             default -> refuse(volume, "a mount of the type " + type, service);
         };
         return mount.map(
@@ -204,11 +205,11 @@ final class Mounts {
     }
 
     /** A volume needs a name to be shared. */
-    private Mount anonymous(String service, Yaml.Place place, String target) {
+    private Mount anonymous(String service, Yaml.Position position, String target) {
         String name = "of-" + service + "." + Volume.Own.anonymous(target).name();
         return lenders.contains(service)
-                ? new Mount(place, name, target, false, List.of(SHARED))
-                : Mount.anonymous(place, target);
+                ? new Mount(position, name, target, false, List.of(SHARED))
+                : Mount.anonymous(position, target);
     }
 
     private Optional<Mount> named(String service, Yaml.Mapping volume, String target) {
@@ -240,7 +241,7 @@ final class Mounts {
         subpath.ifPresent(path -> options.add("subpath=" + path));
         // Two keys can name one volume.
         String name = Trees.textAt(definition, "name").orElse(key).replaceFirst("^(?=[_.-])", "volume");
-        return Optional.of(new Mount(volume.place(), name, target, false, options));
+        return Optional.of(new Mount(volume.position(), name, target, false, options));
     }
 
     private static boolean isExternal(Yaml.Mapping definition) {
@@ -263,12 +264,12 @@ final class Mounts {
             }
             notices.add(Notices.Reason.MISSING, service + ":" + target);
         }
-        return Optional.of(new Mount(volume.place(), source.toString(), target, false, List.of(SHARED)));
+        return Optional.of(new Mount(volume.position(), source.toString(), target, false, List.of(SHARED)));
     }
 
     private Optional<Mount> refuse(Yaml volume, String found, String service) {
         support.refuse(
-                volume.place(),
+                volume.position(),
                 new Unsupported(service, found, Optional.empty()),
                 "give " + service + " its own list of volumes in the experiment");
         return Optional.empty();
@@ -276,7 +277,7 @@ final class Mounts {
 
     /** Returns the secrets and configs that the Compose file or a variable has, as a map from paths to texts. Tells the sources of all secrets. */
     Yaml.Mapping texts(String service, Yaml.Mapping keys, Sources sources) {
-        Yaml.Mapping texts = Trees.emptyMap(keys.place());
+        Yaml.Mapping texts = Trees.emptyMap(keys.position());
         for (Grant grant : grants(service, keys)) {
             Optional<Yaml> text = grant.definition().has("file") ? Optional.empty() : text(service, grant);
             if (text.isPresent()) {
@@ -298,15 +299,15 @@ final class Mounts {
         Yaml.Mapping definition = grant.definition();
         Optional<String> variable = Trees.textAt(definition, "environment");
         if (variable.isPresent()) {
-            Yaml.Place place = definition.key("environment");
+            Yaml.Position position = definition.key("environment");
             return project.variables()
-                    .get(variable.get(), place)
-                    .<Yaml>map(value -> Trees.text(place, value))
-                    .or(() -> place.refuse("no value for the variable " + variable.get(), "", Variables.HOW_TO_SET));
+                    .get(variable.get(), position)
+                    .<Yaml>map(value -> Trees.text(position, value))
+                    .or(() -> position.refuse("no value for the variable " + variable.get(), "", Variables.HOW_TO_SET));
         }
         return Trees.get(definition, "content")
                 .or(() -> definition
-                        .place()
+                        .position()
                         .refuseWhole(
                                 "no content for " + grant.name() + ", which " + service + " uses",
                                 "",

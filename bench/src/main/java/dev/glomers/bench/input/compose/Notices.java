@@ -42,11 +42,11 @@ final class Notices {
         names.computeIfAbsent(reason, first -> new TreeSet<>()).add(name);
     }
 
-    void warnAt(Yaml.Place place) {
+    void warnAt(Yaml.Position position) {
         names.forEach((reason, all) -> {
             String some = all.stream().limit(MAX_NAMED).collect(Collectors.joining(", "));
             String more = all.size() > MAX_NAMED ? " and " + (all.size() - MAX_NAMED) + " more" : "";
-            place.warnOfWhole(reason.found + ": " + some + more, reason.consequence);
+            position.warnOfWhole(reason.found + ": " + some + more, reason.consequence);
         });
     }
 }

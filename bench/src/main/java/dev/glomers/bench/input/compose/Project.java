@@ -14,7 +14,7 @@ record Project(Map<String, Service> services, Yaml.Mapping root, Path directory,
     static final String NAME_VARIABLE = "COMPOSE_PROJECT_NAME";
 
     String name() {
-        return variables.get(NAME_VARIABLE, root.place()).orElseThrow();
+        return variables.get(NAME_VARIABLE, root.position()).orElseThrow();
     }
 
     /**
@@ -23,7 +23,7 @@ record Project(Map<String, Service> services, Yaml.Mapping root, Path directory,
      * @param directory that of its project
      * @param variables those of its project
      */
-    record Service(Yaml.Place name, Yaml.Mapping keys, Path directory, Variables variables) {
+    record Service(Yaml.Position name, Yaml.Mapping keys, Path directory, Variables variables) {
         Service with(Yaml.Mapping otherKeys) {
             return new Service(name, otherKeys, directory, variables);
         }

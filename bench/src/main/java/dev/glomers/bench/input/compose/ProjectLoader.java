@@ -42,7 +42,7 @@ record ProjectLoader(Sources sources, Support support, Expansion expansion) {
      * @param including the files that include these
      */
     Project load(List<Named> files, Path directory, List<Named> envFiles, Variables given, List<Path> including) {
-        files.forEach(each -> expansion.addFile(each.name().place()));
+        files.forEach(each -> expansion.addFile(each.name().position()));
         Yaml first = files.get(0).name();
         List<Yaml.Mapping> written = files.stream()
                 .flatMap(each -> sources.composeFile(each.file(), each.name()).stream())
@@ -54,12 +54,12 @@ record ProjectLoader(Sources sources, Support support, Expansion expansion) {
         List<Path> chain = Stream.concat(including.stream(), files.stream().map(Named::file))
                 .toList();
         Map<String, Project.Service> includedServices = new LinkedHashMap<>();
-        Yaml.Mapping merged = Trees.emptyMap(first.place());
-        written.stream().skip(files.size()).forEach(document -> expansion.addFile(document.place()));
+        Yaml.Mapping merged = Trees.emptyMap(first.position());
+        written.stream().skip(files.size()).forEach(document -> expansion.addFile(document.position()));
         for (Yaml.Mapping file : written) {
             Yaml.Mapping root = (Yaml.Mapping) variables.interpolate(file.only(key -> !Support.isExtension(key)));
             support.check("file", root);
-            Yaml.Mapping included = Trees.emptyMap(root.place());
+            Yaml.Mapping included = Trees.emptyMap(root.position());
             for (Yaml include : Trees.itemsAt(root, INCLUDE)) {
                 Optional<Project> other = included(include, directory, variables, chain);
                 if (other.isPresent()) {
@@ -83,7 +83,7 @@ record ProjectLoader(Sources sources, Support support, Expansion expansion) {
         all.entries().forEach((name, entry) -> {
             Yaml.Mapping keys = entry.value()
                     .asMap("a map of image, environment and so on")
-                    .orElse(Trees.emptyMap(entry.value().place()));
+                    .orElse(Trees.emptyMap(entry.value().position()));
             Project.Service origin = included.get(name);
             services.put(
                     name,
@@ -151,7 +151,7 @@ record ProjectLoader(Sources sources, Support support, Expansion expansion) {
             return Trees.get(written, EXTENDS)
                     .flatMap(reference -> base(reference, siblings, directory, variables, depth))
                     .map(base ->
-                            new Yaml.Mapping(own.place(), Merge.of(base, own).entries()))
+                            new Yaml.Mapping(own.position(), Merge.of(base, own).entries()))
                     .orElse(own);
         });
     }

@@ -187,8 +187,8 @@ final class Relations {
     private void readNames(String service, Yaml.Mapping keys) {
         for (Yaml.Scalar link : Trees.valuesAt(keys, "links")) {
             String[] parts = link.text().split(":", 2);
-            addDependency(service, Trees.text(link.place(), parts[0]));
-            addAlias(parts[0], Trees.text(link.place(), parts[parts.length - 1]));
+            addDependency(service, Trees.text(link.position(), parts[0]));
+            addAlias(parts[0], Trees.text(link.position(), parts[parts.length - 1]));
         }
         Trees.valuesAt(keys, "container_name").forEach(name -> addAlias(service, name));
         for (Yaml.Scalar name : Trees.valuesAt(keys, "hostname")) {

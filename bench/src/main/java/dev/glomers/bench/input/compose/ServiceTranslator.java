@@ -47,7 +47,7 @@ record ServiceTranslator(
         ours.put("user", () -> Trees.nonEmpty(keys, "user").map(ServiceTranslator::user));
         ours.put("count", () -> replicas(keys));
         ours.put("restart", () -> restart(name, keys, deploy));
-        ours.put("after", () -> Optional.of(new Yaml.Sequence(keys.place(), relations.after(name))));
+        ours.put("after", () -> Optional.of(new Yaml.Sequence(keys.position(), relations.after(name))));
         ours.put("aliases", () -> list(keys, relations.aliases(name)));
         ours.put("stop-signal", () -> Trees.nonEmpty(keys, "stop_signal"));
         ours.put(
@@ -66,7 +66,7 @@ record ServiceTranslator(
             ours.put(
                     "may-exit",
                     () -> mayBeJob(name, keys, own)
-                            ? Optional.of(new Yaml.Scalar(keys.place(), "true", Yaml.Kind.BOOLEAN))
+                            ? Optional.of(new Yaml.Scalar(keys.position(), "true", Yaml.Kind.BOOLEAN))
                             : Optional.empty());
         }
         Yaml.Mapping result = withImage(images, name, service, own);
@@ -79,7 +79,7 @@ record ServiceTranslator(
         }
         result = withEntries(result, ENV, environment(name, service, keys));
         result = withEntries(result, "files", (Yaml.Mapping) Trees.literal(mounts.texts(name, keys, sources)));
-        return new Yaml.Mapping(written.place(), result.entries());
+        return new Yaml.Mapping(written.position(), result.entries());
     }
 
     /** Compose does not mind an exit with 0. It is only a crash if the files show that the service is a server. */
@@ -149,7 +149,7 @@ record ServiceTranslator(
         return Trees.get(Trees.mapAt(deploy, "restart_policy"), "condition")
                 .or(() -> Trees.nonEmpty(keys, "restart"))
                 .flatMap(value -> value.asParsed("no, always, on-failure or unless-stopped", text -> policy(name, text))
-                        .map(policy -> Trees.text(value.place(), policy)));
+                        .map(policy -> Trees.text(value.position(), policy)));
     }
 
     private Optional<String> policy(String name, String text) {
@@ -169,7 +169,7 @@ record ServiceTranslator(
         Optional<Yaml> completion = relations.mustComplete(name);
         if (completion.isPresent()) {
             return Optional.of(
-                    Trees.map("exits", new Yaml.Scalar(completion.get().place(), "true", Yaml.Kind.BOOLEAN)));
+                    Trees.map("exits", new Yaml.Scalar(completion.get().position(), "true", Yaml.Kind.BOOLEAN)));
         }
         Yaml.Mapping check = Trees.mapAt(keys, "healthcheck");
         support.check("healthcheck", check, name);
@@ -193,8 +193,8 @@ record ServiceTranslator(
             });
         }
         Map<String, Yaml.Entry> entries = new LinkedHashMap<>();
-        fromFiles.forEach((variable, value) -> entries.put(variable, new Yaml.Entry(value.place(), value)));
-        Yaml.Mapping all = Trees.mapAt(keys, "environment").over(new Yaml.Mapping(keys.place(), entries));
+        fromFiles.forEach((variable, value) -> entries.put(variable, new Yaml.Entry(value.position(), value)));
+        Yaml.Mapping all = Trees.mapAt(keys, "environment").over(new Yaml.Mapping(keys.position(), entries));
         return (Yaml.Mapping) Trees.literal(service.variables().resolved(all));
     }
 
@@ -210,6 +210,6 @@ record ServiceTranslator(
     }
 
     private static Optional<Yaml> list(Yaml.Mapping keys, List<Yaml> items) {
-        return items.isEmpty() ? Optional.empty() : Optional.of(new Yaml.Sequence(keys.place(), items));
+        return items.isEmpty() ? Optional.empty() : Optional.of(new Yaml.Sequence(keys.position(), items));
     }
 }

@@ -86,7 +86,7 @@ final class Sources {
         if (text.isEmpty()) {
             return Map.of();
         }
-        expansion.addValue(text.get(), name.place());
+        expansion.addValue(text.get(), name.position());
         records.computeIfAbsent(
                 directory.relativize(file).toString(), first -> "SHA-256 " + DigestUtils.sha256Hex(text.get()));
         Map<String, Yaml.Scalar> values = EnvFile.parse(text.get(), problemsOf(file), variables, isRaw);
@@ -126,7 +126,7 @@ final class Sources {
             return known;
         }
         Optional<String> text = read(file, name);
-        text.ifPresent(content -> expansion.addRead(content, name.place()));
+        text.ifPresent(content -> expansion.addRead(content, name.position()));
         texts.put(file, text);
         return text;
     }

@@ -119,9 +119,9 @@ final class Support {
     }
 
     /** @param remedy how the service can stay in the test */
-    void refuse(Yaml.Place place, Unsupported what, String remedy) {
+    void refuse(Yaml.Position position, Unsupported what, String remedy) {
         unsupported.add(what);
-        place.refuseWhole(
+        position.refuseWhole(
                 what.found() + NOT_SUPPORTED,
                 "",
                 remedy + ", or leave the service out with " + what.service() + ": none below services");
@@ -135,7 +135,7 @@ final class Support {
     void warnOfUnused() {
         ignored.stream()
                 .filter(entry -> !used.contains(entry.text()))
-                .forEach(entry -> entry.place()
+                .forEach(entry -> entry.position()
                         .warn(
                                 entry.describe() + ", which matches no key that can be ignored",
                                 "remove it, or correct it"));

@@ -16,33 +16,33 @@ import java.util.function.UnaryOperator;
 final class Trees {
     private Trees() {}
 
-    static Yaml.Scalar text(Yaml.Place place, String text) {
-        return new Yaml.Scalar(place, text, Yaml.Kind.TEXT);
+    static Yaml.Scalar text(Yaml.Position position, String text) {
+        return new Yaml.Scalar(position, text, Yaml.Kind.TEXT);
     }
 
-    static Yaml.Scalar nothing(Yaml.Place place) {
-        return new Yaml.Scalar(place, "", Yaml.Kind.NULL);
+    static Yaml.Scalar nothing(Yaml.Position position) {
+        return new Yaml.Scalar(position, "", Yaml.Kind.NULL);
     }
 
-    static Yaml.Mapping emptyMap(Yaml.Place place) {
-        return new Yaml.Mapping(place, Map.of());
+    static Yaml.Mapping emptyMap(Yaml.Position position) {
+        return new Yaml.Mapping(position, Map.of());
     }
 
     static Yaml.Mapping map(String key, Yaml value) {
-        return with(emptyMap(value.place()), key, value);
+        return with(emptyMap(value.position()), key, value);
     }
 
     static Yaml.Mapping with(Yaml.Mapping map, String key, Yaml value) {
         Map<String, Yaml.Entry> entries = new LinkedHashMap<>(map.entries());
-        entries.put(key, new Yaml.Entry(map.has(key) ? map.key(key) : value.place(), value));
-        return new Yaml.Mapping(map.place(), entries);
+        entries.put(key, new Yaml.Entry(map.has(key) ? map.key(key) : value.position(), value));
+        return new Yaml.Mapping(map.position(), entries);
     }
 
     static Yaml.Mapping withValues(Yaml.Mapping map, UnaryOperator<Yaml> change) {
         Map<String, Yaml.Entry> entries = new LinkedHashMap<>();
         map.entries()
                 .forEach((key, entry) -> entries.put(key, new Yaml.Entry(entry.key(), change.apply(entry.value()))));
-        return new Yaml.Mapping(map.place(), entries);
+        return new Yaml.Mapping(map.position(), entries);
     }
 
     /** Changes each string value of a tree, but no key. */
@@ -52,11 +52,11 @@ final class Trees {
         }
         if (tree instanceof Yaml.Sequence list) {
             return new Yaml.Sequence(
-                    list.place(),
+                    list.position(),
                     list.items().stream().map(item -> withTexts(item, change)).toList());
         }
         Yaml.Scalar scalar = (Yaml.Scalar) tree;
-        return scalar.kind() == Yaml.Kind.TEXT ? text(scalar.place(), change.apply(scalar)) : scalar;
+        return scalar.kind() == Yaml.Kind.TEXT ? text(scalar.position(), change.apply(scalar)) : scalar;
     }
 
     static boolean isNull(Yaml value) {
@@ -82,7 +82,7 @@ final class Trees {
 
     /** The map below a key, which is empty if the key is missing or wrong. */
     static Yaml.Mapping mapAt(Yaml.Mapping map, String key) {
-        return get(map, key).flatMap(value -> value.asMap("a map")).orElse(emptyMap(map.place()));
+        return get(map, key).flatMap(value -> value.asMap("a map")).orElse(emptyMap(map.position()));
     }
 
     static Optional<String> textAt(Yaml.Mapping map, String key) {

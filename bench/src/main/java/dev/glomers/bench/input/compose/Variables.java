@@ -30,14 +30,14 @@ record Variables(List<Map<String, String>> layers, Map<String, String> shell, No
         return new Variables(Stream.concat(layers.stream(), Stream.of(others)).toList(), shell, notices, expansion);
     }
 
-    /** @param place where the variable is used */
-    Optional<String> get(String name, Yaml.Place place) {
+    /** @param position where the variable is used */
+    Optional<String> get(String name, Yaml.Position position) {
         String value = layers.stream()
                 .map(layer -> layer.get(name))
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
-        expansion.addValue(value == null ? "" : value, place);
+        expansion.addValue(value == null ? "" : value, position);
         if (shell.containsKey(name) && !shell.get(name).equals(value)) {
             notices.add(Notices.Reason.SHELL, name);
         }
@@ -56,51 +56,51 @@ record Variables(List<Map<String, String>> layers, Map<String, String> shell, No
                 entries.put(name, entry);
             }
         });
-        return new Yaml.Mapping(assignments.place(), entries);
+        return new Yaml.Mapping(assignments.position(), entries);
     }
 
     Yaml interpolate(Yaml tree) {
         expansion.addTree(tree);
-        return Trees.withTexts(tree, scalar -> interpolate(scalar.text(), scalar.place()));
+        return Trees.withTexts(tree, scalar -> interpolate(scalar.text(), scalar.position()));
     }
 
-    String interpolate(String text, Yaml.Place place) {
-        return interpolate(text, place, 0);
+    String interpolate(String text, Yaml.Position position) {
+        return interpolate(text, position, 0);
     }
 
-    private String interpolate(String text, Yaml.Place place, int depth) {
+    private String interpolate(String text, Yaml.Position position, int depth) {
         StringBuilder result = new StringBuilder();
         int i = 0;
         while (i < text.length()) {
             if (depth > MAX_DEPTH) {
-                place.refuse("more than " + MAX_DEPTH + " variables within each other", "at most " + MAX_DEPTH, "");
+                position.refuse("more than " + MAX_DEPTH + " variables within each other", "at most " + MAX_DEPTH, "");
                 return "";
             }
             if (text.startsWith("${", i)) {
                 int end = closingBrace(text, i + 1);
                 Matcher braced = BRACED.matcher(text.substring(i + 2, Math.max(end, i + 2)));
                 if (!braced.matches()) {
-                    place.refuse(
+                    position.refuse(
                             "the invalid interpolation " + text.substring(i, end < 0 ? text.length() : end + 1),
                             "${NAME}, or a form such as ${NAME:-default}",
                             "write $$ for a dollar sign");
                     return "";
                 }
-                result.append(valueOf(braced, place, depth));
+                result.append(valueOf(braced, position, depth));
                 i = end + 1;
             } else {
-                i = appendUnbraced(text, i, result, place);
+                i = appendUnbraced(text, i, result, position);
             }
         }
         return result.toString();
     }
 
     /** Appends a character, or the value of {@code $NAME}, and returns the index behind it. */
-    private int appendUnbraced(String text, int index, StringBuilder result, Yaml.Place place) {
+    private int appendUnbraced(String text, int index, StringBuilder result, Yaml.Position position) {
         if (text.charAt(index) == '$') {
             Matcher name = NAME.matcher(text).region(index + 1, text.length());
             if (name.lookingAt()) {
-                result.append(valueOrEmpty(name.group(), place));
+                result.append(valueOrEmpty(name.group(), position));
                 return name.end();
             }
         }
@@ -123,29 +123,29 @@ record Variables(List<Map<String, String>> layers, Map<String, String> shell, No
         return last;
     }
 
-    private String valueOrEmpty(String name, Yaml.Place place) {
-        Optional<String> value = get(name, place);
+    private String valueOrEmpty(String name, Yaml.Position position) {
+        Optional<String> value = get(name, position);
         if (value.isEmpty()) {
             notices.add(Notices.Reason.UNSET, name);
         }
         return value.orElse("");
     }
 
-    private String valueOf(Matcher braced, Yaml.Place place, int depth) {
+    private String valueOf(Matcher braced, Yaml.Position position, int depth) {
         String name = braced.group(1);
         String operator = braced.group(3);
         if (operator == null) {
-            return valueOrEmpty(name, place);
+            return valueOrEmpty(name, position);
         }
         boolean mayBeEmpty = braced.group(2).isEmpty();
-        Optional<String> value = get(name, place).filter(text -> mayBeEmpty || !text.isEmpty());
-        Supplier<String> operand = () -> interpolate(braced.group(4), place, depth + 1);
+        Optional<String> value = get(name, position).filter(text -> mayBeEmpty || !text.isEmpty());
+        Supplier<String> operand = () -> interpolate(braced.group(4), position, depth + 1);
         if (operator.equals("+")) {
             return value.isPresent() ? operand.get() : "";
         }
         if (operator.equals("?") && value.isEmpty()) {
             String message = operand.get();
-            place.refuse(
+            position.refuse(
                     "no value for the required variable " + name + (message.isEmpty() ? "" : " (" + message + ")"),
                     "",
                     HOW_TO_SET);

@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the values of a YAML file that a service may quote. Each is named after its place. */
+/** Finds the values of a YAML file that a service may quote. Each is named after its kind. */
 public final class FileSecrets {
     private static final Pattern VARIABLE = Pattern.compile("(?<!\\$)\\$[A-Za-z{][\\w.{}-]*");
     private static final Pattern SCHEME = Pattern.compile("(?i)^(?:Basic|Bearer|Token) +");
@@ -41,7 +41,7 @@ public final class FileSecrets {
 
     private FileSecrets(Yaml root, Optional<Path> source) {
         YamlValues.values(root).forEach((path, value) -> {
-            if (ValuePlace.of(path) == ValuePlace.REQUEST) {
+            if (ValueKind.of(path) == ValueKind.REQUEST) {
                 visibleSegments.addAll(segmentsOf(value.text()));
             }
         });
@@ -58,7 +58,7 @@ public final class FileSecrets {
                 YamlValues.values(root).entrySet()) {
             List<String> path = entry.getKey();
             String text = entry.getValue().text();
-            if (ValuePlace.of(path) == ValuePlace.AXIS) {
+            if (ValueKind.of(path) == ValueKind.AXIS) {
                 axes.add(text);
             } else if (!path.isEmpty()) {
                 secrets.search(path, text, previous);
@@ -84,12 +84,12 @@ public final class FileSecrets {
     private void search(List<String> path, String text, String previous) {
         // Stored plans have names such as login.send.password, or CASE.login.send.password.
         String name = String.join(".", path).replaceFirst("^cases\\.", "").replaceFirst("(^|\\.)workload\\.", "$1");
-        ValuePlace place = ValuePlace.of(path);
-        if (place == ValuePlace.VARIABLE) {
+        ValueKind kind = ValueKind.of(path);
+        if (kind == ValueKind.VARIABLE) {
             found.add(ofVariable(name, text, source));
-        } else if (place == ValuePlace.FIELD) {
+        } else if (kind == ValueKind.FIELD) {
             addField(name, path.contains("databases") ? text : constantIn(text));
-        } else if (place != ValuePlace.OTHER || path.contains("command") || path.contains("send")) {
+        } else if (kind != ValueKind.OTHER || path.contains("command") || path.contains("send")) {
             found.add(new Secret(name, text, Secret.Kind.TEXT, source));
         }
         Matcher option = OPTION.matcher(text.startsWith("-") ? text : previous + "=" + text);
@@ -97,11 +97,11 @@ public final class FileSecrets {
             // The name of the option outlasts an edit of the command, unlike its index.
             found.add(ofVariable(name.replaceFirst("\\d+$", option.group(1)), option.group(2), source));
         }
-        if (place == ValuePlace.PREPARATION) {
+        if (kind == ValueKind.PREPARATION) {
             addSegments(name, text);
         }
-        boolean isSent = List.of(ValuePlace.FIELD, ValuePlace.REQUEST, ValuePlace.PREPARATION)
-                        .contains(place)
+        boolean isSent = List.of(ValueKind.FIELD, ValueKind.REQUEST, ValueKind.PREPARATION)
+                        .contains(kind)
                 || path.contains("setup");
         if (isSent) {
             FIELD.matcher(text)

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Replaces the values of a YAML file that may be confidential with {@value #MARK}, and takes them from the same places of
+ * Replaces the values of a YAML file that may be confidential with {@value #MARK}, and takes them from the same positions of
  * the user's file again.
  */
 public final class HiddenValues {
@@ -54,7 +54,7 @@ public final class HiddenValues {
         Map<Location, Yaml.Scalar> anchors = new TreeMap<>();
         for (Yaml document : documents) {
             YamlValues.values(document).forEach((path, value) -> {
-                boolean isAnchor = ValuePlace.of(path) == ValuePlace.ANCHOR;
+                boolean isAnchor = ValueKind.of(path) == ValueKind.ANCHOR;
                 if (!isAnchor) {
                     used.add(value.at());
                 }
@@ -74,7 +74,7 @@ public final class HiddenValues {
     }
 
     private static Yaml.Scalar withText(Yaml.Scalar value, String text) {
-        return new Yaml.Scalar(value.place(), text, Yaml.Kind.TEXT);
+        return new Yaml.Scalar(value.position(), text, Yaml.Kind.TEXT);
     }
 
     /** What results may show of the value at a path, such as {@code [services, app, env, MODE]}. */
@@ -83,7 +83,7 @@ public final class HiddenValues {
         if (isOnlyVariable(value)) {
             return value;
         }
-        return switch (ValuePlace.of(path)) {
+        return switch (ValueKind.of(path)) {
             case AXIS -> value;
             case VARIABLE ->
                 key.matches("\\d+") ? nameIn(value).map(name -> name + MARK).orElse(value) : MARK;
@@ -156,7 +156,7 @@ public final class HiddenValues {
         parse(current).map(YamlValues::values).orElse(Map.of()).forEach((path, value) -> {
             boolean isOfNode = path.contains("node") || path.contains("nodes");
             if (isOfNode
-                    && ValuePlace.of(path) == ValuePlace.VARIABLE
+                    && ValueKind.of(path) == ValueKind.VARIABLE
                     && Secrets.maskOutput(value.text()).equals(value.text())) {
                 settings.put(String.join(".", path), value);
             }

@@ -86,7 +86,7 @@ record ImageKeys(Image image, ImageConfig config, Path directory) {
     private static Optional<Image> built(Yaml written, Path directory) throws IOException {
         Yaml.Mapping keys = written instanceof Yaml.Mapping map
                 ? map
-                : new Yaml.Mapping(written.place(), Map.of("context", new Yaml.Entry(written.place(), written)));
+                : new Yaml.Mapping(written.position(), Map.of("context", new Yaml.Entry(written.position(), written)));
         keys.allowOnly(ServiceKeys.BUILD.names());
         Optional<Path> context = ServiceKeys.BUILD
                 .valueIn(keys, "context")
@@ -117,7 +117,7 @@ record ImageKeys(Image image, ImageConfig config, Path directory) {
             Yaml.Mapping service, SortedMap<String, String> environment, Optional<String> user) {
         List<String> command = command(service);
         if (command.isEmpty()) {
-            return service.place()
+            return service.position()
                     .refuseWhole(
                             "no command in the service or its image", "a command", "add command: [program, argument]");
         }

@@ -37,7 +37,7 @@ record ReadinessReader(Optional<NamedWorkload> workload) {
         }
         List<String> command =
                 image.get().healthCheck().stream().map(NodeVariables::literal).toList();
-        Duration usual = timeout(new Yaml.Mapping(service.place(), Map.of()));
+        Duration usual = timeout(new Yaml.Mapping(service.position(), Map.of()));
         return Optional.of(new Readiness.Command(command, usual.plus(image.get().startPeriod())));
     }
 
@@ -57,7 +57,8 @@ record ReadinessReader(Optional<NamedWorkload> workload) {
     private static Optional<Yaml.Mapping> keys(Yaml ready) {
         if (ready instanceof Yaml.Scalar scalar) {
             String key = scalar.kind() == Yaml.Kind.NUMBER ? "port" : "http";
-            return Optional.of(new Yaml.Mapping(ready.place(), Map.of(key, new Yaml.Entry(ready.place(), ready))));
+            return Optional.of(
+                    new Yaml.Mapping(ready.position(), Map.of(key, new Yaml.Entry(ready.position(), ready))));
         }
         return ready.asMap(ServiceKeys.SERVICE.key("ready").expected());
     }
@@ -68,7 +69,7 @@ record ReadinessReader(Optional<NamedWorkload> workload) {
                 Stream.of("log", "command", "exits").filter(keys::has).toList());
         Stream.of("port", "http").filter(keys::has).limit(1).forEach(kinds::add);
         if (kinds.size() > 1) {
-            keys.place()
+            keys.position()
                     .refuseWhole(
                             "both " + kinds.get(0) + " and " + kinds.get(1), "one kind of check", "remove one of them");
         }

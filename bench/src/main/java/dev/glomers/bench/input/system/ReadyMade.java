@@ -63,14 +63,14 @@ public record ReadyMade(Yaml.Mapping keys, Optional<Path> directory) {
         }
         Yaml.Mapping special = mapAt(common, variant);
         Yaml.Entry variables =
-                new Yaml.Entry(common.place(), mapAt(special, ENV).over(mapAt(common, ENV)));
-        return Optional.of(new Yaml.Mapping(common.place(), Map.of(ENV, variables))
+                new Yaml.Entry(common.position(), mapAt(special, ENV).over(mapAt(common, ENV)));
+        return Optional.of(new Yaml.Mapping(common.position(), Map.of(ENV, variables))
                 .over(special)
                 .over(common.without(ON_MACHINE).without(IN_IMAGE)));
     }
 
     private static Yaml.Mapping mapAt(Yaml.Mapping map, String key) {
-        return new Yaml.Mapping(map.place(), map.entries(key, "a map"));
+        return new Yaml.Mapping(map.position(), map.entries(key, "a map"));
     }
 
     private static Optional<ReadyMade> installed(Yaml use, Yaml.Mapping keys) {

@@ -54,7 +54,7 @@ public record SystemDescription(
         }
         return root.get(ComposeSystem.KEY)
                 .map(compose -> {
-                    Problems problems = compose.place().problems();
+                    Problems problems = compose.position().problems();
                     int before = problems.inOrder().size();
                     ComposeSystem system = ComposeSystem.read(
                             compose,
@@ -120,7 +120,8 @@ public record SystemDescription(
     }
 
     private static Yaml belowKey(Yaml services) {
-        return new Yaml.Mapping(services.place(), Map.of(SystemReader.KEY, new Yaml.Entry(services.place(), services)));
+        return new Yaml.Mapping(
+                services.position(), Map.of(SystemReader.KEY, new Yaml.Entry(services.position(), services)));
     }
 
     /** Makes the experiment the source of the secrets. A system that Java code describes has no such file. */
@@ -188,7 +189,8 @@ public record SystemDescription(
         if (!namesServer(settings)) {
             port.flatMap(this::serverAt)
                     .ifPresent(name -> all.put(
-                            name + "." + SERVES_CLIENTS, new Yaml.Scalar(services.place(), "true", Yaml.Kind.BOOLEAN)));
+                            name + "." + SERVES_CLIENTS,
+                            new Yaml.Scalar(services.position(), "true", Yaml.Kind.BOOLEAN)));
         }
         List<Role> read = new SystemReader(directory).read(services, all, workload);
         workload.ifPresent(each -> checkDatabases(each, read));
@@ -208,7 +210,7 @@ public record SystemDescription(
             ofServers.stream()
                     .filter(each -> each.published().equals(Optional.of(port)))
                     .findFirst()
-                    .ifPresent(each -> services.place()
+                    .ifPresent(each -> services.position()
                             .warn(
                                     mapping(port, each),
                                     correction(each) + ", since clients connect to the nodes directly"));
@@ -231,7 +233,7 @@ public record SystemDescription(
                 workload.servers().map(Servers::databases).orElse(List.of())) {
             // A service with mistakes has no nodes, so one of its nodes would seem unknown.
             if (read.size() == names().size() && !known.contains(database.name())) {
-                placeOf(database, workload)
+                positionOf(database, workload)
                         .refuse(
                                 "the unknown service " + database.name(),
                                 "one of " + String.join(", ", names()) + ", or a node of theirs",
@@ -241,11 +243,11 @@ public record SystemDescription(
     }
 
     /** The workload has been read on its own, and may be in another file. */
-    private Yaml.Place placeOf(Servers.DatabaseName database, NamedWorkload workload) {
+    private Yaml.Position positionOf(Servers.DatabaseName database, NamedWorkload workload) {
         Path file =
                 Path.of(CaseWorkload.of(workload.flag()).map(CaseWorkload::file).orElse(workload.flag()));
         Path sibling = directory.relativize(file.toAbsolutePath().normalize());
-        return new Yaml.Place(services.place().problems().ofSibling(sibling), database.at(), database.path());
+        return new Yaml.Position(services.position().problems().ofSibling(sibling), database.at(), database.path());
     }
 
     private boolean namesServer(Map<String, Yaml.Scalar> settings) {
@@ -269,7 +271,7 @@ public record SystemDescription(
                 .filter(each -> each.published().equals(Optional.of(port)))
                 .findFirst();
         if (listening.isEmpty() && published.isPresent()) {
-            services.place()
+            services.position()
                     .refuse(
                             mapping(port, published.get()),
                             "the port at which the service listens, since clients connect to its nodes directly",

@@ -50,7 +50,7 @@ public record SystemReader(Path directory) {
         if (client.isPresent()) {
             checkClient(client.get(), services, all, written);
         } else if (all.values().stream().noneMatch(Role::servesClients)) {
-            services.place()
+            services.position()
                     .refuseAsConsequence(
                             "no service that serves clients",
                             "at least one",
@@ -63,7 +63,7 @@ public record SystemReader(Path directory) {
             String client, Yaml services, Map<String, Role> all, Map<String, Yaml.Mapping> written) {
         Yaml.Mapping keys = written.get(client);
         if (keys == null) {
-            services.place()
+            services.position()
                     .refuseWhole(
                             "no service " + client + ", which the workload names as its client",
                             "one of " + String.join(", ", written.keySet()) + " below client",
@@ -94,14 +94,14 @@ public record SystemReader(Path directory) {
         }
     }
 
-    private static void checkName(String name, Yaml.Place place) {
+    private static void checkName(String name, Yaml.Position position) {
         if (!name.matches(Role.NAME) || name.length() > MAX_NAME_LENGTH) {
-            place.refuse(
+            position.refuse(
                     "the name \"" + name + "\"",
                     "a host name of up to " + MAX_NAME_LENGTH + " letters, digits, ., - and _",
                     "");
         } else if (Packet.isClient(name) || Services.IDS.contains(name) || name.equalsIgnoreCase("localhost")) {
-            place.refuse("the name " + name + ", which has another meaning in a test", "another name", "");
+            position.refuse("the name " + name + ", which has another meaning in a test", "another name", "");
         }
     }
 
@@ -125,9 +125,10 @@ public record SystemReader(Path directory) {
     private static Yaml.Mapping with(Yaml.Mapping map, List<String> keys, Yaml.Scalar value) {
         Yaml.Mapping inner = map.get(keys.get(0)).orElse(null) instanceof Yaml.Mapping known
                 ? known
-                : new Yaml.Mapping(value.place(), Map.of());
+                : new Yaml.Mapping(value.position(), Map.of());
         Yaml changed = keys.size() == 1 ? value : with(inner, keys.subList(1, keys.size()), value);
-        return new Yaml.Mapping(map.place(), Map.of(keys.get(0), new Yaml.Entry(value.place(), changed))).over(map);
+        return new Yaml.Mapping(map.position(), Map.of(keys.get(0), new Yaml.Entry(value.position(), changed)))
+                .over(map);
     }
 
     /** Repeatedly takes the first service of the file that waits for no other. */
@@ -135,7 +136,7 @@ public record SystemReader(Path directory) {
         for (Role service : all.values()) {
             dependencies(service).stream()
                     .filter(other -> !written.containsKey(other))
-                    // All mistakes in the list have the same place, where only one is shown.
+                    // All mistakes in the list have the same position, where only one is shown.
                     .limit(1)
                     .forEach(other -> afterOf(service, written)
                             .refuse(

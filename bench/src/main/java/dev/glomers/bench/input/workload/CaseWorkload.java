@@ -41,7 +41,7 @@ public record CaseWorkload(String file, String name) {
                 }
             }
         }
-        return experiment.place().refuseWhole("no case with the name " + name, "a case with a workload", "");
+        return experiment.position().refuseWhole("no case with the name " + name, "a case with a workload", "");
     }
 
     /** A file with nothing but this workload, which the store of a test keeps in place of the whole experiment. */

@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param found describes the name in an error message
  * @param details the YAML below the name, if there is any
  */
-record CheckEntry(String name, Yaml.Place place, String found, Optional<Yaml> details) {
+record CheckEntry(String name, Yaml.Position position, String found, Optional<Yaml> details) {
     /**
      * Reads a name, a map from names to their details, or a list of these.
      *
@@ -36,7 +36,7 @@ record CheckEntry(String name, Yaml.Place place, String found, Optional<Yaml> de
         } else {
             Optional<String> name = check.asText("the name of a checker: " + String.join(", ", checkerNames));
             if (name.isPresent()) {
-                entries.add(new CheckEntry(name.get(), check.place(), check.describe(), Optional.empty()));
+                entries.add(new CheckEntry(name.get(), check.position(), check.describe(), Optional.empty()));
             }
         }
         return entries;
@@ -123,6 +123,6 @@ record CheckEntry(String name, Yaml.Place place, String found, Optional<Yaml> de
 
     /** The details if they are a map, and otherwise an empty map. */
     private Yaml.Mapping detailsAsMap() {
-        return details.orElse(null) instanceof Yaml.Mapping map ? map : new Yaml.Mapping(place, Map.of());
+        return details.orElse(null) instanceof Yaml.Mapping map ? map : new Yaml.Mapping(position, Map.of());
     }
 }

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /**
  * Reads which checkers judge a workload: {@code set-full}, {@code {linearizable: mutex}}, {@code {lock: {acquire:
  * reserve}}}, or a list of these. A name can also be that of a Maelstrom workload whose operations have the same form,
- * or that of a class in a jar. Mistakes are reported at their place in the YAML file, and the result is then empty.
+ * or that of a class in a jar. Mistakes are reported at their position in the YAML file, and the result is then empty.
  *
  * @param directory the base of the relative paths of jars
  * @param declared all requests in the file, by name
@@ -122,7 +122,7 @@ record CheckReader(Path directory, Yaml.Mapping declared, Map<String, Request> r
             return readUsersCheck(entry, jarClass.get());
         }
         if (entry.name().equals(SerialChecker.NAME)) {
-            return entry.place()
+            return entry.position()
                     .refuse(
                             entry.found(),
                             "serial as the only check, in a workload of http, sql or redis requests",
@@ -132,7 +132,7 @@ record CheckReader(Path directory, Yaml.Mapping declared, Map<String, Request> r
         if (definition.isPresent()) {
             return readDefinedCheck(entry, definition.get(), isOnlyCheck);
         }
-        return entry.place()
+        return entry.position()
                 .refuse(
                         entry.found(),
                         "one of " + String.join(", ", checkerNames())
@@ -148,7 +148,7 @@ record CheckReader(Path directory, Yaml.Mapping declared, Map<String, Request> r
             boolean isMissing = entry.details().isEmpty()
                     || entry.details().get() instanceof Yaml.Mapping map && !map.has(CheckerOption.MODEL.label());
             return isMissing
-                    ? entry.place()
+                    ? entry.position()
                             .refuse(
                                     name + " without a model",
                                     CheckerOption.MODEL.expected(),
@@ -162,14 +162,14 @@ record CheckReader(Path directory, Yaml.Mapping declared, Map<String, Request> r
         List<String> judgedRoles = checker.judged(options);
         boolean isOfLibrary = LibraryChecker.of(name).isPresent();
         if (isOfLibrary && !judgedRoles.isEmpty() && Collections.disjoint(roles.values(), judgedRoles)) {
-            return entry.place()
+            return entry.position()
                     .refuse(
                             name + ", but no request that it judges",
                             "a request with the name " + String.join(" or ", judgedRoles),
                             "say which one it is: " + exampleWithRoles(name, options, judgedRoles));
         }
 
-        checker.refuseContradiction(options, entry.place());
+        checker.refuseContradiction(options, entry.position());
         if (checker.has(CheckTrait.TAKES_QUERIES)) {
             refuseReadsWithoutResult(name, judgedRoles, roles);
         }
@@ -231,7 +231,7 @@ record CheckReader(Path directory, Yaml.Mapping declared, Map<String, Request> r
             Checker checker = Explained.inResults(jarClass.create(Checker.class));
             return Optional.of(Check.ofUser(jarClass.simpleName(), requestNames(), checker));
         } catch (UnusableWorkloadException e) {
-            return entry.place().refuse(entry.found(), "a checker: " + e.getMessage(), "");
+            return entry.position().refuse(entry.found(), "a checker: " + e.getMessage(), "");
         }
     }
 

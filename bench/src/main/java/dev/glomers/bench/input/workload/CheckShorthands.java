@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Rewrites the short forms of checks in a workload into requests and roles. All values keep their places in the file.
+ * Rewrites the short forms of checks in a workload into requests and roles. All values keep their positions in the file.
  *
  * <ul>
  *   <li>{@code same: [a, b, c]} compares the first list with each of the others.
@@ -44,9 +44,10 @@ final class CheckShorthands {
         }
         Map<String, Yaml.Entry> entries = new LinkedHashMap<>(workload.entries());
         entries.put(
-                REQUESTS, new Yaml.Entry(workload.key(REQUESTS), new Yaml.Mapping(written.place(), expanded.requests)));
-        entries.put(CHECK, new Yaml.Entry(workload.key(CHECK), new Yaml.Sequence(check.place(), expanded.checks)));
-        return new Yaml.Mapping(workload.place(), entries);
+                REQUESTS,
+                new Yaml.Entry(workload.key(REQUESTS), new Yaml.Mapping(written.position(), expanded.requests)));
+        entries.put(CHECK, new Yaml.Entry(workload.key(CHECK), new Yaml.Sequence(check.position(), expanded.checks)));
+        return new Yaml.Mapping(workload.position(), entries);
     }
 
     private void addAll(Yaml check) {
@@ -57,7 +58,7 @@ final class CheckShorthands {
                 List<Yaml> details = details(name, entry.value());
                 hasShorthand |= !details.equals(List.of(entry.value()));
                 details.forEach(each ->
-                        checks.add(new Yaml.Mapping(map.place(), Map.of(name, new Yaml.Entry(entry.key(), each)))));
+                        checks.add(new Yaml.Mapping(map.position(), Map.of(name, new Yaml.Entry(entry.key(), each)))));
             });
         } else {
             checks.add(check);
@@ -94,11 +95,11 @@ final class CheckShorthands {
     }
 
     private Yaml defineRequest(String label, String role, Yaml.Mapping written) {
-        Yaml.Place place = written.place();
-        Yaml.Mapping defaults = entry("read-only", new Yaml.Scalar(place, "true", Yaml.Kind.BOOLEAN))
-                .over(entry("at-end", new Yaml.Scalar(place, "only", Yaml.Kind.TEXT)));
+        Yaml.Position position = written.position();
+        Yaml.Mapping defaults = entry("read-only", new Yaml.Scalar(position, "true", Yaml.Kind.BOOLEAN))
+                .over(entry("at-end", new Yaml.Scalar(position, "only", Yaml.Kind.TEXT)));
         if (written.has(HttpProtocol.KEY)) {
-            defaults = defaults.over(entry("reply", new Yaml.Scalar(place, "any", Yaml.Kind.TEXT)));
+            defaults = defaults.over(entry("reply", new Yaml.Scalar(position, "any", Yaml.Kind.TEXT)));
         }
 
         String name = Stream.iterate(1, number -> number + 1)
@@ -106,11 +107,11 @@ final class CheckShorthands {
                 .filter(each -> !requests.containsKey(each))
                 .findFirst()
                 .orElseThrow();
-        requests.put(name, new Yaml.Entry(place, written.without(WRITE).over(defaults)));
-        return written.only(WRITE::equals).over(entry(role, new Yaml.Scalar(place, name, Yaml.Kind.TEXT)));
+        requests.put(name, new Yaml.Entry(position, written.without(WRITE).over(defaults)));
+        return written.only(WRITE::equals).over(entry(role, new Yaml.Scalar(position, name, Yaml.Kind.TEXT)));
     }
 
     private static Yaml.Mapping entry(String key, Yaml value) {
-        return new Yaml.Mapping(value.place(), Map.of(key, new Yaml.Entry(value.place(), value)));
+        return new Yaml.Mapping(value.position(), Map.of(key, new Yaml.Entry(value.position(), value)));
     }
 }

@@ -58,7 +58,7 @@ record CombinedChecker(Map<String, Checker> parts, Map<String, String> labels, b
     public Verdict check(History history) {
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
         parts.forEach((name, checker) -> verdicts.put(
-                name, labelled(name, new CrashSafeChecker(Checks.requiringPairs(checker)).check(history))));
+                name, labelled(name, new CrashSafeChecker(Checks.requiringInvocations(checker)).check(history))));
         Verdict all = Verdict.compose(verdicts);
         boolean isEnough = isOfScenario
                 && all.validity() == Validity.UNKNOWN

@@ -44,7 +44,7 @@ record DefinitionReader(Path directory) {
     Optional<WorkloadDefinition> read(Yaml.Mapping asWritten) {
         if (dollarSigns(asWritten) > MAX_VARIABLES) {
             return asWritten
-                    .place()
+                    .position()
                     .refuseWhole(
                             "more than " + MAX_VARIABLES + " dollar signs",
                             "at most " + MAX_VARIABLES + " variables",
@@ -135,7 +135,7 @@ record DefinitionReader(Path directory) {
         Database.checkEntries(workload);
         KeyTable keys = WorkloadKeys.table("ready");
         Optional<Yaml> request = workload.get("ready");
-        Yaml.Mapping ready = new Yaml.Mapping(workload.place(), Map.of());
+        Yaml.Mapping ready = new Yaml.Mapping(workload.position(), Map.of());
         if (request.orElse(null) instanceof Yaml.Mapping full) {
             full.allowOnly(keys.names());
             ready = full;

@@ -51,11 +51,11 @@ record EnvironmentValues(Map<String, String> environment, Path envFile) {
                     filled(
                             entry.value(),
                             Stream.concat(keys.stream(), Stream.of(key)).toList())));
-            return new Yaml.Mapping(map.place(), entries);
+            return new Yaml.Mapping(map.position(), entries);
         }
         if (tree instanceof Yaml.Sequence list) {
             return new Yaml.Sequence(
-                    list.place(),
+                    list.position(),
                     list.items().stream().map(item -> filled(item, keys)).toList());
         }
         Yaml.Scalar scalar = (Yaml.Scalar) tree;
@@ -63,7 +63,7 @@ record EnvironmentValues(Map<String, String> environment, Path envFile) {
             String name = match.group(1) == null ? match.group(2) : match.group(1);
             return Matcher.quoteReplacement(name == null ? match.group() : escaped(valueOf(name, scalar), keys));
         });
-        return new Yaml.Scalar(scalar.place(), text, scalar.kind());
+        return new Yaml.Scalar(scalar.position(), text, scalar.kind());
     }
 
     /** The account of a database is the only one of these texts that is no template. */
@@ -74,12 +74,12 @@ record EnvironmentValues(Map<String, String> environment, Path envFile) {
         return keys.indexOf("http") == 1 ? UrlEncoding.ofValue(value) : value.replace("$", "$$");
     }
 
-    private String valueOf(String name, Yaml.Scalar place) {
+    private String valueOf(String name, Yaml.Scalar position) {
         // CI systems pass a secret that does not exist as an empty variable.
         String inEnvironment = environment.getOrDefault(name, "");
         String value = inEnvironment.isEmpty() ? DotEnv.valuesIn(envFile).getOrDefault(name, "") : inEnvironment;
         if (value.isEmpty()) {
-            place.refuse(
+            position.refuse(
                     "no value for $env." + name,
                     "a variable that is set",
                     "export " + name + ", or set it in " + envFile);

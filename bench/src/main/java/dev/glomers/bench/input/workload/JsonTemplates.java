@@ -24,7 +24,7 @@ final class JsonTemplates {
     /** @throws HttpProbe.Unresolved with the first mistake that the reader reports */
     static <T> T read(JsonNode written, Function<Yaml, T> reader) {
         Problems problems = new Problems("");
-        T read = reader.apply(asYaml(written, new Yaml.Place(problems, Location.START, "")));
+        T read = reader.apply(asYaml(written, new Yaml.Position(problems, Location.START, "")));
         if (!problems.isEmpty()) {
             Problem first = problems.inOrder().get(0);
             throw new HttpProbe.Unresolved("it has " + first.found() + " in place of " + first.expected());
@@ -51,21 +51,22 @@ final class JsonTemplates {
         return variables;
     }
 
-    private static Yaml asYaml(JsonNode json, Yaml.Place place) {
+    private static Yaml asYaml(JsonNode json, Yaml.Position position) {
         return switch (json.getNodeType()) {
             case OBJECT -> {
                 Map<String, Yaml.Entry> entries = new LinkedHashMap<>();
-                json.forEachEntry((name, value) -> entries.put(name, new Yaml.Entry(place, asYaml(value, place))));
-                yield new Yaml.Mapping(place, entries);
+                json.forEachEntry(
+                        (name, value) -> entries.put(name, new Yaml.Entry(position, asYaml(value, position))));
+                yield new Yaml.Mapping(position, entries);
             }
             case ARRAY ->
                 new Yaml.Sequence(
-                        place,
-                        json.valueStream().map(item -> asYaml(item, place)).toList());
-            case STRING -> new Yaml.Scalar(place, json.stringValue(), Yaml.Kind.TEXT);
-            case NUMBER -> new Yaml.Scalar(place, Json.text(json), Yaml.Kind.NUMBER);
-            case BOOLEAN -> new Yaml.Scalar(place, Json.text(json), Yaml.Kind.BOOLEAN);
-            default -> new Yaml.Scalar(place, "null", Yaml.Kind.NULL);
+                        position,
+                        json.valueStream().map(item -> asYaml(item, position)).toList());
+            case STRING -> new Yaml.Scalar(position, json.stringValue(), Yaml.Kind.TEXT);
+            case NUMBER -> new Yaml.Scalar(position, Json.text(json), Yaml.Kind.NUMBER);
+            case BOOLEAN -> new Yaml.Scalar(position, Json.text(json), Yaml.Kind.BOOLEAN);
+            default -> new Yaml.Scalar(position, "null", Yaml.Kind.NULL);
         };
     }
 }

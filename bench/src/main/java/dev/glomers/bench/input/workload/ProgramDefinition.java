@@ -74,9 +74,9 @@ record ProgramDefinition(ClientProgram program, Optional<WorkloadChecks> checks)
                             text -> Optional.of(text)
                                     .filter(name -> name.matches("[A-Za-z][A-Za-z0-9_-]*")
                                             && !ProgramOps.RESERVED.contains(name)))
-                    .ifPresent(name -> entries.put(name, new Yaml.Entry(item.place(), item)));
+                    .ifPresent(name -> entries.put(name, new Yaml.Entry(item.position(), item)));
         }
-        return new Yaml.Mapping(workload.place(), entries);
+        return new Yaml.Mapping(workload.position(), entries);
     }
 
     private static Optional<WorkloadChecks> checks(
@@ -92,8 +92,8 @@ record ProgramDefinition(ClientProgram program, Optional<WorkloadChecks> checks)
         for (String name : operations.entries().keySet()) {
             requests.put(name, new Request(name, none, new RequestForm.Reported(), Optional.empty(), usage));
         }
-        Yaml.Mapping asRequests =
-                new Yaml.Mapping(workload.place(), Map.of("requests", new Yaml.Entry(workload.place(), operations)));
+        Yaml.Mapping asRequests = new Yaml.Mapping(
+                workload.position(), Map.of("requests", new Yaml.Entry(workload.position(), operations)));
         return CheckShorthands.expand(asRequests.over(workload))
                 .get(CHECK)
                 .flatMap(new CheckReader(directory, operations, requests, isKeyed)::read);

@@ -109,7 +109,7 @@ final class RequestReader {
         RequestSpec spec = sent.get().spec();
         spec.service()
                 .ifPresent(service -> databases.add(new Servers.DatabaseName(
-                        service.text(), service.at(), service.place().path())));
+                        service.text(), service.at(), service.position().path())));
         TemplateReader ofResponse = resultReader(reader, spec);
         Optional<Template> result = map.get("result").map(ofResponse::read);
         List<Capture> captures = new ArrayList<>();

@@ -150,8 +150,9 @@ final class SerialReader {
         map.allowOnly(PreparationReader.withCapture(reader.protocolOf(map).keys()), DefinitionReader::otherKey);
         Yaml.Mapping request = map.without(AFTER).without(WEIGHT);
         if (!map.has("reply")) {
-            Yaml.Entry wholeBody = new Yaml.Entry(map.place(), new Yaml.Scalar(map.place(), "$reply", Yaml.Kind.TEXT));
-            request = request.over(new Yaml.Mapping(map.place(), Map.of("result", wholeBody)));
+            Yaml.Entry wholeBody =
+                    new Yaml.Entry(map.position(), new Yaml.Scalar(map.position(), "$reply", Yaml.Kind.TEXT));
+            request = request.over(new Yaml.Mapping(map.position(), Map.of("result", wholeBody)));
         }
         return reader.read(name, RequestSource.Purpose.ROUND, request, variables, Map.of());
     }

@@ -189,9 +189,9 @@ public final class WorkloadLoader {
     /** Reads the value of the key {@link #WORKLOAD}, and reports its mistakes. Returns whether it has none. */
     public static boolean isDefinition(Yaml workload, Path directory) {
         return read(workload, directory).isPresent()
-                && workload.place().problems().inOrder().stream()
+                && workload.position().problems().inOrder().stream()
                         .noneMatch(problem ->
-                                problem.key().startsWith(workload.place().path()));
+                                problem.key().startsWith(workload.position().path()));
     }
 
     private static Optional<WorkloadDefinition> read(Yaml workload, Path directory) {

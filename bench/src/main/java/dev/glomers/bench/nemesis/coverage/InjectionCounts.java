@@ -20,8 +20,8 @@ public record InjectionCounts(SortedMap<String, Long> byHash) {
 
     private static final Pattern COUNT = Pattern.compile("\\G([a-z]{" + ShortHash.LENGTH + "})([0-9]{1,9})");
 
-    /** Linux limits the length of an argument. The pairs beyond this number count as untried. */
-    private static final int MAX_PAIRS = 4_000;
+    /** Linux limits the length of an argument. The entries beyond this number count as untried. */
+    private static final int MAX_ENTRIES = 4_000;
 
     public InjectionCounts {
         byHash = Collections.unmodifiableSortedMap(new TreeMap<>(byHash));
@@ -32,7 +32,7 @@ public record InjectionCounts(SortedMap<String, Long> byHash) {
         entries.stream()
                 .filter(entry -> entry.injected() > 0)
                 .sorted(Comparator.comparingLong(PointLedger.Entry::injected).reversed())
-                .limit(MAX_PAIRS)
+                .limit(MAX_ENTRIES)
                 .forEach(entry -> {
                     counts.merge(hash(entry.point(), entry.fault()), entry.injected(), Long::sum);
                     counts.merge(hash(entry.group(), entry.fault()), entry.injected(), Long::sum);

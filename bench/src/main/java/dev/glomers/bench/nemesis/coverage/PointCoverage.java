@@ -12,10 +12,10 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** Keeps the {@link PointLedger} of a running test, and says how well each pair of a point and a fault has been tried. */
+/** Keeps the {@link PointLedger} of a running test, and says how well each candidate, a fault at a point, has been tried. */
 public final class PointCoverage {
     /** More points of one group than these most likely differ only in ids that look like words. */
-    private static final int MAX_PAIRS_IN_GROUP = 64;
+    private static final int MAX_CANDIDATES_IN_GROUP = 64;
 
     /** So many injections at similar points count as one at the point itself. A large group cannot take all faults. */
     private static final double GROUP_INJECTIONS_PER_OWN = 8;
@@ -29,7 +29,7 @@ public final class PointCoverage {
     /** The same for an occasional point, such as one of a checkpoint that clients request. */
     private static final int OCCASIONAL_RARITY = 3;
 
-    /** Breaks ties: a pair's rank rises by a random multiple of this. */
+    /** Breaks ties: a candidate's rank rises by a random multiple of this. */
     private static final double LOT_DELAY = 0.01;
 
     private static final int LOTS = 4;
@@ -88,7 +88,7 @@ public final class PointCoverage {
             this.earlierInjections = earlierInjections;
         }
 
-        /** Whether the other pair has come soon after the previous visit of this one, and so is likely to come now. */
+        /** Whether the other candidate has come soon after the previous visit of this one, and so is likely to come now. */
         boolean wasFollowedBy(FaultAtPoint other) {
             return seen > 1
                     && other.latestNanos >= previousNanos
@@ -104,7 +104,7 @@ public final class PointCoverage {
             return earlierInjections + injectionsInTest;
         }
 
-        /** The pair with the lowest rank is due next. Each injection raises the rank.
+        /** The candidate with the lowest rank is due next. Each injection raises the rank.
          * A rare point comes first, since its chance may not return. */
         double rank() {
             double commonness =
@@ -133,7 +133,7 @@ public final class PointCoverage {
     }
 
     private final InjectionCounts earlier;
-    private final Map<Key, FaultAtPoint> pairs = new LinkedHashMap<>();
+    private final Map<Key, FaultAtPoint> candidates = new LinkedHashMap<>();
     private final Map<Point, Long> frequencies = new LinkedHashMap<>();
     private final Map<String, Long> highestFrequencies = new TreeMap<>();
     private final Map<Key, Group> groups = new LinkedHashMap<>();
@@ -143,7 +143,7 @@ public final class PointCoverage {
     }
 
     /**
-     * Counts a visit, and returns its pairs with those of these faults that fit it.
+     * Counts a visit, and returns its candidates with those of these faults that fit it.
      *
      * @param role the node's role, which may be narrower than that of the point
      */
@@ -159,34 +159,34 @@ public final class PointCoverage {
         for (Fault fault : faults) {
             double weight = PointWeights.of(visit, fault);
             if (weight > PointWeights.UNFIT) {
-                FaultAtPoint pair = pair(new Key(name, fault), group, phase);
-                pair.weight = pairs.containsKey(new Key(inWork, fault))
+                FaultAtPoint candidate = candidate(new Key(name, fault), group, phase);
+                candidate.weight = candidates.containsKey(new Key(inWork, fault))
                         ? weight
                         : weight * Tuning.POINT_ONLY_IN_RECOVERY.value();
-                pair.seen++;
-                pair.isOfStatement = point.kind() == Point.Kind.REQUEST;
-                pair.isFirstCallOnFile = !point.kind().isOfMessage() && point.occurrence() == 1;
-                pair.updates += point.occurrence() == firstOfRange(point.occurrence()) ? 1 : 0;
-                pair.role = point.role();
-                pair.frequency = Math.max(1, frequency);
-                pair.previousNanos = pair.latestNanos;
-                pair.latestNanos = nowNanos;
-                pair.lastNanos.put(visit.node(), nowNanos);
-                fitting.add(pair);
+                candidate.seen++;
+                candidate.isOfStatement = point.kind() == Point.Kind.REQUEST;
+                candidate.isFirstCallOnFile = !point.kind().isOfMessage() && point.occurrence() == 1;
+                candidate.updates += point.occurrence() == firstOfRange(point.occurrence()) ? 1 : 0;
+                candidate.role = point.role();
+                candidate.frequency = Math.max(1, frequency);
+                candidate.previousNanos = candidate.latestNanos;
+                candidate.latestNanos = nowNanos;
+                candidate.lastNanos.put(visit.node(), nowNanos);
+                fitting.add(candidate);
             }
         }
         return fitting;
     }
 
-    private FaultAtPoint pair(Key key, String groupName, NodePhase phase) {
-        FaultAtPoint known = pairs.get(key);
+    private FaultAtPoint candidate(Key key, String groupName, NodePhase phase) {
+        FaultAtPoint known = candidates.get(key);
         if (known != null) {
             return known;
         }
         Group group = groups.computeIfAbsent(
                 new Key(groupName, key.fault), first -> new Group(groupName, earlier.count(groupName, key.fault)));
-        Key bounded = group.size < MAX_PAIRS_IN_GROUP ? key : new Key(groupName + " something else", key.fault);
-        return pairs.computeIfAbsent(bounded, first -> {
+        Key bounded = group.size < MAX_CANDIDATES_IN_GROUP ? key : new Key(groupName + " something else", key.fault);
+        return candidates.computeIfAbsent(bounded, first -> {
             group.size++;
             return new FaultAtPoint(key.fault, phase, group, earlier.count(first.name, key.fault));
         });
@@ -208,22 +208,22 @@ public final class PointCoverage {
         return " #" + firstOfRange(occurrence) + " or later";
     }
 
-    boolean isRare(FaultAtPoint pair) {
-        return RARITY * pair.frequency <= highestFrequencies.getOrDefault(pair.role, 0L);
+    boolean isRare(FaultAtPoint candidate) {
+        return RARITY * candidate.frequency <= highestFrequencies.getOrDefault(candidate.role, 0L);
     }
 
-    boolean isOccasional(FaultAtPoint pair) {
-        return OCCASIONAL_RARITY * pair.frequency <= highestFrequencies.getOrDefault(pair.role, 0L);
+    boolean isOccasional(FaultAtPoint candidate) {
+        return OCCASIONAL_RARITY * candidate.frequency <= highestFrequencies.getOrDefault(candidate.role, 0L);
     }
 
-    Stream<FaultAtPoint> pairs() {
-        return pairs.values().stream();
+    Stream<FaultAtPoint> candidates() {
+        return candidates.values().stream();
     }
 
     public PointLedger ledger() {
         List<PointLedger.Entry> entries = new ArrayList<>();
-        pairs.forEach((key, pair) -> entries.add(
-                new PointLedger.Entry(key.name, pair.group.name, key.fault, pair.seen, pair.injectionsInTest)));
+        candidates.forEach((key, candidate) -> entries.add(new PointLedger.Entry(
+                key.name, candidate.group.name, key.fault, candidate.seen, candidate.injectionsInTest)));
         return new PointLedger(entries);
     }
 }

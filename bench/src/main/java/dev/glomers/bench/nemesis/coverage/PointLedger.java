@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * How often nodes have passed each {@link Point}, and how often each fault that fits it was injected there. A test reports
  * its own counts. A hunt adds them up, and gives their {@link #injections} to later tests.
  *
- * @param entries one for each pair of a point and a fault, sorted by both
+ * @param entries one for each combination of a point and a fault, sorted by both
  */
 public record PointLedger(List<Entry> entries) {
     public static final PointLedger EMPTY = new PointLedger(List.of());
@@ -27,7 +27,7 @@ public record PointLedger(List<Entry> entries) {
         }
     }
 
-    /** Adds up the entries of the same pair. */
+    /** Adds up the entries of the same combination. */
     public PointLedger {
         Map<Entry, Entry> sums =
                 new TreeMap<>(Comparator.comparing(Entry::point).thenComparing(Entry::fault));

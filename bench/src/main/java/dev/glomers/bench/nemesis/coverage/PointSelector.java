@@ -89,7 +89,7 @@ public final class PointSelector {
     private void see(Visit visit) {
         NodePhase phase = phaseOf(visit);
         current = coverage.see(visit, roleOf(visit), phase, faultsNowAt(visit.node()), test.nowNanos());
-        current.forEach(pair -> pair.drawLot(random));
+        current.forEach(candidate -> candidate.drawLot(random));
         startup.see(visit, current);
     }
 
@@ -121,7 +121,7 @@ public final class PointSelector {
 
     /** Whether a node has been at a point that this fault fits. Never for Java protocols, or on the real clock. */
     public boolean canAim(Fault fault) {
-        return coverage.pairs().anyMatch(pair -> pair.fault == fault);
+        return coverage.candidates().anyMatch(candidate -> candidate.fault == fault);
     }
 
     /**
@@ -185,8 +185,8 @@ public final class PointSelector {
         List<String> running =
                 nodes.stream().filter(node -> test.node(node).isRunning()).toList();
         return startup.leastTried(running)
-                .filter(change ->
-                        oneIn > 0 && random.nextLong(oneIn * (1 + change.pair().injections())) == 0)
+                .filter(change -> oneIn > 0
+                        && random.nextLong(oneIn * (1 + change.candidate().injections())) == 0)
                 .map(change -> startup.killAt(change, test.loop()));
     }
 

@@ -50,7 +50,7 @@ final class SelectionRules {
     Predicate<FaultAtPoint> draw(Fault fault, List<String> nodes, NodePhase phase, long maxWaitNanos) {
         double minWeight = random.nextDouble(MINOR_WEIGHT);
         Predicate<FaultAtPoint> isEligible = each -> each.fault == fault && each.weight() > minWeight;
-        Supplier<Stream<FaultAtPoint>> rivals = () -> coverage.pairs()
+        Supplier<Stream<FaultAtPoint>> rivals = () -> coverage.candidates()
                 .filter(isEligible)
                 .filter(each -> each.phase == phase || phase == NodePhase.RECOVERY && each.isOfStatement);
         return isEligible.and(

@@ -23,21 +23,21 @@ import org.jspecify.annotations.Nullable;
 final class StartupPoints {
     private static final int MAX_CHANGES = 200;
 
-    record Change(String node, int number, FaultAtPoint pair) {}
+    record Change(String node, int number, FaultAtPoint candidate) {}
 
     /** Those of each node's last start. */
     private final List<Change> changes = new ArrayList<>();
 
     private @Nullable Change aimedAt;
 
-    void see(Visit visit, List<FaultAtPoint> pairs) {
+    void see(Visit visit, List<FaultAtPoint> candidates) {
         int number = visit.changeInStart();
         if (number == 1) {
             changes.removeIf(change -> change.node.equals(visit.node()));
         } else if (number > 1 && number <= MAX_CHANGES && visit.delayNanos() == Visit.TOO_LATE) {
-            pairs.stream()
-                    .filter(pair -> pair.fault == Fault.KILL)
-                    .forEach(pair -> add(new Change(visit.node(), number, pair)));
+            candidates.stream()
+                    .filter(candidate -> candidate.fault == Fault.KILL)
+                    .forEach(candidate -> add(new Change(visit.node(), number, candidate)));
         }
     }
 
@@ -45,7 +45,7 @@ final class StartupPoints {
         changes.add(change);
         // A start may differ from the one before, so the kill counts only where it happens.
         if (aimedAt != null && aimedAt.node.equals(change.node) && aimedAt.number == change.number) {
-            change.pair.countInjection();
+            change.candidate.countInjection();
             aimedAt = null;
         }
     }
@@ -53,7 +53,7 @@ final class StartupPoints {
     Optional<Change> leastTried(List<String> nodes) {
         return changes.stream()
                 .filter(change -> nodes.contains(change.node))
-                .min(Comparator.comparingDouble(change -> change.pair.rank()));
+                .min(Comparator.comparingDouble(change -> change.candidate.rank()));
     }
 
     AimedOp killAt(Change change, EventLoop loop) {

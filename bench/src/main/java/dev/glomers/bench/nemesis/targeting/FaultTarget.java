@@ -21,10 +21,10 @@ public sealed interface FaultTarget permits FaultTarget.Nodes, Grudge {
 
         @Override
         public Op on(Op fault) {
-            // The value of a packet fault is a pair of the nodes and a behaviour.
+            // The value of a packet fault is a tuple of the nodes and a behaviour.
             return fault.withValue(
-                    fault.value() instanceof List<?> pair
-                            ? Collections.unmodifiableList(Arrays.asList(ids, pair.get(1)))
+                    fault.value() instanceof List<?> tuple
+                            ? Collections.unmodifiableList(Arrays.asList(ids, tuple.get(1)))
                             : ids);
         }
 
@@ -48,13 +48,15 @@ public sealed interface FaultTarget permits FaultTarget.Nodes, Grudge {
         if (done.value() instanceof Map<?, ?> byNode) {
             return byNode.isEmpty() ? Optional.empty() : Optional.of(new Nodes(names(byNode.keySet())));
         }
-        if (!(done.value() instanceof List<?> pair) || pair.size() < 2) {
+        if (!(done.value() instanceof List<?> tuple) || tuple.size() < 2) {
             return Optional.empty();
         }
-        if (Keyword.of("shaped").equals(pair.get(0)) && pair.get(1) instanceof List<?> hit && !hit.isEmpty()) {
+        if (Keyword.of("shaped").equals(tuple.get(0)) && tuple.get(1) instanceof List<?> hit && !hit.isEmpty()) {
             return Optional.of(new Nodes(names(hit)));
         }
-        if (Keyword.of("isolated").equals(pair.get(0)) && pair.get(1) instanceof Map<?, ?> drops && !drops.isEmpty()) {
+        if (Keyword.of("isolated").equals(tuple.get(0))
+                && tuple.get(1) instanceof Map<?, ?> drops
+                && !drops.isEmpty()) {
             Map<String, Set<String>> grudge = new LinkedHashMap<>();
             drops.forEach((receiver, senders) -> grudge.put(
                     String.valueOf(receiver),

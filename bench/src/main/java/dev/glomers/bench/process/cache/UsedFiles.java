@@ -35,7 +35,7 @@ public final class UsedFiles {
     public void addFrom(Path list) throws IOException {
         if (Files.exists(list)) {
             for (String use : new String(Files.readAllBytes(list), UTF_8).split(SEPARATOR, -1)) {
-                // A node finds the host's /tmp under another name, and has its own files in the other places.
+                // A node finds the host's /tmp under another name, and has its own files in the other directories.
                 String onHost = use.replaceFirst("^(.)/run/[.]host-tmp/", "$1/tmp/")
                         .replaceFirst("^(.)/run/[.]host-var-tmp/", "$1/var/tmp/");
                 if (!use.isEmpty()

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The processors on which the tracer runs. Registers are numbered by their place in {@code user_regs_struct}. */
+/** The processors on which the tracer runs. Registers are numbered by their position in {@code user_regs_struct}. */
 public enum Architecture {
     X86_64(
             62,

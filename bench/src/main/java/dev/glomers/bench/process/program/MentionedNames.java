@@ -28,7 +28,7 @@ final class MentionedNames {
 
     private final List<String> names;
     private final Set<String> found = new TreeSet<>();
-    /** Says for each pair of bytes whether a name begins with it. Most positions need no other test. */
+    /** Says for any two bytes whether a name begins with it. Most positions need no other test. */
     private final boolean[] isBeginning = new boolean[1 << 16];
 
     private final byte[] chunk = new byte[CHUNK_BYTES];
@@ -38,7 +38,7 @@ final class MentionedNames {
         names = new ArrayList<>(candidates);
         for (String name : names) {
             for (int second = 0; second < 256 && !name.isEmpty(); second++) {
-                isBeginning[pair(name.charAt(0), name.length() > 1 ? name.charAt(1) : second)] = true;
+                isBeginning[bigram(name.charAt(0), name.length() > 1 ? name.charAt(1) : second)] = true;
             }
         }
     }
@@ -87,7 +87,7 @@ final class MentionedNames {
 
     private void search(byte[] bytes, int length, boolean isBinary) {
         for (int i = 0; i < length; i++) {
-            if (isBeginning[pair(bytes[i], i + 1 < length ? bytes[i + 1] : 0)]) {
+            if (isBeginning[bigram(bytes[i], i + 1 < length ? bytes[i + 1] : 0)]) {
                 Window window = new Window(bytes, length, i);
                 for (String name : names) {
                     if (isBinary ? window.isConstant(name) : window.isWordOrPrefix(name)) {
@@ -98,7 +98,7 @@ final class MentionedNames {
         }
     }
 
-    private static int pair(int first, int second) {
+    private static int bigram(int first, int second) {
         return (first & 0xff) << 8 | (second & 0xff);
     }
 

@@ -1,7 +1,7 @@
 package dev.glomers.bench.process.volume;
 
 import dev.glomers.bench.process.image.Volume;
-import dev.glomers.bench.process.volume.Mount.Place;
+import dev.glomers.bench.process.volume.Mount.Backing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,9 +38,9 @@ final class MountTable {
                 } else if (volume instanceof Volume.Shared named) {
                     add(node, mountOf(named));
                 } else if (volume instanceof Volume.Own own) {
-                    add(node, new Mount(own.target(), Place.STORAGE, Path.of(own.name()), false, true));
+                    add(node, new Mount(own.target(), Backing.STORAGE, Path.of(own.name()), false, true));
                 } else {
-                    add(node, new Mount(volume.target(), Place.MEMORY, Path.of(""), false, false));
+                    add(node, new Mount(volume.target(), Backing.MEMORY, Path.of(""), false, false));
                 }
             }
         }
@@ -85,7 +85,7 @@ final class MountTable {
                         .name();
         return new Mount(
                 volume.target(),
-                isShared ? Place.SHARED : Place.STORAGE,
+                isShared ? Backing.SHARED : Backing.STORAGE,
                 Path.of(name, volume.subpath()),
                 volume.isReadOnly(),
                 !volume.startsEmpty());
@@ -104,12 +104,12 @@ final class MountTable {
         Optional<Path> copy = root.flatMap(original -> copyOf(original, bind.node()));
         if (copy.isPresent()) {
             Path source = copy.get().resolve(root.get().relativize(bind.source()));
-            add(bind.node(), new Mount(target, Place.SHARED, source, isReadOnly, false));
+            add(bind.node(), new Mount(target, Backing.SHARED, source, isReadOnly, false));
         } else if (bind.volume().isShared() && !Files.exists(bind.source())) {
             Path name = Path.of(Volume.Own.anonymous(target).name());
-            add(bind.node(), new Mount(target, Place.STORAGE, name, isReadOnly, false));
+            add(bind.node(), new Mount(target, Backing.STORAGE, name, isReadOnly, false));
         } else {
-            add(bind.node(), new Mount(target, Place.USER, bind.source(), isReadOnly, false));
+            add(bind.node(), new Mount(target, Backing.USER, bind.source(), isReadOnly, false));
         }
         if (root.isEmpty()) {
             showCopiesIn(bind);
@@ -132,7 +132,7 @@ final class MountTable {
             if (!isCovered) {
                 copyOf(root, outer.node())
                         .ifPresent(copy ->
-                                add(outer.node(), new Mount(target.toString(), Place.SHARED, copy, true, false)));
+                                add(outer.node(), new Mount(target.toString(), Backing.SHARED, copy, true, false)));
             }
         }
     }

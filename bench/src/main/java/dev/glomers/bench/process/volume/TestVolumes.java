@@ -4,7 +4,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.glomers.bench.process.image.ContainerFiles;
 import dev.glomers.bench.process.os.TemporaryDirectory;
-import dev.glomers.bench.process.volume.Mount.Place;
+import dev.glomers.bench.process.volume.Mount.Backing;
 import dev.glomers.checkers.text.Sentences;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,13 +51,13 @@ public final class TestVolumes {
     /** The targets at which a node mounts a shared directory. */
     public List<String> sharedTargets(String node) {
         return nodes.containsKey(node)
-                ? mounts(node, Place.SHARED).stream().map(Mount::target).toList()
+                ? mounts(node, Backing.SHARED).stream().map(Mount::target).toList()
                 : List.of();
     }
 
-    private List<Mount> mounts(String node, Place place) {
+    private List<Mount> mounts(String node, Backing backing) {
         return table.mountsOf(node).stream()
-                .filter(mount -> mount.place() == place)
+                .filter(mount -> mount.backing() == backing)
                 .toList();
     }
 
@@ -79,18 +79,18 @@ public final class TestVolumes {
         List<Mount> mounts = table.mountsOf(node);
         for (int i = 0; i < mounts.size(); i++) {
             Mount mount = mounts.get(i);
-            String mode = switch (mount.place()) {
+            String mode = switch (mount.backing()) {
                 case STORAGE -> mount.isReadOnly() ? "own-ro" : "own";
                 case SHARED -> mount.isReadOnly() ? "shared-ro" : "shared";
                 case USER -> mount.isReadOnly() ? "ro" : "cow";
                 case MEMORY -> "tmpfs";
             };
-            Path source = switch (mount.place()) {
+            Path source = switch (mount.backing()) {
                 case STORAGE -> directories.ownStorage().resolve(VOLUMES).resolve(checkedSource(own, mount));
                 case SHARED -> shared.resolve(checkedSource(shared, mount));
                 case USER, MEMORY -> mount.source();
             };
-            if (mount.place() == Place.USER) {
+            if (mount.backing() == Backing.USER) {
                 prepareOverlay(mount, directories.machine().resolve("volume-" + i), warn);
             }
             Collections.addAll(flags, "-V", mode + ":" + mount.target() + ":" + source);
@@ -103,7 +103,7 @@ public final class TestVolumes {
     }
 
     private void createOwn(String node, Path own) throws IOException {
-        List<Mount> missing = mounts(node, Place.STORAGE).stream()
+        List<Mount> missing = mounts(node, Backing.STORAGE).stream()
                 .filter(mount -> !Files.exists(own.resolve(mount.source().getName(0)), NOFOLLOW_LINKS))
                 .toList();
         for (Mount mount : missing) {
@@ -123,7 +123,7 @@ public final class TestVolumes {
             }
         }
         for (String node : nodes.keySet()) {
-            for (Mount mount : mounts(node, Place.SHARED)) {
+            for (Mount mount : mounts(node, Backing.SHARED)) {
                 if (!Files.exists(shared.resolve(mount.source()), NOFOLLOW_LINKS)) {
                     createDirectory(shared.resolve(mount.source()));
                 }

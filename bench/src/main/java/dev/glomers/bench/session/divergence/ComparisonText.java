@@ -107,7 +107,7 @@ public record ComparisonText(ReplayComparison comparison) {
         return heading + ": " + String.join("\n", describe(difference));
     }
 
-    /** The place of a difference, followed by a line for each run. */
+    /** The position of a difference, followed by a line for each run. */
     private static List<String> describe(CallDifference difference) {
         int life = difference.life().number();
         String node = "node " + difference.life().node() + (life == 1 ? "" : " after restart " + (life - 1));

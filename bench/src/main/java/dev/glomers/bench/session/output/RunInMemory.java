@@ -49,7 +49,7 @@ final class RunInMemory implements SessionObserver {
     }
 
     /** The test that repeats this run. */
-    PreparedTest played() {
+    PreparedTest asRun() {
         return decided.isEmpty() ? request : request.withPlan(request.plan().with(decided));
     }
 

@@ -182,9 +182,9 @@ final class StoreWriter implements SessionObserver, AutoCloseable {
     }
 
     @Override
-    public void history(History played) throws IOException {
-        history = Optional.of(played);
-        attempt().store.write(played);
+    public void history(History actual) throws IOException {
+        history = Optional.of(actual);
+        attempt().store.write(actual);
     }
 
     @Override

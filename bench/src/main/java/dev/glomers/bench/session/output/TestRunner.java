@@ -75,7 +75,7 @@ public final class TestRunner {
         RunInMemory run = new RunInMemory(planned, mustWindDown, observer);
         inMemory = run;
         Optional<TestResult> first = planned.plan().clock() == Clock.VIRTUAL ? run.run() : Optional.empty();
-        PreparedTest request = run.played();
+        PreparedTest request = run.asRun();
         if (first.filter(hasPassed).isPresent()) {
             progress.operationsCompleted(first.get().coverage());
             return new FinishedTest(request, first.get(), Optional.empty(), Optional.empty());

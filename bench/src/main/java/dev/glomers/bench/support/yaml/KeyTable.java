@@ -125,7 +125,8 @@ public record KeyTable(String name, List<Key> keys) {
 
     /** The value of a key in a map, or else the key's {@linkplain Key#literalDefault default}. */
     public Yaml valueIn(Yaml.Mapping map, String key) {
-        Yaml byDefault = new Yaml.Scalar(map.place(), key(key).literalDefault().orElseThrow(), Yaml.Kind.TEXT);
+        Yaml byDefault =
+                new Yaml.Scalar(map.position(), key(key).literalDefault().orElseThrow(), Yaml.Kind.TEXT);
         return map.get(key).orElse(byDefault);
     }
 }

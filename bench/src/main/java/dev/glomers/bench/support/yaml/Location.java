@@ -1,6 +1,6 @@
 package dev.glomers.bench.support.yaml;
 
-/** A place in an experiment file. Lines and columns count from 1. */
+/** A location in an experiment file. Lines and columns count from 1. */
 public record Location(int line, int column) implements Comparable<Location> {
     public static final Location START = new Location(1, 1);
 

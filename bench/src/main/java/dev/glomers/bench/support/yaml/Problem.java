@@ -3,7 +3,7 @@ package dev.glomers.bench.support.yaml;
 import dev.glomers.bench.support.WordWrap;
 
 /**
- * A mistake or a warning at one place in a YAML file. {@link #toString} is the message for the user.
+ * A mistake or a warning at one location in a YAML file. {@link #toString} is the message for the user.
  *
  * @param file the file, as the user named it
  * @param key the key's path: {@code cases[2].options.node-count}; empty for the file as a whole
@@ -17,7 +17,7 @@ public record Problem(String file, Location at, String key, String found, String
     private static final int MAX_INLINE_LENGTH = 160;
 
     /**
-     * The first line has the place in the form that editors make clickable, and says what to do. The next ones list
+     * The first line has the location in the form that editors make clickable, and says what to do. The next ones list
      * what is allowed.
      */
     @Override

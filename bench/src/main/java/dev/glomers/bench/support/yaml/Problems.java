@@ -41,12 +41,12 @@ public final class Problems {
     }
 
     /** @param which tells apart problems of a whole that begins there; empty for those of the value there */
-    void add(Kind kind, Yaml.Place place, String which, String found, String expected, String fix) {
+    void add(Kind kind, Yaml.Position position, String which, String found, String expected, String fix) {
         Problem problem =
-                new Problem(file, place.at(), Yaml.cut(place.path()), Yaml.cut(found), expected, Yaml.cut(fix));
+                new Problem(file, position.at(), Yaml.cut(position.path()), Yaml.cut(found), expected, Yaml.cut(fix));
         Map<List<Object>, Problem> ofKind = problems.computeIfAbsent(kind, first -> new LinkedHashMap<>());
         if (ofKind.size() < MAX_OF_A_KIND) {
-            ofKind.putIfAbsent(List.of(file, place.at(), which), problem);
+            ofKind.putIfAbsent(List.of(file, position.at(), which), problem);
         }
     }
 

@@ -21,13 +21,13 @@ import java.util.regex.Pattern;
  * there.
  */
 public sealed interface Yaml {
-    Place place();
+    Position position();
 
     /** What it is, for a message: {@code "abc"}, {@code a list}, {@code nothing}. */
     String describe();
 
     default Location at() {
-        return place().at();
+        return position().at();
     }
 
     /** Reports that something else is expected here. Returns nothing, for a reader that ends with this. */
@@ -36,7 +36,7 @@ public sealed interface Yaml {
     }
 
     default <T> Optional<T> refuse(String found, String expected, String fix) {
-        return place().refuse(found, expected, fix);
+        return position().refuse(found, expected, fix);
     }
 
     default Optional<Mapping> asMap(String expected) {
@@ -110,8 +110,8 @@ public sealed interface Yaml {
     }
 
     /** @param path by keys: {@code cases[2].options.rate}; empty for the whole document */
-    record Place(Problems problems, Location at, String path) {
-        /** Reports what is wrong with the value in this place. */
+    record Position(Problems problems, Location at, String path) {
+        /** Reports what is wrong with the value in this position. */
         public <T> Optional<T> refuse(String found, String expected, String fix) {
             problems.add(Problems.Kind.MISTAKE, this, "", found, expected, fix);
             return Optional.empty();
@@ -151,7 +151,7 @@ public sealed interface Yaml {
     }
 
     /** @param text as it is written, without quotes */
-    record Scalar(Place place, String text, Kind kind) implements Yaml {
+    record Scalar(Position position, String text, Kind kind) implements Yaml {
         @Override
         public String describe() {
             return switch (kind) {
@@ -162,7 +162,7 @@ public sealed interface Yaml {
         }
     }
 
-    record Sequence(Place place, List<Yaml> items) implements Yaml {
+    record Sequence(Position position, List<Yaml> items) implements Yaml {
         public Sequence {
             items = List.copyOf(items);
         }
@@ -173,10 +173,10 @@ public sealed interface Yaml {
         }
     }
 
-    record Entry(Place key, Yaml value) {}
+    record Entry(Position key, Yaml value) {}
 
     /** Keys with values, in the order of the file. */
-    record Mapping(Place place, Map<String, Entry> entries) implements Yaml {
+    record Mapping(Position position, Map<String, Entry> entries) implements Yaml {
         public Mapping {
             entries = Collections.unmodifiableMap(new LinkedHashMap<>(entries));
         }
@@ -190,8 +190,8 @@ public sealed interface Yaml {
             return entries.containsKey(key);
         }
 
-        /** The place of a key, which has to be there. */
-        public Place key(String key) {
+        /** The position of a key, which has to be there. */
+        public Position key(String key) {
             return Objects.requireNonNull(entries.get(key)).key();
         }
 
@@ -211,7 +211,7 @@ public sealed interface Yaml {
         /** The value, which has to be there. */
         public Optional<Yaml> required(String key, String expected, String fix) {
             if (!has(key)) {
-                place.refuseWhole("no " + key, expected, fix);
+                position.refuseWhole("no " + key, expected, fix);
             }
             return get(key);
         }
@@ -220,13 +220,13 @@ public sealed interface Yaml {
         public Mapping over(Mapping other) {
             Map<String, Entry> all = new LinkedHashMap<>(other.entries);
             all.putAll(entries);
-            return new Mapping(place, all);
+            return new Mapping(position, all);
         }
 
         public Mapping only(Predicate<String> isWanted) {
             Map<String, Entry> some = new LinkedHashMap<>(entries);
             some.keySet().removeIf(isWanted.negate());
-            return new Mapping(place, some);
+            return new Mapping(position, some);
         }
 
         public Mapping without(String key) {

@@ -87,7 +87,7 @@ public final class YamlReader {
     private static final Map<String, String> CAUSES = WordTable.read(YamlReader.class, "mistakes.txt");
 
     private final Problems problems;
-    private final Optional<Yaml.Place> referrer;
+    private final Optional<Yaml.Position> referrer;
     private final Optional<Dialect> dialect;
     private final Set<Node> seen = new LinkedHashSet<>();
     private int aliased;
@@ -99,7 +99,7 @@ public final class YamlReader {
         List<String> tags();
 
         /** Interprets a scalar that has no quotes. */
-        Yaml.Scalar plain(Yaml.Place place, String text);
+        Yaml.Scalar plain(Yaml.Position position, String text);
     }
 
     public YamlReader(Problems problems, Dialect dialect) {
@@ -114,8 +114,8 @@ public final class YamlReader {
         this.referrer = Optional.empty();
     }
 
-    /** @param referrer the value that names the file: the place of all values in it */
-    public YamlReader(Yaml.Place referrer) {
+    /** @param referrer the value that names the file: the position of all values in it */
+    public YamlReader(Yaml.Position referrer) {
         this.problems = referrer.problems();
         this.referrer = Optional.of(referrer);
         this.dialect = Optional.empty();
@@ -125,13 +125,13 @@ public final class YamlReader {
     private static final class GivenUp extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        private GivenUp(Yaml.Place place, String found, String expected) {
-            place.refuse(found, expected, "");
+        private GivenUp(Yaml.Position position, String found, String expected) {
+            position.refuse(found, expected, "");
         }
     }
 
-    private Yaml.Place place(Optional<Mark> mark, String path) {
-        return referrer.orElseGet(() -> new Yaml.Place(problems, location(mark), Cut.at(path, MAX_PATH_LENGTH)));
+    private Yaml.Position position(Optional<Mark> mark, String path) {
+        return referrer.orElseGet(() -> new Yaml.Position(problems, location(mark), Cut.at(path, MAX_PATH_LENGTH)));
     }
 
     /** A mark of the parser's, as people count. */
@@ -141,7 +141,7 @@ public final class YamlReader {
     }
 
     private <T> Optional<T> refuse(Location at, String found, String expected, String fix) {
-        return new Yaml.Place(problems, at, "").refuse(found, expected, fix);
+        return new Yaml.Position(problems, at, "").refuse(found, expected, fix);
     }
 
     /** The document; empty if it is not YAML, which this reports. */
@@ -230,116 +230,116 @@ public final class YamlReader {
         int depth = 0;
         for (Event event : new Parse(SETTINGS).parseString(text)) {
             depth += event instanceof CollectionStartEvent ? 1 : event instanceof CollectionEndEvent ? -1 : 0;
-            checkDepth(depth, place(event.getStartMark(), ""));
+            checkDepth(depth, position(event.getStartMark(), ""));
         }
     }
 
-    private static void checkDepth(int depth, Yaml.Place place) {
+    private static void checkDepth(int depth, Yaml.Position position) {
         if (depth > MAX_DEPTH) {
             String found = "a nesting depth of more than " + MAX_DEPTH;
-            throw new GivenUp(place, found, "lists and maps within fewer others");
+            throw new GivenUp(position, found, "lists and maps within fewer others");
         }
     }
 
-    private static void checkSize(List<?> items, Yaml.Place place) {
+    private static void checkSize(List<?> items, Yaml.Position position) {
         if (items.size() > MAX_ITEMS) {
-            throw new GivenUp(place, "more than " + MAX_ITEMS + " items", "at most " + MAX_ITEMS);
+            throw new GivenUp(position, "more than " + MAX_ITEMS + " items", "at most " + MAX_ITEMS);
         }
     }
 
     private Yaml value(Node node, String path, int depth) {
-        Yaml.Place place = place(node.getStartMark(), path);
+        Yaml.Position position = position(node.getStartMark(), path);
         if (node.isRecursive()) {
             String name = node.getAnchor().map(Anchor::getValue).orElse("");
             String found = "the alias *" + Yaml.cut(name) + " within what it stands for";
-            throw new GivenUp(place, found, "an anchor that ends above");
+            throw new GivenUp(position, found, "an anchor that ends above");
         }
-        countAliased(node, place);
+        countAliased(node, position);
         String tag = node.getTag().getValue();
         if (dialect.filter(other -> other.tags().contains(tag)).isPresent()) {
             Yaml tagged = node instanceof ScalarNode scalar
-                    ? scalarOfDialect(scalar, place)
-                    : collection(node, place, path, depth);
-            return new Yaml.Mapping(place, Map.of(tag, new Yaml.Entry(place, tagged)));
+                    ? scalarOfDialect(scalar, position)
+                    : collection(node, position, path, depth);
+            return new Yaml.Mapping(position, Map.of(tag, new Yaml.Entry(position, tagged)));
         }
         // The parser gives ${NAME} a tag of its own.
         if (dialect.isPresent()
                 && node instanceof ScalarNode scalar
                 && (KINDS.containsKey(node.getTag()) || node.getTag().equals(Tag.ENV_TAG))) {
-            return scalarOfDialect(scalar, place);
+            return scalarOfDialect(scalar, position);
         }
         if (node instanceof ScalarNode scalar && KINDS.containsKey(node.getTag())) {
-            return new Yaml.Scalar(place, scalar.getValue(), Objects.requireNonNull(KINDS.get(node.getTag())));
+            return new Yaml.Scalar(position, scalar.getValue(), Objects.requireNonNull(KINDS.get(node.getTag())));
         }
         if (!node.getTag().equals(Tag.SEQ) && !node.getTag().equals(Tag.MAP)) {
             // It has no effect here, but the author expects one.
             String found = "the tag " + Yaml.cut(node.getTag().getValue());
-            place.refuse(found, "plain values", "remove the tag");
+            position.refuse(found, "plain values", "remove the tag");
         }
-        return collection(node, place, path, depth);
+        return collection(node, position, path, depth);
     }
 
-    private void countAliased(Node node, Yaml.Place place) {
+    private void countAliased(Node node, Yaml.Position position) {
         if (seen.add(node)) {
             return;
         }
         if (++aliased > MAX_ALIASED) {
             String found = "aliases that stand for more than " + MAX_ALIASED + " values";
-            throw new GivenUp(place, found, "less: write lists of numbers as a range, or take some out");
+            throw new GivenUp(position, found, "less: write lists of numbers as a range, or take some out");
         }
-        countAliasedText(node, place);
+        countAliasedText(node, position);
     }
 
-    private void countAliasedText(Node node, Yaml.Place place) {
+    private void countAliasedText(Node node, Yaml.Position position) {
         aliasedCharacters +=
                 node instanceof ScalarNode scalar ? scalar.getValue().length() : 0;
         if (aliasedCharacters > MAX_ALIASED_CHARACTERS) {
             String found = "aliases that stand for more than " + MAX_ALIASED_CHARACTERS + " characters";
-            throw new GivenUp(place, found, "at most " + MAX_ALIASED_CHARACTERS);
+            throw new GivenUp(position, found, "at most " + MAX_ALIASED_CHARACTERS);
         }
     }
 
-    private Yaml scalarOfDialect(ScalarNode scalar, Yaml.Place place) {
+    private Yaml scalarOfDialect(ScalarNode scalar, Yaml.Position position) {
         return scalar.isPlain()
-                ? dialect.orElseThrow().plain(place, scalar.getValue())
-                : new Yaml.Scalar(place, scalar.getValue(), Yaml.Kind.TEXT);
+                ? dialect.orElseThrow().plain(position, scalar.getValue())
+                : new Yaml.Scalar(position, scalar.getValue(), Yaml.Kind.TEXT);
     }
 
-    private Yaml collection(Node node, Yaml.Place place, String path, int depth) {
-        checkDepth(depth, place);
+    private Yaml collection(Node node, Yaml.Position position, String path, int depth) {
+        checkDepth(depth, position);
         if (node instanceof MappingNode map) {
-            return mapping(map, place, depth);
+            return mapping(map, position, depth);
         }
         List<Yaml> items = new ArrayList<>();
         if (node instanceof SequenceNode list) {
-            checkSize(list.getValue(), place);
+            checkSize(list.getValue(), position);
             for (Node item : list.getValue()) {
                 items.add(value(item, path + "[" + items.size() + "]", depth + 1));
             }
         }
-        return new Yaml.Sequence(place, items);
+        return new Yaml.Sequence(position, items);
     }
 
-    private Yaml mapping(MappingNode map, Yaml.Place place, int depth) {
-        checkSize(map.getValue(), place);
+    private Yaml mapping(MappingNode map, Yaml.Position position, int depth) {
+        checkSize(map.getValue(), position);
         Map<String, Yaml.Entry> entries = new LinkedHashMap<>();
         Map<String, Yaml.Entry> merged = new LinkedHashMap<>();
-        String parent = MERGED.matcher(place.path()).replaceFirst("");
+        String parent = MERGED.matcher(position.path()).replaceFirst("");
         for (NodeTuple tuple : map.getValue()) {
             if (!(tuple.getKeyNode() instanceof ScalarNode name)) {
                 String found = tuple.getKeyNode() instanceof MappingNode ? "a map as a key" : "a list as a key";
                 String expected = "a name; a string that begins with [, { or * goes in quotes";
-                throw new GivenUp(place(tuple.getKeyNode().getStartMark(), parent), found, expected);
+                throw new GivenUp(position(tuple.getKeyNode().getStartMark(), parent), found, expected);
             }
             String key = name.getValue();
-            Yaml.Place keyPlace = place(name.getStartMark(), parent.isEmpty() ? key : parent + "." + key);
+            Yaml.Position keyPosition = position(name.getStartMark(), parent.isEmpty() ? key : parent + "." + key);
             if (!seen.add(name)) {
-                countAliasedText(name, keyPlace);
+                countAliasedText(name, keyPosition);
             }
-            Yaml.Entry entry = new Yaml.Entry(keyPlace, value(tuple.getValueNode(), keyPlace.path(), depth + 1));
+            Yaml.Entry entry = new Yaml.Entry(keyPosition, value(tuple.getValueNode(), keyPosition.path(), depth + 1));
             Yaml.Entry earlier = entries.putIfAbsent(key, entry);
             if (earlier != null) {
-                keyPlace.refuse(
+                keyPosition.refuse(
                         "a duplicate key",
                         "each key once",
                         key.equals(MERGE)
@@ -351,7 +351,7 @@ public final class YamlReader {
         }
         entries.remove(MERGE);
         merged.putAll(entries);
-        return new Yaml.Mapping(place, merged);
+        return new Yaml.Mapping(position, merged);
     }
 
     /** Adds the entries of one or several maps, of which the first wins. The map's own entries win over all. */

@@ -84,7 +84,7 @@ public final class YamlValues {
                 result.append(withoutComments(characters, copied, start));
                 String written = new String(characters, start, end - start);
                 Yaml.Scalar other = replacements.get(YamlReader.location(scalar.getStartMark()));
-                result.append(other == null ? written : inPlaceOf(scalar, written, other));
+                result.append(other == null ? written : insteadOf(scalar, written, other));
                 copied = end;
             }
         }
@@ -97,7 +97,7 @@ public final class YamlValues {
     }
 
     /** Keeps the anchor, and the line break with which a block scalar ends. */
-    private static String inPlaceOf(ScalarEvent scalar, String written, Yaml.Scalar other) {
+    private static String insteadOf(ScalarEvent scalar, String written, Yaml.Scalar other) {
         String anchor =
                 scalar.getAnchor().map(name -> "&" + name.getValue() + " ").orElse("");
         return anchor

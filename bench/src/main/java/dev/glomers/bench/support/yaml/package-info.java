@@ -1,4 +1,4 @@
-/** Reads YAML with the place of each value, so that errors can name it. */
+/** Reads YAML with the position of each value, so that errors can name it. */
 @NullMarked
 package dev.glomers.bench.support.yaml;
 

@@ -157,7 +157,7 @@ public final class Generators {
 
     /**
      * Gives each group of threads a key (0, 1, 2 and so on) until the generator of the key is exhausted, then the next
-     * one. Values become pairs {@code [key value]}. The number of threads must be a multiple of the group's size.
+     * one. Values become tuples {@code [key value]}. The number of threads must be a multiple of the group's size.
      *
      * @see <a
      *     href="https://github.com/jepsen-io/jepsen/blob/main/jepsen/src/jepsen/independent.clj">jepsen.independent</a>

@@ -33,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 class MessageOrdersIT {
     private static final long LATE_NANOS = 100_000_000;
-    private static final int MAX_PLAYS = 3000;
+    private static final int MAX_RUNS = 3000;
 
     /** The second client compares after the first one has written, so it must fail. */
     private static final String TWO_UPDATES = """
@@ -50,7 +50,7 @@ class MessageOrdersIT {
     }
 
     private static Orders.Result played(ScenarioRun run) {
-        return new Orders(run, LATE_NANOS, plays -> plays < MAX_PLAYS).play();
+        return new Orders(run, LATE_NANOS, runs -> runs < MAX_RUNS).runOrder();
     }
 
     /** All permutations for each node; the nodes don't matter to one another. */
@@ -133,7 +133,7 @@ class MessageOrdersIT {
                 .mapToObj(client -> "0 client " + client + " write [0 1]\n")
                 .collect(Collectors.joining());
         ScenarioRun run = run("lin-kv", OwnedRegisters::right, 1, 6, writes);
-        Orders.Result orders = new Orders(run, LATE_NANOS, plays -> plays < 20).play();
+        Orders.Result orders = new Orders(run, LATE_NANOS, runs -> runs < 20).runOrder();
         assertTrue(orders.count() <= 24, () -> orders.count() + " orders");
         assertTrue(orders.left() > 10 && orders.count() + orders.left() <= 720, () -> orders.left() + " left");
     }
@@ -147,8 +147,8 @@ class MessageOrdersIT {
                 2,
                 4,
                 "0 client 0 write [0 1]\n10 client 0 cas [0 [1 2]]\n11 client 1 cas [0 [1 3]]\n11 client 2 read [0 nil]\n");
-        Orders orders = new Orders(run, LATE_NANOS, plays -> plays < MAX_PLAYS);
-        assertEquals(0, orders.play().left());
+        Orders orders = new Orders(run, LATE_NANOS, runs -> runs < MAX_RUNS);
+        assertEquals(0, orders.runOrder().left());
         for (int seed = 0; seed < 500; seed++) {
             TestPlan plan = run.plan()
                     .withSeed(seed)

@@ -21,11 +21,11 @@ class FailureCriterionTest {
         return criterion.isMetBy(WRONG, new ScenarioRun(simulation.run().plan(), simulation.decided())::play);
     }
 
-    /** How many plays it takes to know, if every so many of them fail. */
-    private static String plays(int needed, int plays, int failsEvery) {
+    /** How many runs it takes to know, if every so many of them fail. */
+    private static String runs(int needed, int runs, int failsEvery) {
         int[] count = {0};
         FailureCriterion criterion =
-                new FailureCriterion(outcome -> ++count[0] % failsEvery == 0 ? WRONG : FailureKind.NONE, needed, plays);
+                new FailureCriterion(outcome -> ++count[0] % failsEvery == 0 ? WRONG : FailureKind.NONE, needed, runs);
         return show(criterion) + " after " + count[0];
     }
 
@@ -39,11 +39,11 @@ class FailureCriterionTest {
 
     @Test
     void aRunIsPlayedOnlyAsOftenAsNeeded() {
-        assertEquals("true after 1", plays(1, 1, 1));
-        assertEquals("true after 2", plays(1, 3, 2));
-        assertEquals("true after 2", plays(2, 3, 1));
-        assertEquals("false after 2", plays(2, 3, 4));
-        assertEquals("false after 3", plays(2, 3, 2));
+        assertEquals("true after 1", runs(1, 1, 1));
+        assertEquals("true after 2", runs(1, 3, 2));
+        assertEquals("true after 2", runs(2, 3, 1));
+        assertEquals("false after 2", runs(2, 3, 4));
+        assertEquals("false after 3", runs(2, 3, 2));
     }
 
     @Test

@@ -142,7 +142,7 @@ class JepsenFileTest {
     void aListThatContainsAnotherManyTimesIsReadFast() throws IOException {
         StringBuilder doubled = new StringBuilder("EC 50 41 CD 01 ");
         for (int i = 0; i < 64; i++) {
-            // A value to keep: twice the one kept before. From the 32nd on, places take a byte of their own.
+            // A value to keep: twice the one kept before. From the 32nd on, positions take a byte of their own.
             String before = i < 32 ? "%02X ".formatted(0x80 + i) : "CC %02X ".formatted(i);
             doubled.append("CD E6 ").append(before).append(before);
         }

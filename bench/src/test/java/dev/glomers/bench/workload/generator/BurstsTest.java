@@ -18,7 +18,7 @@ class BurstsTest {
     /** Two ops per second for 2,000 seconds. */
     private static List<Op> begun(int clients, Generator ops) {
         Generator bursts = Generators.bursts(new Seed(1), 0.5, ops);
-        return Play.of(clients, Generators.timeLimit(2000, Generators.clients(bursts)))
+        return GeneratorRun.of(clients, Generators.timeLimit(2000, Generators.clients(bursts)))
                 .begun();
     }
 

@@ -95,7 +95,7 @@ class GeneratorsTest {
 
     @Test
     void onceGivesOneAndCountedCountsFromZero() {
-        assertEquals("a", Play.of(2, Generators.once(op("a"))).begunAsText());
+        assertEquals("a", GeneratorRun.of(2, Generators.once(op("a"))).begunAsText());
         List<Plan> plans = plans(Generators.counted(i -> Plan.invoke("a", i)), 1, 4);
         assertEquals(List.of(0, 1, 2, 3), plans.stream().map(Plan::value).toList());
     }
@@ -153,15 +153,15 @@ class GeneratorsTest {
     @Test
     void staggerIsForAllThreadsTogetherAndDoesNotMakeUpForLostTime() {
         // One thread, ops of 100 ms, at a rate of a hundred: ten a second come through, and no more.
-        Play slow = Play.of(
+        GeneratorRun slow = GeneratorRun.of(
                 1,
                 Generators.timeLimit(2, Generators.clients(Generators.stagger(SEED, 0.01, forever("a")))),
                 op -> 100 * MILLI,
                 op -> OpType.OK);
         assertEquals(20, slow.begun().size(), 1);
         // Five threads at the same rate: no more than at one.
-        Play fast =
-                Play.of(5, Generators.timeLimit(10, Generators.clients(Generators.stagger(SEED, 0.01, forever("a")))));
+        GeneratorRun fast = GeneratorRun.of(
+                5, Generators.timeLimit(10, Generators.clients(Generators.stagger(SEED, 0.01, forever("a")))));
         assertEquals(1000, fast.begun().size(), 60);
     }
 
@@ -198,9 +198,9 @@ class GeneratorsTest {
 
     @Test
     void eachThreadHasACopyOfItsOwnAndAllHaveTheSameChance() {
-        Play play = Play.of(3, Generators.clients(Generators.eachThread(SEED, thread -> some("a", 2))));
+        GeneratorRun run = GeneratorRun.of(3, Generators.clients(Generators.eachThread(SEED, thread -> some("a", 2))));
         Map<Integer, Integer> byProcess = new TreeMap<>();
-        play.begun().forEach(op -> byProcess.merge(op.process(), 1, Integer::sum));
+        run.begun().forEach(op -> byProcess.merge(op.process(), 1, Integer::sum));
         assertEquals("{0=2, 1=2, 2=2}", byProcess.toString());
         Map<Integer, Integer> first = new TreeMap<>();
         for (int seed = 0; seed < 3000; seed++) {
@@ -232,7 +232,7 @@ class GeneratorsTest {
                 Generators.sleep(3),
                 Generators.timeLimit(1, Generators.clients(Generators.stagger(SEED, 0.1, forever("a"))))));
         // One client: the sleep is his, so the ops begin behind it.
-        List<Op> ops = Play.of(1, Generators.clients(late)).begun();
+        List<Op> ops = GeneratorRun.of(1, Generators.clients(late)).begun();
         long first = ops.get(0).timeNanos();
         long last = ops.get(ops.size() - 1).timeNanos();
         assertTrue(first >= 3 * SECOND && first < 3.2 * SECOND, "first at " + first);
@@ -253,7 +253,7 @@ class GeneratorsTest {
                         : Step.pending();
             }
         };
-        List<Op> ops = Play.of(1, Generators.clients(Generators.timeLimit(3, everySecond)))
+        List<Op> ops = GeneratorRun.of(1, Generators.clients(Generators.timeLimit(3, everySecond)))
                 .begun();
         assertEquals(
                 List.of(0L, SECOND, 2 * SECOND), ops.stream().map(Op::timeNanos).toList());
@@ -273,9 +273,9 @@ class GeneratorsTest {
     void aPhaseBeginsWhenAllThreadsAreFree() {
         Generator phases = Generators.phases(
                 List.of(Generators.clients(some("a", 3)), Generators.none(), Generators.clients(some("b", 2))));
-        Play play = Play.of(3, phases, op -> (op.process() + 1) * SECOND, op -> OpType.OK);
-        assertEquals("a0 a1 a2 b0 b1", play.begunAsText());
-        List<Op> begun = play.begun();
+        GeneratorRun run = GeneratorRun.of(3, phases, op -> (op.process() + 1) * SECOND, op -> OpType.OK);
+        assertEquals("a0 a1 a2 b0 b1", run.begunAsText());
+        List<Op> begun = run.begun();
         assertEquals(0, begun.get(2).timeNanos());
         assertEquals(3 * SECOND, begun.get(3).timeNanos(), "the slowest of the first phase takes three seconds");
         assertEquals(3 * SECOND, begun.get(4).timeNanos());
@@ -284,9 +284,9 @@ class GeneratorsTest {
     @Test
     void aSequenceDoesNotWait() {
         Generator sequence = Generators.sequence(List.of(some("a", 1), some("b", 1)));
-        Play play = Play.of(2, Generators.clients(sequence), op -> SECOND, op -> OpType.OK);
-        assertEquals("a0 b0", play.begunAsText());
-        assertEquals(0, play.begun().get(1).timeNanos());
+        GeneratorRun run = GeneratorRun.of(2, Generators.clients(sequence), op -> SECOND, op -> OpType.OK);
+        assertEquals("a0 b0", run.begunAsText());
+        assertEquals(0, run.begun().get(1).timeNanos());
     }
 
     /** As many ops as it has heard of completions. */
@@ -307,38 +307,43 @@ class GeneratorsTest {
         Generator both = Generators.followedBy(
                 Generators.phases(List.of(Generators.clients(some("a", 2)), Generators.clients(some("a", 1)))),
                 Generators.phases(List.of(Generators.clients(new Echoes(0)))));
-        assertEquals("a0 a1 a0 b0 b1 b2", Play.of(2, both).begunAsText());
+        assertEquals("a0 a1 a0 b0 b1 b2", GeneratorRun.of(2, both).begunAsText());
     }
 
     @Test
     void flipFlopTakesTurnsAndEndsWithTheOneWhoseTurnItIs() {
         assertEquals(
                 "a0 b0 a1 b1",
-                Play.of(1, Generators.flipFlop(some("a", 2), some("b", 2))).begunAsText());
+                GeneratorRun.of(1, Generators.flipFlop(some("a", 2), some("b", 2)))
+                        .begunAsText());
         assertEquals(
                 "a0 b0 a1",
-                Play.of(1, Generators.flipFlop(some("a", 5), some("b", 1))).begunAsText());
+                GeneratorRun.of(1, Generators.flipFlop(some("a", 5), some("b", 1)))
+                        .begunAsText());
         assertEquals(
                 "",
-                Play.of(1, Generators.flipFlop(Generators.none(), some("b", 1))).begunAsText());
+                GeneratorRun.of(1, Generators.flipFlop(Generators.none(), some("b", 1)))
+                        .begunAsText());
     }
 
     @Test
     void aSleepKeepsOneThreadBusyAndIsNotInTheHistory() {
         Generator phases = Generators.phases(List.of(Generators.sleep(2), Generators.clients(some("b", 1))));
-        Play play = Play.of(2, phases);
-        assertEquals(2, play.history().size());
-        assertEquals(2 * SECOND, play.begun().get(0).timeNanos());
+        GeneratorRun run = GeneratorRun.of(2, phases);
+        assertEquals(2, run.history().size());
+        assertEquals(2 * SECOND, run.begun().get(0).timeNanos());
         Generator meanwhile = Generators.sequence(List.of(Generators.sleep(2), some("b", 1)));
         assertEquals(
-                0, Play.of(2, Generators.clients(meanwhile)).begun().get(0).timeNanos(), "the other thread is free");
+                0,
+                GeneratorRun.of(2, Generators.clients(meanwhile)).begun().get(0).timeNanos(),
+                "the other thread is free");
     }
 
     @Test
     void aLogLineIsNotInTheHistory() {
-        Play play = Play.of(1, Generators.phases(List.of(Generators.log("Hello"), some("b", 1))));
-        assertEquals(List.of("Hello"), play.lines());
-        assertEquals(2, play.history().size());
+        GeneratorRun run = GeneratorRun.of(1, Generators.phases(List.of(Generators.log("Hello"), some("b", 1))));
+        assertEquals(List.of("Hello"), run.lines());
+        assertEquals(2, run.history().size());
     }
 
     @Test
@@ -349,10 +354,10 @@ class GeneratorsTest {
                         Generators.nemesis(Generators.sequence(List.of(
                                 Generators.once(Plan.nemesis("x", null)), Generators.once(Plan.nemesis("y", null))))),
                         Generators.clients(some("a", 20))));
-        Play play = Play.of(3, both);
-        for (Op op : play.begun()) {
+        GeneratorRun run = GeneratorRun.of(3, both);
+        for (Op op : run.begun()) {
             assertEquals(op.f().equals("a"), op.isClient(), op::toString);
         }
-        assertEquals(22, play.begun().size());
+        assertEquals(22, run.begun().size());
     }
 }

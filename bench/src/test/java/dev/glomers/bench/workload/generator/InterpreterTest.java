@@ -18,26 +18,26 @@ class InterpreterTest {
                 seconds, Generators.stagger(new Seed(1), 0.1, Generators.repeat(Plan.invoke("read", null)))));
     }
 
-    private static List<Integer> processes(Play play) {
-        return play.begun().stream().map(Op::process).toList();
+    private static List<Integer> processes(GeneratorRun run) {
+        return run.begun().stream().map(Op::process).toList();
     }
 
     @Test
     void aProcessIsReplacedAfterAnIndeterminateOpAndAfterNoOther() {
-        Play play = Play.of(
+        GeneratorRun run = GeneratorRun.of(
                 3,
                 Generators.clients(Generators.sequence(List.of(
                         once("ok"), once("info"), once("fail"), once("ok"), once("info"), once("ok"), once("ok")))),
                 op -> 1,
                 op -> OpType.valueOf(op.f().toUpperCase(java.util.Locale.ROOT)));
         // All three threads are given an op at once, then each as it is free.
-        List<Op> begun = play.begun();
-        assertEquals(List.of(0, 1, 2), processes(play).subList(0, 3));
+        List<Op> begun = run.begun();
+        assertEquals(List.of(0, 1, 2), processes(run).subList(0, 3));
         assertTrue(begun.stream().anyMatch(op -> op.process() == 4), "1 + 3 takes over from 1");
-        for (Op op : play.history()) {
+        for (Op op : run.history()) {
             if (op.type() == OpType.INFO) {
                 assertTrue(
-                        play.history().ops().stream()
+                        run.history().ops().stream()
                                 .noneMatch(later -> later.index() > op.index() && later.process() == op.process()),
                         "nothing more is heard of " + op);
             }
@@ -50,8 +50,8 @@ class InterpreterTest {
 
     @Test
     void processesOfOneThreadFollowEachOtherInStepsOfTheConcurrency() {
-        Play play = Play.of(2, ops(3), op -> 1000, op -> OpType.INFO);
-        List<Integer> processes = processes(play);
+        GeneratorRun run = GeneratorRun.of(2, ops(3), op -> 1000, op -> OpType.INFO);
+        List<Integer> processes = processes(run);
         assertTrue(processes.size() > 20);
         assertEquals(processes.size(), processes.stream().distinct().count());
         for (int thread : List.of(0, 1)) {
@@ -65,18 +65,17 @@ class InterpreterTest {
 
     @Test
     void theNemesisIsNeverReplaced() {
-        Play play = Play.of(
+        GeneratorRun run = GeneratorRun.of(
                 1,
                 Generators.nemesis(Generators.sequence(List.of(
                         Generators.once(Plan.nemesis("start", null)), Generators.once(Plan.nemesis("stop", null))))));
-        assertEquals(4, play.history().size());
-        assertTrue(
-                play.history().ops().stream().allMatch(op -> op.process() == Op.NEMESIS && op.type() == OpType.INFO));
+        assertEquals(4, run.history().size());
+        assertTrue(run.history().ops().stream().allMatch(op -> op.process() == Op.NEMESIS && op.type() == OpType.INFO));
     }
 
     @Test
     void clientsThatAreFreeTakeTurns() {
-        List<Integer> processes = processes(Play.of(3, ops(4), op -> 1000, op -> OpType.OK));
+        List<Integer> processes = processes(GeneratorRun.of(3, ops(4), op -> 1000, op -> OpType.OK));
         // The nemesis is a thread too: where it would have its turn, the next client goes.
         for (int i = 1; i < processes.size(); i++) {
             int step = Math.floorMod(processes.get(i) - processes.get(i - 1), 3);
@@ -90,7 +89,7 @@ class InterpreterTest {
 
     @Test
     void indicesAreDenseAndTimesNeverGoBack() {
-        History history = Play.of(4, ops(5), op -> op.index() % 7 * 50_000_000L, op -> OpType.OK)
+        History history = GeneratorRun.of(4, ops(5), op -> op.index() % 7 * 50_000_000L, op -> OpType.OK)
                 .history();
         long last = 0;
         for (int i = 0; i < history.size(); i++) {
@@ -102,16 +101,16 @@ class InterpreterTest {
 
     @Test
     void aRunEndsWhenItsLastOpHasEnded() {
-        Play play = Play.of(1, Generators.clients(once("ok")), op -> 7 * SECOND, op -> OpType.OK);
-        assertEquals(2, play.history().size());
-        assertEquals(7 * SECOND, play.history().ops().get(1).timeNanos());
-        assertEquals(0, Play.of(1, Generators.none()).history().size());
+        GeneratorRun run = GeneratorRun.of(1, Generators.clients(once("ok")), op -> 7 * SECOND, op -> OpType.OK);
+        assertEquals(2, run.history().size());
+        assertEquals(7 * SECOND, run.history().ops().get(1).timeNanos());
+        assertEquals(0, GeneratorRun.of(1, Generators.none()).history().size());
     }
 
     @Test
     void aThreadHasOneOpAtATime() {
         History history =
-                Play.of(3, ops(10), op -> 400_000_000, op -> OpType.OK).history();
+                GeneratorRun.of(3, ops(10), op -> 400_000_000, op -> OpType.OK).history();
         int[] open = new int[3];
         for (Op op : history) {
             open[op.process()] += op.type() == OpType.INVOKE ? 1 : -1;

@@ -10,10 +10,10 @@ import java.util.List;
  */
 @Deprecated
 public sealed interface Outcome<S> {
-    /** There is one: these calls, by their places in the list that was given, lead to this state. */
+    /** There is one: these calls, by their positions in the list that was given, lead to this state. */
     record Ok<S>(S state, List<Integer> order) implements Outcome<S> {}
 
-    /** There is none: the refused call, by its place in the list, fits nowhere. */
+    /** There is none: the refused call, by its position in the list, fits nowhere. */
     record Illegal<S>(int refused) implements Outcome<S> {}
 
     /** The search reached its limit. */

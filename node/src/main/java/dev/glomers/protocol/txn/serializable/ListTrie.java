@@ -131,7 +131,7 @@ record ListTrie(@Nullable Link root, int fanOut, Map<Link.Stored, Page> pages) {
 
     /** A link to a page: stored in a segment, or new. */
     sealed interface Link permits Link.Stored, Page {
-        /** A page, by its place in a segment. */
+        /** A page, by its position in a segment. */
         record Stored(String segment, int index) implements Link {
             static Stored of(String text) {
                 int colon = text.lastIndexOf(':');

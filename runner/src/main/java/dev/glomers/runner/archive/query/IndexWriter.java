@@ -57,11 +57,11 @@ final class IndexWriter {
 
     IndexWriter(Connection connection) throws SQLException {
         this.connection = connection;
-        parameterColumns = pairs(connection, "select name, column_name from parameter");
+        parameterColumns = entries(connection, "select name, column_name from parameter");
         finish();
-        types = pairs(connection, "select name, lower(type) from pragma_table_info('cell')");
+        types = entries(connection, "select name, lower(type) from pragma_table_info('cell')");
         taken = new TreeSet<>(types.keySet());
-        taken.addAll(pairs(connection, "select name, '' from pragma_table_info('cells')")
+        taken.addAll(entries(connection, "select name, '' from pragma_table_info('cells')")
                 .keySet());
     }
 
@@ -86,7 +86,7 @@ final class IndexWriter {
                 // Those of another version.
                 String drops =
                         "select 'drop ' || type || ' ' || name, '' from sqlite_schema where type in ('table', 'view')";
-                for (String drop : pairs(connection, drops).keySet()) {
+                for (String drop : entries(connection, drops).keySet()) {
                     statement.executeUpdate(drop);
                 }
                 statement.executeUpdate(create());
@@ -103,13 +103,13 @@ final class IndexWriter {
     }
 
     private static boolean hasVersion(Connection connection) throws SQLException {
-        return pairs(connection, "select user_version, '' from pragma_user_version")
+        return entries(connection, "select user_version, '' from pragma_user_version")
                 .containsKey(Integer.toString(version()));
     }
 
     /** The numbers of the runs in the index, by stamp. */
     private static Map<String, String> known(Connection connection) throws SQLException {
-        return pairs(connection, "select stamp, run from run");
+        return entries(connection, "select stamp, run from run");
     }
 
     private record Reading(String stamp, Optional<RunTable> table, List<String> problems) {
@@ -143,15 +143,15 @@ final class IndexWriter {
     }
 
     /** The rows of a query for two columns, by the first. */
-    private static Map<String, String> pairs(Connection connection, String sql) throws SQLException {
-        Map<String, String> pairs = new TreeMap<>();
+    private static Map<String, String> entries(Connection connection, String sql) throws SQLException {
+        Map<String, String> entries = new TreeMap<>();
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(sql)) {
             while (rows.next()) {
-                pairs.put(rows.getString(1), rows.getString(2));
+                entries.put(rows.getString(1), rows.getString(2));
             }
         }
-        return pairs;
+        return entries;
     }
 
     /** @param sql one or several statements */
@@ -163,15 +163,15 @@ final class IndexWriter {
 
     private void add(int run, String stamp, RunTable table) throws SQLException {
         addRun(run, stamp, table);
-        Map<String, Integer> places = places(table);
-        String columns = places.keySet().stream().map(IndexWriter::quoted).collect(Collectors.joining(", "));
-        try (PreparedStatement insert = insert("cell (key, " + columns + ")", 1 + places.size())) {
+        Map<String, Integer> indexes = indexes(table);
+        String columns = indexes.keySet().stream().map(IndexWriter::quoted).collect(Collectors.joining(", "));
+        try (PreparedStatement insert = insert("cell (key, " + columns + ")", 1 + indexes.size())) {
             for (String[] row : table.rows()) {
                 int parameter = 1;
                 insert.setInt(parameter++, run);
-                for (int place : places.values()) {
+                for (int index : indexes.values()) {
                     // SQLite converts it to the type of the column, faster than Java.
-                    insert.setString(parameter++, row[place].isEmpty() ? null : row[place]);
+                    insert.setString(parameter++, row[index].isEmpty() ? null : row[index]);
                 }
                 insert.addBatch();
             }
@@ -218,35 +218,35 @@ final class IndexWriter {
                 table.count("status", "not-run"));
     }
 
-    /** Finds the places of the values in the rows of a run, by column of the index. Adds columns for new parameters. */
-    private Map<String, Integer> places(RunTable table) throws SQLException {
-        Map<String, Integer> places = new LinkedHashMap<>();
+    /** Finds the indexes of the values in the rows of a run, by column of the index. Adds columns for new parameters. */
+    private Map<String, Integer> indexes(RunTable table) throws SQLException {
+        Map<String, Integer> indexes = new LinkedHashMap<>();
         for (Map.Entry<String, Integer> parameter : table.parameters().entrySet()) {
-            int place = parameter.getValue();
-            String column = hasValues(table, place) ? columnOf(parameter.getKey()) : null;
+            int index = parameter.getValue();
+            String column = hasValues(table, index) ? columnOf(parameter.getKey()) : null;
             if (column != null) {
                 boolean isSettled = TestOption.of(parameter.getKey()).isPresent() || "text".equals(types.get(column));
                 if (!isSettled
-                        && table.rows().stream().anyMatch(row -> isNameLikeNumber(parameter.getKey(), row[place]))) {
+                        && table.rows().stream().anyMatch(row -> isNameLikeNumber(parameter.getKey(), row[index]))) {
                     execute(storeAsText(column));
                     types.put(column, "text");
                 }
-                places.put(column, place);
+                indexes.put(column, index);
             }
         }
-        for (int place = 0; place < table.columns().size(); place++) {
-            String name = table.columns().get(place);
+        for (int index = 0; index < table.columns().size(); index++) {
+            String name = table.columns().get(index);
             String column = name.equals("start") ? "started" : sqlName(name);
             boolean isOurs = types.containsKey(column) && !parameterColumns.containsValue(column);
-            if (isOurs && !places.containsValue(place) && hasValues(table, place)) {
-                places.put(column, place);
+            if (isOurs && !indexes.containsValue(index) && hasValues(table, index)) {
+                indexes.put(column, index);
             }
         }
-        return places;
+        return indexes;
     }
 
-    private static boolean hasValues(RunTable table, int place) {
-        return table.rows().stream().anyMatch(row -> !row[place].isEmpty());
+    private static boolean hasValues(RunTable table, int index) {
+        return table.rows().stream().anyMatch(row -> !row[index].isEmpty());
     }
 
     /** Returns the column of a parameter, and adds it if it is missing. Null if there are too many parameters. */

@@ -95,7 +95,7 @@ public record CellResult(
     /** Names the node's log after a text about a crash or an error in that log, and says what muting means. */
     private String inCell(Warning warning) {
         String addition = switch (warning.kind()) {
-            case CRASH, LATE_START, ENDED_THREAD, LOGGED_ERROR -> logs.place(warning.node());
+            case CRASH, LATE_START, ENDED_THREAD, LOGGED_ERROR -> logs.location(warning.node());
             case MUTED -> "All later output was ignored.";
             default -> "";
         };
@@ -110,7 +110,7 @@ public record CellResult(
         }
         boolean isCrash =
                 explanation.kind() == Explanation.Kind.CRASH || explanation.kind() == Explanation.Kind.LATE_START;
-        return Sentences.more(explanation.text(), isCrash ? logs.place(explanation.node()) : "");
+        return Sentences.more(explanation.text(), isCrash ? logs.location(explanation.node()) : "");
     }
 
     /** By their labels. */

@@ -14,7 +14,7 @@ import java.util.TreeSet;
  * The longest time for which partitions left some node without any path to some other node, not even through others.
  *
  * <p>A path can exist in one direction only. A partition counts from the completion of its start to the invocation of
- * its stop, or to the end of the history, which is the shortest possible time. Two partitions that cut the same pair
+ * its stop, or to the end of the history, which is the shortest possible time. Two partitions that cut the same link
  * are one cut only if the second begins when the first ends.
  */
 final class LongestPartition {

@@ -90,7 +90,7 @@ record TimeSeriesBuilder(History history, double seconds, double windowSeconds) 
         SortedMap<Integer, List<Ended>> byStretch = new TreeMap<>();
         for (Ended op : ops) {
             int stretch = Math.min(stretches - 1, (int) (op.at() / seconds * stretches));
-            byStretch.computeIfAbsent(stretch, place -> new ArrayList<>()).add(op);
+            byStretch.computeIfAbsent(stretch, index -> new ArrayList<>()).add(op);
         }
         List<Ended> kept = new ArrayList<>();
         for (List<Ended> stretch : byStretch.values()) {

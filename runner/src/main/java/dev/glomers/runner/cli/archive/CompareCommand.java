@@ -194,13 +194,13 @@ public final class CompareCommand extends ArchiveCommand {
     /** Markdown can't contain a picture, so it refers to files beside it. They never replace a file of the user's. */
     private static String withPictures(ComparisonReport report, Path markdown) {
         Map<Integer, String> pictures = new TreeMap<>();
-        for (int place = 0; place < report.runs().size(); place++) {
-            String name = markdown.getFileName() + "." + (place + 1) + ".svg";
+        for (int index = 0; index < report.runs().size(); index++) {
+            String name = markdown.getFileName() + "." + (index + 1) + ".svg";
             Path file = markdown.resolveSibling(name);
-            Optional<String> picture = report.picture(place);
+            Optional<String> picture = report.picture(index);
             if (picture.isPresent() && !OutputFile.isShared(markdown) && OutputFile.COMPARISON.mayWrite(file)) {
                 OutputFile.write(file, picture.get());
-                pictures.put(place, DirectoryName.encoded(name));
+                pictures.put(index, DirectoryName.encoded(name));
             }
         }
         return report.markdown(pictures);

@@ -206,10 +206,10 @@ public final class QueryCommand extends ArchiveCommand {
             } else if (format == Format.table && !names.isEmpty()) {
                 List<TextTable.Column<List<@Nullable Object>>> columns = new ArrayList<>();
                 for (int i = 0; i < names.size(); i++) {
-                    int place = i;
-                    boolean isMeasurement = table.stream().noneMatch(row -> row.get(place) instanceof String);
+                    int index = i;
+                    boolean isMeasurement = table.stream().noneMatch(row -> row.get(index) instanceof String);
                     columns.add(new TextTable.Column<>(
-                            shown(names.get(i)), isMeasurement && !table.isEmpty(), row -> shown(row.get(place))));
+                            shown(names.get(i)), isMeasurement && !table.isEmpty(), row -> shown(row.get(index))));
                 }
                 new TextTable<>(columns).lines(table).forEach(out::println);
                 out.println(Plural.of(table.size(), "row"));

@@ -71,7 +71,7 @@ record ImageLanguages(String image, String build, Predicate<String> hasProgram, 
         }
         // A node's own environment can say where its modules are.
         boolean hasEnvironment =
-                node.workplace().filter(place -> !place.environment().isEmpty()).isPresent();
+                node.workplace().filter(setup -> !setup.environment().isEmpty()).isPresent();
         return interpreted
                 .filter(command -> !hasEnvironment && command.programs().size() == 1 && !command.hasOwnModule())
                 .flatMap(command -> command.module()

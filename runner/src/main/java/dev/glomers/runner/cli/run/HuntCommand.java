@@ -14,9 +14,9 @@ import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.HuntScope;
 import dev.glomers.runner.archive.HuntVerdict;
 import dev.glomers.runner.archive.HuntWriter;
+import dev.glomers.runner.archive.InjectionFile;
 import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.archive.RunManifest;
-import dev.glomers.runner.archive.StrikeFile;
 import dev.glomers.runner.cli.archive.ReportCommand;
 import dev.glomers.runner.cli.common.BarLine;
 import dev.glomers.runner.cli.common.ExitCode;
@@ -194,7 +194,7 @@ public final class HuntCommand extends SearchCommand {
             Watcher watcher = new Watcher(writer, known, terminal);
             HuntRun huntRun = new HuntRun(engine, cells, limits, part, how, watcher);
             writer.writeChecklist(huntRun.checklist());
-            terminal.text("Up to " + Plural.of(huntRun.plays(), "test") + ", seeds " + from + " to "
+            terminal.text("Up to " + Plural.of(huntRun.maxTests(), "test") + ", seeds " + from + " to "
                     + (from + seeds - 1)
                     + (part.equals(HuntPart.WHOLE) ? "" : ", shard " + part.index() + "/" + part.count())
                     + ", for " + describeBudget(limits)
@@ -209,7 +209,7 @@ public final class HuntCommand extends SearchCommand {
                         .forEach(writer::remove);
                 HuntRecord before = HuntRecord.read(writer.directory());
                 huntRun.resume(before);
-                terminal.text("Resuming " + writer.directory() + ", after " + Plural.of(before.played(), "test"));
+                terminal.text("Resuming " + writer.directory() + ", after " + Plural.of(before.testCount(), "test"));
             }
             FailureShrinker shrinker = new FailureShrinker(writer.finds(), toShrink(), watcher.line::show);
             return ShutdownGuard.during(
@@ -247,7 +247,7 @@ public final class HuntCommand extends SearchCommand {
                 entry.failure()
                         .ifPresent(name -> names.check(name)
                                 .filter(FailureNames.Mistake::isCertain)
-                                .ifPresent(mistake -> warn(entry.place() + ": found \"" + name
+                                .ifPresent(mistake -> warn(entry.location() + ": found \"" + name
                                         + "\", which accepts no failure of this hunt; expected "
                                         + mistake.expected())));
             }
@@ -295,7 +295,7 @@ public final class HuntCommand extends SearchCommand {
         }
         writer.writeEnd(Instant.now(), hunt.outcome(stop), watcher.known.standing());
         HuntRecord ended = HuntRecord.read(writer.directory());
-        if (ended.verdict().result() == HuntVerdict.Result.PASSED && ended.played() > 0) {
+        if (ended.verdict().result() == HuntVerdict.Result.PASSED && ended.testCount() > 0) {
             control.runAfter(ended, engine, cells, watcher.line);
         }
         huntRun.neverReached()
@@ -424,16 +424,16 @@ public final class HuntCommand extends SearchCommand {
         }
 
         @Override
-        public void struck(StrikeFile.Row strikes) {
-            writer.add(strikes);
+        public void injected(InjectionFile.Row injections) {
+            writer.add(injections);
         }
 
         @Override
-        public void running(long seed, TestStatus status, long played, int failed) {
-            line.show(counts(played, failed) + "; seed " + seed + ": " + status.text());
+        public void running(long seed, TestStatus status, long tests, int failed) {
+            line.show(counts(tests, failed) + "; seed " + seed + ": " + status.text());
         }
 
-        private String counts(long played, int failed) {
+        private String counts(long tests, int failed) {
             WriteCoverage coverage = writer.manifest().scope().coverage();
             String untested = coverage.allowsPass()
                     ? ""
@@ -442,7 +442,7 @@ public final class HuntCommand extends SearchCommand {
                                     coverage.with(WriteCoverage.Status.NOT_TESTED)
                                             .size(),
                                     "write") + " not tested";
-            return Plural.of(played, "test") + ", " + failed + " failed, checklist " + progress.testedItems() + "/"
+            return Plural.of(tests, "test") + ", " + failed + " failed, checklist " + progress.testedItems() + "/"
                     + progress.items() + untested + TimeLeft.clause(progress.timeLeft());
         }
 
@@ -459,9 +459,9 @@ public final class HuntCommand extends SearchCommand {
         }
 
         @Override
-        public void played(HuntRecord.TestRecord play, long played, int failed) {
-            writer.add(play);
-            line.show(counts(played, failed));
+        public void ended(HuntRecord.TestRecord test, long tests, int failed) {
+            writer.add(test);
+            line.show(counts(tests, failed));
         }
     }
 }

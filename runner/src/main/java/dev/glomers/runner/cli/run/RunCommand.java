@@ -138,7 +138,7 @@ public final class RunCommand extends ArchiveCommand {
             names = "--unpaired",
             description = "Give each test of a matrix a seed of its own, as versions up to 1.3 did. Default: a repeat"
                     + " has the same seed in every configuration.")
-    private boolean isUnpaired;
+    private boolean hasOwnSeeds;
 
     @Option(
             names = "--repeats",
@@ -267,7 +267,7 @@ public final class RunCommand extends ArchiveCommand {
         List<Cell> cells = extension.isGiven() ? extension.cells(all) : selected(all);
         return all.only(cells.stream()
                 .map(cell -> isQuick ? cell.quick() : cell)
-                .map(cell -> isUnpaired ? cell.unpaired() : cell)
+                .map(cell -> hasOwnSeeds ? cell.withOwnSeed() : cell)
                 .map(cell -> revision == null ? cell : at(revision, cell))
                 .toList());
     }

@@ -71,8 +71,9 @@ final class ShardOption {
         boolean isShard = count > 0 && index <= count;
         UserError.require(isShard, "--shard", shard, "I/N, the Ith of N parts, I from 1 to N: --shard 3/8");
         // Kubernetes counts from 0.
-        int place = index == 0 ? count : index;
-        return Optional.of(new Shard(place, count, cells.stream().map(Cell::id).toList()));
+        int position = index == 0 ? count : index;
+        return Optional.of(
+                new Shard(position, count, cells.stream().map(Cell::id).toList()));
     }
 
     /** Replaces the exit code of a finished run or hunt if its results count only after the merge. */

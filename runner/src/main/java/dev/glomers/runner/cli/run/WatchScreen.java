@@ -26,7 +26,7 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows how many tests passed, and the first failure with its cause: in one place on a terminal, elsewhere after each
+ * Shows how many tests passed, and the first failure with its cause: in one position on a terminal, elsewhere after each
  * round.
  */
 final class WatchScreen {

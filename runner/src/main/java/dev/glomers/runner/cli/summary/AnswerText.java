@@ -145,9 +145,9 @@ record AnswerText(Terminal terminal, Answer answer, AnswerTable table, int metri
                 false);
     }
 
-    private Block column(int place, boolean hasRatios) {
+    private Block column(int index, boolean hasRatios) {
         List<AnswerTable.Entry> entries =
-                rows.stream().map(row -> row.entries().get(place)).toList();
+                rows.stream().map(row -> row.entries().get(index)).toList();
         Block values = Block.of(entries.stream().map(AnswerTable.Entry::text).toList(), true);
         return hasRatios
                 ? values.beside(

@@ -24,7 +24,7 @@ import dev.glomers.runner.report.command.TestHints;
 import dev.glomers.runner.report.hunt.ChecklistText;
 import dev.glomers.runner.report.hunt.HuntCaveat;
 import dev.glomers.runner.report.hunt.HuntHeadline;
-import dev.glomers.runner.report.hunt.StrikeSummary;
+import dev.glomers.runner.report.hunt.InjectionSummary;
 import dev.glomers.runner.run.Timing;
 import dev.glomers.runner.support.TextTable;
 import java.io.IOException;
@@ -51,7 +51,8 @@ public record HuntScreen(Terminal terminal, HuntRecord hunt, boolean isVerbose) 
                 .values()
                 .forEach(alike -> printFailure(alike, causesByName));
         if (hunt.news().isEmpty()) {
-            StrikeSummary.of(hunt).ifPresent(strikes -> strikes.describe().forEach(terminal::text));
+            InjectionSummary.of(hunt)
+                    .ifPresent(injections -> injections.describe().forEach(terminal::text));
         }
         if (hunt.news().isEmpty() || isVerbose) {
             checklist.ignoredFields(ChecklistText.MAX_NAMED).ifPresent(terminal::text);
@@ -131,9 +132,9 @@ public record HuntScreen(Terminal terminal, HuntRecord hunt, boolean isVerbose) 
     private void printTotals(ChecklistText checklist) {
         terminal.text(checklist.counts());
         String cpu = " and " + Timing.show(Duration.ofMillis(hunt.spentCpuMs())) + " of CPU time";
-        terminal.text(
-                "Tried: " + Plural.of(hunt.played(), "test") + " in " + Timing.show(Duration.ofMillis(hunt.spentMs()))
-                        + (hunt.manifest().isCpuBudget() ? cpu : "") + ".");
+        terminal.text("Tried: " + Plural.of(hunt.testCount(), "test") + " in "
+                + Timing.show(Duration.ofMillis(hunt.spentMs()))
+                + (hunt.manifest().isCpuBudget() ? cpu : "") + ".");
         curve().ifPresent(seen -> terminal.text("Behaviours: " + seen.describe()));
     }
 

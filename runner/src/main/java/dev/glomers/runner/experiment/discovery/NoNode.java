@@ -35,14 +35,16 @@ public final class NoNode {
     private NoNode() {}
 
     public static UnusableNodeException inProjects(List<Project> projects, NodeFiles files) {
-        String places =
-                projects.stream().limit(MAX_LISTED).map(Project::searchedPlaces).collect(Collectors.joining(", and "));
+        String locations = projects.stream()
+                .limit(MAX_LISTED)
+                .map(Project::searchedLocations)
+                .collect(Collectors.joining(", and "));
         String others = files.passedOver().stream()
                 .limit(MAX_LISTED)
                 .map(Path::toString)
                 .collect(Collectors.joining(", "));
         return new UnusableNodeException(
-                "no node after the build. Glomers looked at " + places
+                "no node after the build. Glomers looked at " + locations
                         + (others.isEmpty() ? "" : ". Nothing shows that these are nodes: " + others),
                 "name the node's executable or command, and add --build COMMAND if another command makes it");
     }

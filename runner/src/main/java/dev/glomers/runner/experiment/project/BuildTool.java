@@ -16,7 +16,7 @@ interface BuildTool {
     List<String> buildFiles();
 
     /** Where Glomers looks for programs, to be read after "looked at". */
-    String searchedPlaces();
+    String searchedLocations();
 
     default boolean isUsedIn(Path directory) {
         return buildFiles().stream().map(directory::resolve).anyMatch(Files::isRegularFile);

@@ -38,7 +38,7 @@ final class Cargo implements BuildTool {
     }
 
     @Override
-    public String searchedPlaces() {
+    public String searchedLocations() {
         return "the binaries and examples that cargo metadata names";
     }
 

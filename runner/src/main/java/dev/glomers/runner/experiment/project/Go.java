@@ -23,7 +23,7 @@ final class Go implements BuildTool {
     }
 
     @Override
-    public String searchedPlaces() {
+    public String searchedLocations() {
         return "the main packages that go list names";
     }
 

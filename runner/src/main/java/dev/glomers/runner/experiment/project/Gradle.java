@@ -23,7 +23,7 @@ final class Gradle implements JvmTool {
     }
 
     @Override
-    public String searchedPlaces() {
+    public String searchedLocations() {
         return "the main classes that have a source file in Gradle's source sets";
     }
 

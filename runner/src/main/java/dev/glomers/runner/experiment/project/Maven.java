@@ -23,7 +23,7 @@ final class Maven implements JvmTool {
     }
 
     @Override
-    public String searchedPlaces() {
+    public String searchedLocations() {
         return "the main classes that have a source file in Maven's modules";
     }
 

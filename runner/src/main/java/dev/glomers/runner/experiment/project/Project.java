@@ -70,8 +70,8 @@ public record Project(BuildTool tool, Path root, Path named, boolean isCompiled,
     }
 
     /** Where a build looks for programs, to be read after "looked at". */
-    public String searchedPlaces() {
-        return tool.searchedPlaces() + " in " + (named.startsWith(root) ? named : root);
+    public String searchedLocations() {
+        return tool.searchedLocations() + " in " + (named.startsWith(root) ? named : root);
     }
 
     String command(List<String> arguments) {
@@ -92,7 +92,7 @@ public record Project(BuildTool tool, Path root, Path named, boolean isCompiled,
         return products;
     }
 
-    /** What the last {@link #build} returned, for a place in which the tool can't run. */
+    /** What the last {@link #build} returned, for a location in which the tool can't run. */
     public List<Product> lastBuilt() {
         if (Projects.rootOf(named).isPresent() && Files.exists(named)) {
             return List.of(new Product(SourceTree.name(named), false));

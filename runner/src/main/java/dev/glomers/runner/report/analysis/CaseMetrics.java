@@ -40,7 +40,7 @@ public final class CaseMetrics {
     /** Empty if the cells have no results. */
     public static List<Metric> of(List<CellRecord> cells) {
         List<Metric> telling = tellingOf(CANDIDATES.stream(), cells);
-        // Throughput mostly repeats the requested rate, so it only fills a free place.
+        // Throughput mostly repeats the requested rate, so it only fills a free slot.
         return telling.size() < USUAL_COUNT
                 ? tellingOf(Stream.concat(telling.stream(), Stream.of(Metric.THROUGHPUT)), cells)
                 : telling;

@@ -9,10 +9,10 @@ import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.RunTable;
 import dev.glomers.runner.report.effects.ChangeRule;
+import dev.glomers.runner.report.effects.Contrast;
 import dev.glomers.runner.report.effects.MetricChange;
 import dev.glomers.runner.report.effects.MetricChange.Outcome;
 import dev.glomers.runner.report.effects.Sample;
-import dev.glomers.runner.report.effects.SamplePair;
 import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.support.statistics.Estimate;
@@ -62,27 +62,27 @@ public final class RunSteps {
         }
         Map<Series, List<Sample.Observation>> measurements = new LinkedHashMap<>();
 
-        SortedMap<String, Integer> places = run.parameters();
+        SortedMap<String, Integer> indexes = run.parameters();
         for (String[] row : run.rows()) {
             SortedMap<String, String> parameters = new TreeMap<>();
-            places.forEach((name, place) -> parameters.put(name, row[place]));
+            indexes.forEach((name, index) -> parameters.put(name, row[index]));
             parameters.values().removeIf(String::isEmpty);
-            String cell = CellGroup.idWithoutRepetition(row[run.place("cell")], parameters);
+            String cell = CellGroup.idWithoutRepetition(row[run.index("cell")], parameters);
             parameters.keySet().removeAll(CellGroup.REPETITION);
             String test = run.summary().engine() + parameters;
             Map<String, Double> own = new LinkedHashMap<>();
-            String grade = row[run.place(GRADE)];
+            String grade = row[run.index(GRADE)];
             if (grade.equals(Grade.MET.label()) || grade.equals(Grade.MISSED.label())) {
                 own.put(GRADE, grade.equals(Grade.MET.label()) ? 1.0 : 0.0);
             }
-            if (row[run.place("status")].equals(CellStatus.VALID.label())) {
-                METRICS.forEach(it -> own.put(it.label(), RunTable.figure(row[run.place(it.label())])));
+            if (row[run.index("status")].equals(CellStatus.VALID.label())) {
+                METRICS.forEach(it -> own.put(it.label(), RunTable.figure(row[run.index(it.label())])));
             }
             own.values().removeIf(measurement -> measurement.isNaN());
             boolean hasFaults = Axes.hasFaults(parameters);
             String seed =
-                    row[run.place("seed")].isEmpty() ? runs + "/" + row[run.place("cell")] : row[run.place("seed")];
-            double ops = RunTable.figure(row[run.place(Metric.OPS.label())]);
+                    row[run.index("seed")].isEmpty() ? runs + "/" + row[run.index("cell")] : row[run.index("seed")];
+            double ops = RunTable.figure(row[run.index(Metric.OPS.label())]);
             own.forEach((metric, measurement) -> measurements
                     .computeIfAbsent(new Series(test, cell, hasFaults, metric), key -> new ArrayList<>())
                     .add(new Sample.Observation(seed, measurement, Double.isNaN(ops) ? null : ops)));
@@ -142,8 +142,7 @@ public final class RunSteps {
     /** Empty if the step is too small to matter. */
     private static Optional<Shown> ofMetric(Series key, List<Point> before, List<Point> after, ChangeRule rule) {
         Metric metric = Metric.of(key.metric()).orElseThrow();
-        SamplePair periods =
-                SamplePair.of(joined(key, before), joined(key, after)).orElseThrow();
+        Contrast periods = Contrast.of(joined(key, before), joined(key, after)).orElseThrow();
         MetricChange change = rule.judge(metric, List.of(periods));
         if (!change.exceedsThreshold()) {
             return Optional.empty();

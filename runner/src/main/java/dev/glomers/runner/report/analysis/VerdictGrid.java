@@ -49,8 +49,8 @@ public record VerdictGrid(
         }
     }
 
-    /** @param place the cell's index in the plan */
-    public record Chip(int place, CellRecord cell) {
+    /** @param index the cell's index in the plan */
+    public record Chip(int index, CellRecord cell) {
         public StatusMark mark() {
             return StatusMark.of(cell);
         }
@@ -209,10 +209,10 @@ public record VerdictGrid(
             List<List<String>> columns,
             Function<CellRecord, List<String>> columnOf) {
         Map<List<Object>, List<Chip>> slots = new HashMap<>();
-        for (int place = 0; place < variation.cells().size(); place++) {
-            CellRecord cell = variation.cells().get(place);
+        for (int index = 0; index < variation.cells().size(); index++) {
+            CellRecord cell = variation.cells().get(index);
             List<Object> slot = List.of(rowOf.apply(cell), columnOf.apply(cell));
-            slots.computeIfAbsent(slot, any -> new ArrayList<>()).add(new Chip(place, cell));
+            slots.computeIfAbsent(slot, any -> new ArrayList<>()).add(new Chip(index, cell));
         }
         List<Row> rows = new ArrayList<>();
         for (String value : rowValues) {

@@ -128,8 +128,8 @@ final class TableLayout {
         for (Metric metric : answer.metrics()) {
             for (int fault = 0; fault < faults.size(); fault++) {
                 List<Entry> entries = entries(contests.get(fault), metric);
-                for (int place = 0; place < entries.size(); place++) {
-                    rows.get(hasRowsOfFaults ? fault : place).entries().add(entries.get(place));
+                for (int index = 0; index < entries.size(); index++) {
+                    rows.get(hasRowsOfFaults ? fault : index).entries().add(entries.get(index));
                 }
             }
         }

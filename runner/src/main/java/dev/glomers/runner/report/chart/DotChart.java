@@ -12,7 +12,7 @@ import java.util.function.Function;
 public final class DotChart {
     public static final List<Metric> LOSSES = List.of(Metric.LOST_COUNT, Metric.DUPLICATED_COUNT);
 
-    /** Labels the place of the tests that have no value, such as those that crashed. */
+    /** Labels the position of the tests that have no value, such as those that crashed. */
     static final String NO_VALUE = "n/a";
 
     private DotChart() {}

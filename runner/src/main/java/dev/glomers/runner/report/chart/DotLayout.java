@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Gives each axis of a matrix its place in the charts. A number runs across, the designs or another axis have colours,
+ * Gives each axis of a matrix its position in the charts. A number runs across, the designs or another axis have colours,
  * each nemesis has a facet, and each combination of the remaining axes has a strip of facets. Where no number varies,
  * each setting has a row.
  *

@@ -70,13 +70,13 @@ record LinePlot(List<CellRecord> cells, DotLayout layout, ValueAxis axis, Dots d
     private boolean lacksValues(DotLayout.Strip strip) {
         return strip.facets().stream()
                 .flatMap(facet -> facet.cells().stream())
-                .anyMatch(cell -> axis.place(cell).isEmpty());
+                .anyMatch(cell -> axis.coordinate(cell).isEmpty());
     }
 
     /** The part of a drawing that the scale of a strip takes, in pixels. */
     private record Band(PanelDrawing drawing, double top, double height) {
-        double y(double place) {
-            return top + height * (1 - place);
+        double y(double coordinate) {
+            return top + height * (1 - coordinate);
         }
     }
 
@@ -99,7 +99,7 @@ record LinePlot(List<CellRecord> cells, DotLayout layout, ValueAxis axis, Dots d
         if (lacksValues(strip)) {
             drawing.label("quiet", band.top() - TEXT_LINE, DotChart.NO_VALUE);
         }
-        axis.ticks(MAX_TICKS).forEach(tick -> drawing.label("quiet", band.y(tick.place()), tick.text()));
+        axis.ticks(MAX_TICKS).forEach(tick -> drawing.label("quiet", band.y(tick.coordinate()), tick.text()));
         double width = (1 + FACET_GAP) / strip.facets().size() - FACET_GAP;
         double left = 0;
         for (DotLayout.Facet facet : strip.facets()) {
@@ -115,15 +115,15 @@ record LinePlot(List<CellRecord> cells, DotLayout layout, ValueAxis axis, Dots d
 
     private void drawFacet(Band band, DotLayout.Strip strip, DotLayout.Facet facet, double left, double width) {
         for (ValueAxis.Tick tick : axis.ticks(MAX_TICKS)) {
-            band.drawing().line("line", left, left + width, band.y(tick.place()), band.y(tick.place()));
+            band.drawing().line("line", left, left + width, band.y(tick.coordinate()), band.y(tick.coordinate()));
         }
-        List<Double> sharedLimits = new ArrayList<>(axis.placesOfLimits(new CellGroup(facet.cells())));
-        CellGroup.of(facet.cells()).forEach(setting -> sharedLimits.retainAll(axis.placesOfLimits(setting)));
+        List<Double> sharedLimits = new ArrayList<>(axis.coordinatesOfLimits(new CellGroup(facet.cells())));
+        CellGroup.of(facet.cells()).forEach(setting -> sharedLimits.retainAll(axis.coordinatesOfLimits(setting)));
         sharedLimits.forEach(limit -> band.drawing().line("limit", left, left + width, band.y(limit), band.y(limit)));
         List<String> values = strip.values();
         double slot = width / values.size();
-        List<Double> xs = places(values).stream()
-                .map(place -> left + slot / 2 + place * (width - slot))
+        List<Double> xs = coordinates(values).stream()
+                .map(coordinate -> left + slot / 2 + coordinate * (width - slot))
                 .toList();
         drawValues(band, values, xs);
         Colouring colouring = layout.colouring();
@@ -163,7 +163,7 @@ record LinePlot(List<CellRecord> cells, DotLayout layout, ValueAxis axis, Dots d
         List<Double> xs = List.copyOf(settings.keySet());
         List<Optional<Double>> means = settings.values().stream()
                 .map(CellGroup::new)
-                .map(axis::placeOfMean)
+                .map(axis::coordinateOfMean)
                 .toList();
         for (int i = 1; i < xs.size(); i++) {
             Optional<Double> from = means.get(i - 1);
@@ -176,18 +176,18 @@ record LinePlot(List<CellRecord> cells, DotLayout layout, ValueAxis axis, Dots d
 
     private void drawSetting(Band band, List<CellRecord> repeats, double x, double width) {
         dots.begin(band.drawing(), repeats.get(0));
-        for (double limit : axis.placesOfLimits(new CellGroup(repeats))) {
+        for (double limit : axis.coordinatesOfLimits(new CellGroup(repeats))) {
             band.drawing().line("limit", x - width, x + width, band.y(limit), band.y(limit));
         }
         for (int i = 0; i < repeats.size(); i++) {
-            double y = axis.place(repeats.get(i)).map(band::y).orElse(band.top() - TEXT_LINE);
+            double y = axis.coordinate(repeats.get(i)).map(band::y).orElse(band.top() - TEXT_LINE);
             dots.draw(band.drawing(), repeats.get(i), x + Dots.offset(i, repeats.size()) * width, y);
         }
         band.drawing().end();
     }
 
-    /** The places of ascending numbers from 0 to 1. */
-    private static List<Double> places(List<String> values) {
+    /** The coordinates of ascending numbers from 0 to 1. */
+    private static List<Double> coordinates(List<String> values) {
         boolean isLogarithmic = isLogarithmic(values);
         List<Double> numbers = values.stream()
                 .map(Axes::number)

@@ -65,11 +65,12 @@ record RowPlot(List<CellRecord> cells, DotLayout layout, ValueAxis axis, Dots do
         boolean areLabelsAbove = areLabelsAbove();
         int step = rowHeight();
         int bottom = step * rows.size();
-        boolean lacksValues = cells.stream().anyMatch(cell -> axis.place(cell).isEmpty());
+        boolean lacksValues =
+                cells.stream().anyMatch(cell -> axis.coordinate(cell).isEmpty());
         double width = lacksValues ? SHORTENED : 1;
         for (ValueAxis.Tick tick : axis.ticks(MAX_TICKS)) {
-            drawing.line("line", width * tick.place(), width * tick.place(), 0, bottom);
-            drawing.centredText("quiet", width * tick.place(), bottom + TEXT_LINE, tick.text());
+            drawing.line("line", width * tick.coordinate(), width * tick.coordinate(), 0, bottom);
+            drawing.centredText("quiet", width * tick.coordinate(), bottom + TEXT_LINE, tick.text());
         }
         if (lacksValues) {
             drawing.centredText("quiet", 1, bottom + TEXT_LINE, DotChart.NO_VALUE);
@@ -90,13 +91,14 @@ record RowPlot(List<CellRecord> cells, DotLayout layout, ValueAxis axis, Dots do
         double reach = 0.4 * ROW;
         drawing.line("line row", 0, width, y, y);
         dots.begin(drawing, row.first());
-        axis.placesOfLimits(row).forEach(x -> drawing.line("limit", width * x, width * x, y - reach, y + reach));
+        axis.coordinatesOfLimits(row).forEach(x -> drawing.line("limit", width * x, width * x, y - reach, y + reach));
         if (row.isRepeated()) {
-            axis.placeOfMean(row).ifPresent(x -> drawing.line("mean", width * x, width * x, y - reach, y + reach));
+            axis.coordinateOfMean(row).ifPresent(x -> drawing.line("mean", width * x, width * x, y - reach, y + reach));
         }
         for (int i = 0; i < row.cells().size(); i++) {
             CellRecord cell = row.cells().get(i);
-            double x = axis.place(cell).map(place -> width * place).orElse(1.0);
+            double x =
+                    axis.coordinate(cell).map(coordinate -> width * coordinate).orElse(1.0);
             dots.draw(drawing, cell, x, y + Dots.offset(i, row.cells().size()) * reach);
         }
         drawing.end();

@@ -86,11 +86,11 @@ public final class TimeSeriesPicture {
         double window = test.windowSeconds();
         int windows = Math.max(1, Math.min(completed.size(), (int) Math.round(test.seconds() / window)));
         List<Point> points = new ArrayList<>();
-        for (int place = 0; place < windows; place++) {
-            boolean isLast = place == windows - 1;
-            double from = place * window;
+        for (int index = 0; index < windows; index++) {
+            boolean isLast = index == windows - 1;
+            double from = index * window;
             double to = isLast ? Math.max(test.seconds(), from + window / 2) : from + window;
-            List<Integer> ops = completed.subList(place, isLast ? completed.size() : place + 1);
+            List<Integer> ops = completed.subList(index, isLast ? completed.size() : index + 1);
             points.add(Point.corner(
                     (from + to) / 2, ops.stream().mapToInt(it -> it).sum() / (to - from)));
         }

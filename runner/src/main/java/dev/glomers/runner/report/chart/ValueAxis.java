@@ -20,8 +20,8 @@ import java.util.Optional;
 record ValueAxis(Metric metric, Scale scale, List<Double> limits) {
     private static final double MIN_MS_FOR_SECONDS = 3000;
 
-    /** @param place from 0 at the start of the axis to 1 at its end */
-    record Tick(double place, String text) {}
+    /** @param coordinate from 0 at the start of the axis to 1 at its end */
+    record Tick(double coordinate, String text) {}
 
     /** @param isOneCurve whether the chart shows only how a value grows, which a logarithmic axis would flatten */
     static ValueAxis of(Metric metric, List<CellRecord> cells, boolean isOneCurve) {
@@ -66,35 +66,35 @@ record ValueAxis(Metric metric, Scale scale, List<Double> limits) {
         List<Tick> ticks = new ArrayList<>();
         for (int i = 0; i < round.size(); i += step) {
             double value = round.get(i);
-            ticks.add(new Tick(scale.place(value), UnitFormat.threeDigits(isInSeconds() ? value / 1000 : value)));
+            ticks.add(new Tick(scale.coordinate(value), UnitFormat.threeDigits(isInSeconds() ? value / 1000 : value)));
         }
         // A logarithmic axis has no zero, so zeros lie at its start.
         if (scale.atMost()) {
-            ticks.removeIf(tick -> tick.place() < 1.0 / max);
+            ticks.removeIf(tick -> tick.coordinate() < 1.0 / max);
             ticks.add(0, new Tick(0, "≤ " + UnitFormat.threeDigits(scale.low())));
         }
         return ticks;
     }
 
-    /** The place of a test; empty if it has no value. */
-    Optional<Double> place(CellRecord cell) {
-        return Optional.ofNullable(cell.metric(metric)).map(scale::place);
+    /** The coordinate of a test; empty if it has no value. */
+    Optional<Double> coordinate(CellRecord cell) {
+        return Optional.ofNullable(cell.metric(metric)).map(scale::coordinate);
     }
 
-    /** The place of the mean of one setting's valid tests, which is the number that tables show. */
-    Optional<Double> placeOfMean(CellGroup setting) {
+    /** The coordinate of the mean of one setting's valid tests, which is the number that tables show. */
+    Optional<Double> coordinateOfMean(CellGroup setting) {
         if (isLoss(metric)) {
             return Optional.empty();
         }
         return CaseMetrics.mean(
                         setting.cells().stream().filter(Variant::isMeasured).toList(), metric)
-                .map(scale::place);
+                .map(scale::coordinate);
     }
 
-    List<Double> placesOfLimits(CellGroup setting) {
+    List<Double> coordinatesOfLimits(CellGroup setting) {
         return Numbers.limits(setting.cells(), metric).stream()
                 .filter(limits::contains)
-                .map(scale::place)
+                .map(scale::coordinate)
                 .toList();
     }
 }

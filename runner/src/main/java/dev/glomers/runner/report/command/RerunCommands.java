@@ -91,7 +91,7 @@ public record RerunCommands(String engine, String note, String glomers, String h
     /** The flags for the run's seed, and those that give the cell the seed and the faults that it had in that run. */
     private static List<String> choices(List<String> seed, CellRecord cell, RunManifest manifest) {
         List<String> flags = new ArrayList<>(seed);
-        if (manifest.leftUnpaired(cell.id())) {
+        if (manifest.hadOwnSeed(cell.id())) {
             flags.add("--unpaired");
         }
         PlayedFaults.script(cell).ifPresent(script -> Collections.addAll(flags, PlayedFaults.FLAG, script));

@@ -11,7 +11,7 @@ import java.util.List;
 
 /** Makes the addresses by which a comparison in this directory links to the pages of cells. */
 public record CellLinks(Path directory) {
-    /** The page of a test, or else its place in the run's report. Empty if the run has neither. */
+    /** The page of a test, or else its row in the run's report. Empty if the run has neither. */
     String to(Run run, CellRecord cell) {
         Path page = Archive.cellFolder(run.directory(), cell.id()).resolve("cell.html");
         if (Files.exists(page)) {

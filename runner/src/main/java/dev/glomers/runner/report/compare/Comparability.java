@@ -6,7 +6,7 @@ import dev.glomers.runner.archive.PlayedFaults;
 import dev.glomers.runner.archive.RunClock;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.report.effects.ChangeRule;
-import dev.glomers.runner.report.effects.SamplePair;
+import dev.glomers.runner.report.effects.Contrast;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,7 @@ record Comparability(RunManifest base, RunManifest other) {
         return RunClock.of(base) == RunClock.VIRTUAL && RunClock.of(other) == RunClock.VIRTUAL;
     }
 
-    Obstacle obstacle(Metric metric, SamplePair samples) {
+    Obstacle obstacle(Metric metric, Contrast samples) {
         // A lost or duplicated value is a fault of the node on every harness.
         if (!harnessesDiffer() && !clocksDiffer() || metric == Metric.LOST_COUNT || metric == Metric.DUPLICATED_COUNT) {
             return Obstacle.NONE;

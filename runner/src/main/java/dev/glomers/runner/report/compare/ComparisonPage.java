@@ -19,15 +19,15 @@ public record ComparisonPage(ComparisonReport report, CellLinks links) {
     /** What a dot opens. */
     public record Configuration(String anchor, String name, List<RunLinks> tests, List<Difference> rows) {}
 
-    /** The scatter plots of the run at this place, as HTML; may be empty. */
-    public String picture(int place) {
-        RunComparison run = report.runs().get(place);
-        Chart chart = Scatter.chart(Scatter.leading(run), cell -> new CellReference("#" + anchor(place, cell), place));
+    /** The scatter plots of the run at this index, as HTML; may be empty. */
+    public String picture(int index) {
+        RunComparison run = report.runs().get(index);
+        Chart chart = Scatter.chart(Scatter.leading(run), cell -> new CellReference("#" + anchor(index, cell), index));
         return chart.html();
     }
 
-    public List<Configuration> configurations(int place) {
-        RunComparison run = report.runs().get(place);
+    public List<Configuration> configurations(int index) {
+        RunComparison run = report.runs().get(index);
         Map<String, List<JudgedMetric>> metrics = run.bySetting();
         List<Configuration> configurations = new ArrayList<>();
         for (CellComparison cell : run.cells()) {
@@ -35,13 +35,13 @@ public record ComparisonPage(ComparisonReport report, CellLinks links) {
             metrics.getOrDefault(cell.cell(), List.of()).forEach(it -> rows.add(it.row()));
             List<RunLinks> tests = List.of(
                     tests(run.baseTitle(), run.base(), cell.base()), tests(run.runTitle(), run.run(), cell.other()));
-            configurations.add(new Configuration(anchor(place, cell), cell.cell(), tests, rows));
+            configurations.add(new Configuration(anchor(index, cell), cell.cell(), tests, rows));
         }
         return configurations;
     }
 
-    private String anchor(int place, CellComparison cell) {
-        return "tests-" + place + "-" + report.runs().get(place).cells().indexOf(cell);
+    private String anchor(int index, CellComparison cell) {
+        return "tests-" + index + "-" + report.runs().get(index).cells().indexOf(cell);
     }
 
     private RunLinks tests(String title, Run run, CellGroup group) {

@@ -105,14 +105,14 @@ public record ComparisonReport(
         return RunComparison.describe(baseRun);
     }
 
-    /** The picture of the run at this place, as an SVG file. Empty if no metric can be drawn. */
-    public Optional<String> picture(int place) {
-        return Optional.of(runs.get(place))
+    /** The picture of the run at this index, as an SVG file. Empty if no metric can be drawn. */
+    public Optional<String> picture(int index) {
+        return Optional.of(runs.get(index))
                 .filter(run -> !Scatter.leading(run).isEmpty())
                 .map(Scatter::file);
     }
 
-    /** @param pictures the addresses of the {@link #picture}s that have been saved, by their places */
+    /** @param pictures the addresses of the {@link #picture}s that have been saved, by their indexes */
     public String markdown(Map<Integer, String> pictures) {
         return Markdown.render("compare.jte", new Illustrated(this, pictures));
     }

@@ -77,8 +77,8 @@ public record ComparisonScreen(ComparisonReport report, int width) {
         char[] strip = (" ".repeat(STEPS_TO_DOUBLE) + "|" + " ".repeat(STEPS_TO_DOUBLE)).toCharArray();
         for (JudgedMetric dot : scatter.dots()) {
             double doublings = StrictMath.log(dot.change().ratio()) / StrictMath.log(2);
-            int place = (int) Math.round(STEPS_TO_DOUBLE * (1 + Math.max(-1, Math.min(1, doublings))));
-            strip[place] = strip[place] == ' ' || strip[place] == '|' ? '•' : '●';
+            int index = (int) Math.round(STEPS_TO_DOUBLE * (1 + Math.max(-1, Math.min(1, doublings))));
+            strip[index] = strip[index] == ' ' || strip[index] == '|' ? '•' : '●';
         }
         return new String(strip);
     }

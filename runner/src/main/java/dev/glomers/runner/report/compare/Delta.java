@@ -3,14 +3,14 @@ package dev.glomers.runner.report.compare;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.compare.Comparability.Obstacle;
-import dev.glomers.runner.report.effects.SamplePair;
+import dev.glomers.runner.report.effects.Contrast;
 import java.util.Optional;
 
 /** One metric of one setting in two runs. Tests that other programs disturbed count only if there are no others. */
-record Delta(CellComparison cell, Metric metric, SamplePair samples, Obstacle obstacle) {
+record Delta(CellComparison cell, Metric metric, Contrast samples, Obstacle obstacle) {
     /** Empty if one of the runs does not have the metric. */
     static Optional<Delta> of(CellComparison cell, Metric metric, Comparability runs) {
-        return SamplePair.of(
+        return Contrast.of(
                         metric,
                         judged(cell.base()).cells(),
                         judged(cell.other()).cells())

@@ -66,7 +66,7 @@ record MissingSeeds(String text, List<String> command) {
                 .allMatch(cell -> MoreSeeds.started(cell.base()) <= MoreSeeds.started(cell.other()));
     }
 
-    /** A program that had the same place in both runs, but another content, so that one of its versions is gone. */
+    /** A program that had the same path in both runs, but another content, so that one of its versions is gone. */
     private static Optional<String> replacedFile(RunManifest base, RunManifest other) {
         boolean haveSamePaths = inputs(base).equals(inputs(other))
                 && base.source().equals(other.source())

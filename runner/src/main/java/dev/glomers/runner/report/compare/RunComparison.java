@@ -70,25 +70,25 @@ public record RunComparison(
         return ARGUMENT.matcher(names).replaceAll("$1");
     }
 
-    /** Pairs cells with the same name and parameters, then those with the same id: {@link #caveats} has their options. */
+    /** Matches cells with the same name and parameters, then those with the same id: {@link #caveats} has their options. */
     static RunComparison of(Run base, Run run, List<Metric> metrics, OptionalDouble threshold, int runCount) {
         List<CellGroup> before = CellGroup.of(base.cells());
         List<CellGroup> after = CellGroup.of(run.cells());
         List<Function<CellGroup, Object>> keys =
                 List.of(group -> List.of(group.name(), parametersOf(group)), group -> withoutPrefixes(group.id()));
-        Map<CellGroup, CellGroup> pairs = Matching.of(before, after, keys);
+        Map<CellGroup, CellGroup> matches = Matching.of(before, after, keys);
         Comparability comparability = new Comparability(base.manifest(), run.manifest());
         List<CellComparison> cells = new ArrayList<>();
         List<String> onlyInBase = new ArrayList<>();
         for (CellGroup group : before) {
-            CellGroup paired = pairs.get(group);
-            if (paired == null) {
+            CellGroup matched = matches.get(group);
+            if (matched == null) {
                 onlyInBase.add(group.id());
             } else {
-                cells.add(new CellComparison(group, paired));
+                cells.add(new CellComparison(group, matched));
             }
         }
-        Set<CellGroup> partners = new HashSet<>(pairs.values());
+        Set<CellGroup> partners = new HashSet<>(matches.values());
         List<String> onlyInRun = after.stream()
                 .filter(group -> !partners.contains(group))
                 .map(CellGroup::id)

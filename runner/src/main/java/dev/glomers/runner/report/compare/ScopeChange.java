@@ -2,7 +2,7 @@ package dev.glomers.runner.report.compare;
 
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.effects.ChangeRule;
-import dev.glomers.runner.report.effects.SamplePair;
+import dev.glomers.runner.report.effects.Contrast;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ record ScopeChange(Scope scope, Optional<JudgedMetric> overall, List<JudgedMetri
 
         /** Only such a mean can raise an alarm. */
         boolean exceedsThreshold(ChangeRule rule) {
-            List<SamplePair> samples = averaged().stream().map(Delta::samples).toList();
+            List<Contrast> samples = averaged().stream().map(Delta::samples).toList();
             return !samples.isEmpty()
                     && rule.judge(deltas.get(0).metric(), samples).exceedsThreshold();
         }

@@ -57,7 +57,7 @@ public record ChangeRule(OptionalDouble threshold, double errorRate) {
 
     /** Judges the repeats of one setting. Empty if one side lacks the metric. */
     public Optional<MetricChange> judge(Metric metric, List<CellRecord> before, List<CellRecord> after) {
-        return SamplePair.of(metric, before, after).map(pair -> judge(metric, List.of(pair)));
+        return Contrast.of(metric, before, after).map(contrast -> judge(metric, List.of(contrast)));
     }
 
     /**
@@ -66,13 +66,13 @@ public record ChangeRule(OptionalDouble threshold, double errorRate) {
      *
      * @param settings either all with faults or all without, since the noise of faults would drown the others
      */
-    public MetricChange judge(Metric metric, List<SamplePair> settings) {
-        List<Sample> samples = settings.stream().flatMap(SamplePair::both).toList();
+    public MetricChange judge(Metric metric, List<Contrast> settings) {
+        List<Sample> samples = settings.stream().flatMap(Contrast::both).toList();
         boolean isGeometric = isGeometric(metric, settings);
-        double before = mean(settings.stream().map(SamplePair::before).toList(), isGeometric);
-        double after = mean(settings.stream().map(SamplePair::after).toList(), isGeometric);
-        int repeats = settings.stream().mapToInt(SamplePair::repeats).min().orElseThrow();
-        if (settings.stream().allMatch(SamplePair::isIdentical)) {
+        double before = mean(settings.stream().map(Contrast::before).toList(), isGeometric);
+        double after = mean(settings.stream().map(Contrast::after).toList(), isGeometric);
+        int repeats = settings.stream().mapToInt(Contrast::repeats).min().orElseThrow();
+        if (settings.stream().allMatch(Contrast::isIdentical)) {
             return new MetricChange(metric, this, before, before, repeats, Optional.empty(), Outcome.SAME);
         }
         if (settings.stream().noneMatch(setting -> setting.isMeasurable(metric))) {
@@ -89,13 +89,13 @@ public record ChangeRule(OptionalDouble threshold, double errorRate) {
         return new MetricChange(metric, this, before, after, repeats, narrower, outcome);
     }
 
-    private static boolean isGeometric(Metric metric, List<SamplePair> settings) {
+    private static boolean isGeometric(Metric metric, List<Contrast> settings) {
         return !metric.isUsuallyZero()
-                && settings.stream().flatMap(SamplePair::both).allMatch(it -> it.min() > 0);
+                && settings.stream().flatMap(Contrast::both).allMatch(it -> it.min() > 0);
     }
 
     /** Empty with too few repeats to measure the noise, and for a metric whose changes are no factors. */
-    public Optional<Sensitivity> sensitivity(MetricChange change, List<SamplePair> settings) {
+    public Optional<Sensitivity> sensitivity(MetricChange change, List<Contrast> settings) {
         if (change.repeats() < FEWEST_REPEATS || !isGeometric(change.metric(), settings)) {
             return Optional.empty();
         }
@@ -124,14 +124,14 @@ public record ChangeRule(OptionalDouble threshold, double errorRate) {
         return Estimate.mean(samples.stream().map(Sample::mean).toList());
     }
 
-    private Uncertainty measured(Metric metric, List<SamplePair> settings, double base, boolean isGeometric) {
+    private Uncertainty measured(Metric metric, List<Contrast> settings, double base, boolean isGeometric) {
         // The interval is that of the mean that is shown, which is arithmetic for a single setting.
         boolean isSingle = settings.size() == 1;
         UnaryOperator<Sample> scaleOfValues = isGeometric && !isSingle ? Sample::logarithms : UnaryOperator.identity();
         DoubleUnaryOperator scaleOfMeans = isGeometric && isSingle ? StrictMath::log : DoubleUnaryOperator.identity();
         double weight = 1.0 / settings.size();
         List<Jackknife.Term> terms = new ArrayList<>();
-        for (SamplePair setting : settings) {
+        for (Contrast setting : settings) {
             terms.add(new Jackknife.Term(
                     -weight, scaleOfValues.apply(setting.before()).bySeed()));
             terms.add(new Jackknife.Term(

@@ -50,7 +50,7 @@ public record Effect(String condition, String from, String to, String where, int
                     .filter(tests -> tests.stream().anyMatch(it -> it.metric(metric) != null))
                     .toList();
             for (int i = 1; i < byValue.size(); i++) {
-                List<SamplePair> samples = paired(byValue.get(0), byValue.get(i), others, metric);
+                List<Contrast> samples = contrasts(byValue.get(0), byValue.get(i), others, metric);
                 if (!samples.isEmpty()) {
                     String from = valueOf.apply(byValue.get(0).get(0));
                     String to = valueOf.apply(byValue.get(i).get(0));
@@ -69,13 +69,13 @@ public record Effect(String condition, String from, String to, String where, int
                 .collect(joining(","));
     }
 
-    private static List<SamplePair> paired(
+    private static List<Contrast> contrasts(
             List<CellRecord> before, List<CellRecord> after, List<String> others, Metric metric) {
         Function<CellRecord, List<String>> setting =
                 cell -> others.stream().map(it -> Axes.value(cell, it)).toList();
         Map<List<String>, List<CellRecord>> counterparts = CellGroup.by(after, setting);
         return CellGroup.by(before, setting).entrySet().stream()
-                .map(it -> SamplePair.of(metric, it.getValue(), counterparts.getOrDefault(it.getKey(), List.of())))
+                .map(it -> Contrast.of(metric, it.getValue(), counterparts.getOrDefault(it.getKey(), List.of())))
                 .flatMap(Optional::stream)
                 .toList();
     }

@@ -71,7 +71,7 @@ public record Sample(SortedMap<String, Double> bySeed, boolean hasFaults, double
     }
 
     /** If the two share most seeds of the smaller one, the other seeds would only add their luck to the difference. */
-    Sample pairedWith(Sample other) {
+    Sample matchedWith(Sample other) {
         SortedMap<String, Double> shared = new TreeMap<>(bySeed);
         shared.keySet().retainAll(other.bySeed.keySet());
         int fewer = Math.min(size(), other.size());

@@ -37,11 +37,11 @@ record Coverage(List<Condition> conditions) {
     record Condition(String name, List<Value> values) {}
 
     /** The tests with this value, and how many of them failed. */
-    record Value(String words, int plays, int failed) {
+    record Value(String words, int tests, int failed) {
         private static Value sum(String words, List<Value> values) {
-            int plays = values.stream().mapToInt(Value::plays).sum();
+            int tests = values.stream().mapToInt(Value::tests).sum();
             return new Value(
-                    words, plays, values.stream().mapToInt(Value::failed).sum());
+                    words, tests, values.stream().mapToInt(Value::failed).sum());
         }
 
         private double number() {
@@ -55,15 +55,15 @@ record Coverage(List<Condition> conditions) {
         Set<String> drawn = new TreeSet<>();
         // The tests with each value of each condition, and those that failed.
         SortedMap<String, SortedMap<String, int[]>> counted = new TreeMap<>();
-        hunt.plays(play -> {
-            SortedMap<String, String> all = new TreeMap<>(parameters.getOrDefault(play.cell(), new TreeMap<>()));
-            all.putAll(play.conditions());
-            drawn.addAll(play.conditions().keySet());
+        hunt.readTests(test -> {
+            SortedMap<String, String> all = new TreeMap<>(parameters.getOrDefault(test.cell(), new TreeMap<>()));
+            all.putAll(test.conditions());
+            drawn.addAll(test.conditions().keySet());
             all.forEach((name, value) -> {
                 SortedMap<String, int[]> values = counted.computeIfAbsent(name, any -> new TreeMap<>());
                 int[] counts = values.computeIfAbsent(kept(value), any -> new int[2]);
                 counts[0]++;
-                counts[1] += play.hasFailed() ? 1 : 0;
+                counts[1] += test.hasFailed() ? 1 : 0;
             });
         });
         List<Condition> conditions = new ArrayList<>();
@@ -98,7 +98,7 @@ record Coverage(List<Condition> conditions) {
         if (areNumbers) {
             return ranges(values);
         }
-        values.sort(comparingInt(Value::plays).reversed().thenComparing(Value::words));
+        values.sort(comparingInt(Value::tests).reversed().thenComparing(Value::words));
         List<Value> shown = new ArrayList<>(values.subList(0, MAX_VALUES - 1));
         shown.add(Value.sum("others", values.subList(MAX_VALUES - 1, values.size())));
         return shown;
@@ -143,8 +143,8 @@ record Coverage(List<Condition> conditions) {
         for (Condition condition : conditions) {
             Value all = Value.sum("", condition.values());
             for (Value value : condition.values()) {
-                PassRate here = new PassRate(value.failed(), value.plays());
-                PassRate elsewhere = new PassRate(all.failed() - value.failed(), all.plays() - value.plays());
+                PassRate here = new PassRate(value.failed(), value.tests());
+                PassRate elsewhere = new PassRate(all.failed() - value.failed(), all.tests() - value.tests());
                 double rise = elsewhere.isEmpty() ? 0 : elsewhere.riseTo(here).low();
                 if (rise > best && here.fraction() >= 2 * elsewhere.fraction()) {
                     best = rise;
@@ -174,13 +174,13 @@ record Coverage(List<Condition> conditions) {
     }
 
     private static Row row(Value value) {
-        String count = UnitFormat.count(value.plays());
+        String count = UnitFormat.count(value.tests());
         String words = value.failed() == 0 ? count : UnitFormat.count(value.failed()) + " of " + count;
         List<RowPanel.Mark> marks = new ArrayList<>();
-        marks.add(new RowPanel.Mark(-1, value.plays(), words, ""));
+        marks.add(new RowPanel.Mark(-1, value.tests(), words, ""));
         if (value.failed() > 0) {
             marks.add(new RowPanel.Mark(0, value.failed(), "", words + " failed"));
         }
-        return new Row(value.words(), new RowPanel.Span(0, value.plays(), true), marks);
+        return new Row(value.words(), new RowPanel.Span(0, value.tests(), true), marks);
     }
 }

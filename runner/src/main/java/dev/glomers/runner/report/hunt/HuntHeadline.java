@@ -28,7 +28,7 @@ public record HuntHeadline(HuntRecord hunt) {
         String found =
                 news == 0 ? "Nothing new in " : Plural.of(news, "failure") + " in " + UnitFormat.count(failed) + " of ";
         String undecided = hunt.verdict().result() == HuntVerdict.Result.UNDECIDED ? "Not decided. " : "";
-        String tests = found + Plural.of(hunt.played(), "test") + "; " + whyStopped() + ". ";
+        String tests = found + Plural.of(hunt.testCount(), "test") + "; " + whyStopped() + ". ";
         return (undecided + tests + hunt.evidence().describe()).strip();
     }
 
@@ -40,7 +40,9 @@ public record HuntHeadline(HuntRecord hunt) {
         if (hasFlag("--until")) {
             return "the failure that --until names was found";
         }
-        return hunt.played() < PATIENCE ? hunt.stopInWords() : "no new failure came in the last " + PATIENCE + " tests";
+        return hunt.testCount() < PATIENCE
+                ? hunt.stopInWords()
+                : "no new failure came in the last " + PATIENCE + " tests";
     }
 
     private boolean hasFlag(String flag) {

@@ -36,7 +36,7 @@ public record HuntNews(String since, List<String> changes) {
         List<String> changes = new ArrayList<>();
         add(changes, "new: ", now.finds(), find -> before.finds().stream().noneMatch(find::isSameAs));
         add(changes, "again: ", now.finds(), find -> before.finds().stream().anyMatch(find::isSameAs));
-        List<String> played = now.cells().stream()
+        List<String> tested = now.cells().stream()
                 .filter(tally -> !tally.rate().isEmpty())
                 .map(tally -> tally.cell().id())
                 .toList();
@@ -44,7 +44,7 @@ public record HuntNews(String since, List<String> changes) {
                 changes,
                 "not found this time: ",
                 before.finds(),
-                find -> played.contains(find.cell()) && now.finds().stream().noneMatch(find::isSameAs));
+                find -> tested.contains(find.cell()) && now.finds().stream().noneMatch(find::isSameAs));
         for (HuntRecord.Tally cell : now.cells()) {
             for (HuntRecord.Tally old : before.cells()) {
                 Interval rise = old.rate().riseTo(cell.rate());

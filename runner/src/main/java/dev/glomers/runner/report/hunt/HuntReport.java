@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code report.html} and {@code report.md} of a hunt, made from its files in the archive. Parts are null without an
- * earlier hunt, a test, conditions that varied, or recorded behaviours and strikes.
+ * earlier hunt, a test, conditions that varied, or recorded behaviours and injections.
  */
 public record HuntReport(
         HuntRecord hunt,
@@ -40,7 +40,7 @@ public record HuntReport(
         String hint,
         @Nullable Chart space,
         @Nullable BehaviourCurve behaviours,
-        @Nullable StrikeSummary strikes) {
+        @Nullable InjectionSummary injections) {
 
     private static final List<Chart.Entry> LEGEND = List.of(
             new Chart.Entry(MarkStyle.ofSeries(1, true), "tests that failed"),
@@ -58,7 +58,7 @@ public record HuntReport(
                 coverage.hint(),
                 coverage.chart(),
                 BehaviourCurve.of(hunt).orElse(null),
-                StrikeSummary.of(hunt).orElse(null));
+                InjectionSummary.of(hunt).orElse(null));
     }
 
     /** Writes them into the hunt's directory, with what changed since the previous hunt in the archive. */
@@ -87,8 +87,8 @@ public record HuntReport(
             PassRate rate = tally.rate();
             if (!rate.isEmpty()) {
                 PassRate failed = new PassRate(rate.total() - rate.passes(), rate.total());
-                String plays = UnitFormat.count(failed.passes()) + " of " + UnitFormat.count(failed.total());
-                String words = plays + " tests failed, " + failed.percentWithInterval()
+                String tests = UnitFormat.count(failed.passes()) + " of " + UnitFormat.count(failed.total());
+                String words = tests + " tests failed, " + failed.percentWithInterval()
                         + (tally.evidence().testsWithoutEvidence() == 0
                                 ? ""
                                 : ". " + tally.evidence().describe());

@@ -41,12 +41,12 @@ public record ReportedFailure(HuntRecord hunt, HuntFailure find) {
     }
 
     public String met() {
-        long plays = hunt.cells().stream()
+        long tests = hunt.cells().stream()
                 .filter(tally -> tally.cell().id().equals(find.cell()))
-                .mapToLong(HuntRecord.Tally::played)
+                .mapToLong(HuntRecord.Tally::testCount)
                 .sum();
         return "Found in %s of %s, first with seed %s"
-                .formatted(UnitFormat.count(hunt.count(find)), Plural.of(plays, "test"), find.seed());
+                .formatted(UnitFormat.count(hunt.count(find)), Plural.of(tests, "test"), find.seed());
     }
 
     public String explanation() {
@@ -73,7 +73,7 @@ public record ReportedFailure(HuntRecord hunt, HuntFailure find) {
                 : SafeText.visible(find.repetition());
     }
 
-    /** The addresses of the most useful files of the play, by description. */
+    /** The addresses of the most useful files of the test, by description. */
     public Map<String, String> evidence() {
         Map<String, String> links = new LinkedHashMap<>();
         for (CellFiles.Link link : CellFiles.links(file(""))) {
@@ -89,16 +89,16 @@ public record ReportedFailure(HuntRecord hunt, HuntFailure find) {
     }
 
     /**
-     * The address of a file of the shortened play: {@code .svg} for its picture, {@code .html} for its space-time
+     * The address of a file of the shortened test: {@code .svg} for its picture, {@code .html} for its space-time
      * diagram.
      */
     public String address(String ending) {
         return hunt.findsFolder().getFileName() + "/" + DirectoryName.encoded(find.name() + ending);
     }
 
-    /** The shortened play as text, unless it is long. */
+    /** The shortened test as text, unless it is long. */
     public String scenario() {
-        // If the file has been deleted, the find's second command can still repeat the whole play.
+        // If the file has been deleted, the find's second command can still repeat the whole test.
         return Optional.ofNullable(find.small())
                 .flatMap(small -> IfReadable.get(() -> Files.readString(file(".txt"))))
                 .filter(scenario -> scenario.lines().count() <= MAX_LINES)

@@ -63,10 +63,10 @@ public record ListedRun(Path directory, String address, String link, RunTable ta
                         Stream.of(TestOption.values()).map(TestOption::label))
                 .filter(column -> !column.equals("seed") && table.columns().contains(column))
                 .toList();
-        List<Integer> places = columns.stream().map(table::place).toList();
+        List<Integer> indexes = columns.stream().map(table::index).toList();
         Set<List<String>> cells = new HashSet<>();
         for (String[] row : table.rows()) {
-            cells.add(places.stream().map(place -> row[place]).toList());
+            cells.add(indexes.stream().map(index -> row[index]).toList());
         }
         String clock = summary().provenance().getOrDefault("clock", "");
         return new Conditions(summary().engine(), harness(), clock, summary().isQuick(), columns, cells);

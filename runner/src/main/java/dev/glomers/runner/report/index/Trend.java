@@ -6,8 +6,8 @@ import static java.util.stream.Collectors.joining;
 
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.effects.ChangeRule;
+import dev.glomers.runner.report.effects.Contrast;
 import dev.glomers.runner.report.effects.Sample;
-import dev.glomers.runner.report.effects.SamplePair;
 import dev.glomers.runner.report.format.Numbers;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -28,7 +28,7 @@ public record Trend(Metric metric, int runs, List<Point> points) {
     public static final int HEIGHT = 32;
 
     /**
-     * @param run its place among the runs, from 0 for the oldest
+     * @param run its index among the runs, from 0 for the oldest
      * @param since the first run of its level
      */
     public record Point(int run, double value, int since) {}
@@ -42,21 +42,22 @@ public record Trend(Metric metric, int runs, List<Point> points) {
             List<Sample> samples = runs.get(run);
             if (!samples.isEmpty()) {
                 if (points.isEmpty()
-                        || rule.judge(metric, pairs(runs.get(since), samples)).isClear()) {
+                        || rule.judge(metric, contrasts(runs.get(since), samples))
+                                .isClear()) {
                     since = run;
                 }
                 // A run's comparison with itself has the mean that the rule judges, over all of its seeds.
                 points.add(new Point(
-                        run, rule.judge(metric, pairs(samples, samples)).after(), since));
+                        run, rule.judge(metric, contrasts(samples, samples)).after(), since));
             }
         }
         return new Trend(metric, runs.size(), points);
     }
 
-    private static List<SamplePair> pairs(List<Sample> before, List<Sample> after) {
+    private static List<Contrast> contrasts(List<Sample> before, List<Sample> after) {
         return IntStream.range(0, before.size())
-                .mapToObj(place ->
-                        SamplePair.of(before.get(place), after.get(place)).orElseThrow())
+                .mapToObj(index ->
+                        Contrast.of(before.get(index), after.get(index)).orElseThrow())
                 .toList();
     }
 

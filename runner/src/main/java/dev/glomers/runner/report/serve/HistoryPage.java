@@ -39,7 +39,7 @@ public record HistoryPage(PageFrame frame, List<Choice> choices, Pager<Row> page
     /** @param tookNanos the time since the invocation, or {@link RecordedOp#NO_TIME} */
     public record Row(RecordedOp op, long tookNanos) {
         /** A link to this op among all ops. */
-        public String place() {
+        public String link() {
             return "?" + Pager.FROM + "=" + Math.max(0, op.index() - BEFORE) + "#op" + op.index();
         }
 

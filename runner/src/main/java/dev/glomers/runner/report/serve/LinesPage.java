@@ -16,7 +16,7 @@ public record LinesPage(PageFrame frame, String find, Pager<Line> pager) {
     /** @param number from 1 */
     public record Line(long number, String text) {
         /** A link to this line among all lines. */
-        public String place() {
+        public String link() {
             return "?" + Pager.FROM + "=" + Math.max(1, number - BEFORE) + "#L" + number;
         }
     }

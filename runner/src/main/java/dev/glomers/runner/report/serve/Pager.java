@@ -78,9 +78,9 @@ public final class Pager<T> {
         return number == NONE ? "" : address(Map.of(FROM, Long.toString(number)));
     }
 
-    private String address(Map<String, String> place) {
+    private String address(Map<String, String> link) {
         Map<String, String> parameters = new TreeMap<>(filter);
-        parameters.putAll(place);
+        parameters.putAll(link);
         return parameters.entrySet().stream()
                 .filter(parameter -> !parameter.getValue().isEmpty())
                 .map(parameter ->

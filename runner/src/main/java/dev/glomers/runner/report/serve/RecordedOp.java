@@ -47,8 +47,8 @@ public record RecordedOp(
                 while (lines.next()) {
                     String[] fields = lines.text().split("\t", FIELDS.size());
                     reader.accept(of(lines.number() - 1, NO_TIME, name -> {
-                        int place = FIELDS.indexOf(name);
-                        return place < fields.length ? fields[place] : "";
+                        int position = FIELDS.indexOf(name);
+                        return position < fields.length ? fields[position] : "";
                     }));
                 }
             }

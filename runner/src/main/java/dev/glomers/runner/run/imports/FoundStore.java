@@ -37,8 +37,8 @@ public record FoundStore(Path folder, Path shown) {
 
     /** The name of the test, below which Jepsen stores it. Empty if the directory was renamed or moved. */
     String testName() {
-        boolean isInPlace = start().isPresent() && above(above(shown)).endsWith(STORE);
-        return isInPlace ? String.valueOf(above(shown).getFileName()) : "";
+        boolean isInStore = start().isPresent() && above(above(shown)).endsWith(STORE);
+        return isInStore ? String.valueOf(above(shown).getFileName()) : "";
     }
 
     /** When the test began; empty if the directory was renamed. */

@@ -362,8 +362,8 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
         return names;
     }
 
-    /** @param place counted from the end if it is negative */
-    private static Function<Path, Path> nameAt(int place) {
-        return home -> home.getName(place < 0 ? home.getNameCount() + place : place);
+    /** @param index counted from the end if it is negative */
+    private static Function<Path, Path> nameAt(int index) {
+        return home -> home.getName(index < 0 ? home.getNameCount() + index : index);
     }
 }

@@ -50,16 +50,16 @@ public final class RevisionTests implements AutoCloseable {
         AtomicInteger end = new AtomicInteger(trials.size());
         List<Callable<Optional<Result>>> tests = new ArrayList<>();
         for (Trial trial : trials) {
-            int place = tests.size() + 1;
+            int index = tests.size() + 1;
             tests.add(() -> {
-                if (place > end.get()) {
+                if (index > end.get()) {
                     return Optional.empty();
                 }
                 Result before = known.get(trial);
-                Result result = before == null ? play(trial) : before;
+                Result result = before == null ? run(trial) : before;
                 known.put(trial, result);
                 if (untilFailure && !result.hasPassed()) {
-                    end.accumulateAndGet(place, Math::min);
+                    end.accumulateAndGet(index, Math::min);
                 }
                 return Optional.of(result);
             });
@@ -70,7 +70,7 @@ public final class RevisionTests implements AutoCloseable {
                 .toList();
     }
 
-    private Result play(Trial trial) throws InterruptedException {
+    private Result run(Trial trial) throws InterruptedException {
         Cell cell = cells.get(trial.cell());
         if (cell == null) {
             throw new IllegalArgumentException("the configuration " + trial.cell() + " was not built");

@@ -3,7 +3,7 @@ package dev.glomers.runner.search.hunt;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.coverage.InjectionCounts;
 import dev.glomers.bench.nemesis.coverage.PointLedger;
-import dev.glomers.runner.archive.StrikeFile;
+import dev.glomers.runner.archive.InjectionFile;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -21,25 +21,25 @@ import java.util.TreeMap;
  */
 final class CellLedger {
     private final BitSet ended = new BitSet();
-    private final NavigableMap<Integer, List<PointLedger.Entry>> strikesByTest = new TreeMap<>();
+    private final NavigableMap<Integer, List<PointLedger.Entry>> injectionsByTest = new TreeMap<>();
 
-    /** The faults, and the pairs of a point and a fault, that this session has archived. */
+    /** The faults, and the combinations of a point and a fault, that this session has archived. */
     private final Set<List<String>> listed = new HashSet<>();
 
-    /** The strikes of the first {@link #summedTests} tests. */
+    /** The injections of the first {@link #summedTests} tests. */
     private PointLedger sum = PointLedger.EMPTY;
 
     private int summedTests;
 
     /** Notes that a test has ended or is left out. Only the first call for a test counts. */
-    synchronized void add(int test, List<StrikeFile.Count> counts) {
+    synchronized void add(int test, List<InjectionFile.Count> counts) {
         if (ended.get(test)) {
             return;
         }
-        for (StrikeFile.Count count : counts) {
+        for (InjectionFile.Count count : counts) {
             Optional<Fault> fault = Fault.of(count.fault());
             if (count.struck() > 0 && fault.isPresent()) {
-                strikesByTest
+                injectionsByTest
                         .computeIfAbsent(test, first -> new ArrayList<>())
                         .add(new PointLedger.Entry(count.point(), count.group(), fault.get(), 0, count.struck()));
             }
@@ -68,22 +68,22 @@ final class CellLedger {
     }
 
     private PointLedger between(int first, int end) {
-        return new PointLedger(strikesByTest.subMap(first, end).values().stream()
+        return new PointLedger(injectionsByTest.subMap(first, end).values().stream()
                 .flatMap(List::stream)
                 .toList());
     }
 
     /** Leaves out the faults that never struck, and that the archive has from another test. */
-    synchronized StrikeFile.Row toArchive(StrikeFile.Row row) {
+    synchronized InjectionFile.Row toArchive(InjectionFile.Row row) {
         Map<String, Long> faults = new TreeMap<>(row.faults());
         faults.entrySet().removeIf(fault -> !listed.add(List.of(fault.getKey())) && fault.getValue() == 0);
-        return new StrikeFile.Row(row.cell(), row.seed(), faults, toArchive(row.points()), row.causes());
+        return new InjectionFile.Row(row.cell(), row.seed(), faults, toArchive(row.points()), row.causes());
     }
 
     /** Leaves out what a test has only passed, if the archive has it from another test. */
-    synchronized List<StrikeFile.Count> toArchive(List<StrikeFile.Count> counts) {
-        List<StrikeFile.Count> kept = new ArrayList<>();
-        for (StrikeFile.Count count : counts) {
+    synchronized List<InjectionFile.Count> toArchive(List<InjectionFile.Count> counts) {
+        List<InjectionFile.Count> kept = new ArrayList<>();
+        for (InjectionFile.Count count : counts) {
             if (listed.add(List.of(count.point(), count.fault())) || count.struck() > 0) {
                 kept.add(count);
             }

@@ -8,7 +8,7 @@ import dev.glomers.checkers.Obligation;
 import dev.glomers.checkers.Observation;
 import dev.glomers.runner.archive.CauseEvidence;
 import dev.glomers.runner.archive.HuntManifest;
-import dev.glomers.runner.archive.StrikeFile;
+import dev.glomers.runner.archive.InjectionFile;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.search.hunt.HuntRun.HuntPart;
 import dev.glomers.runner.search.hunt.HuntRun.Limits;
@@ -94,7 +94,7 @@ final class CellSearch {
         return causes.mayBeFirst(numberOf(seed), failure.toString());
     }
 
-    void addInjections(long seed, List<StrikeFile.Count> points) {
+    void addInjections(long seed, List<InjectionFile.Count> points) {
         ledger.add(numberOf(seed), points);
     }
 

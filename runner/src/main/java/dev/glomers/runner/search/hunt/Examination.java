@@ -2,7 +2,7 @@ package dev.glomers.runner.search.hunt;
 
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.runner.archive.CauseEvidence;
-import dev.glomers.runner.archive.StrikeFile;
+import dev.glomers.runner.archive.InjectionFile;
 import dev.glomers.runner.experiment.Cell;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import java.util.Optional;
 record Examination(
         HuntTestResult test,
         Optional<HuntTestResult> passWithoutFaults,
-        StrikeFile.Row injections,
+        InjectionFile.Row injections,
         Avoidance avoidance) {
     /** Takes as long as the runs do, so the caller must hold no lock. */
     static Examination run(
@@ -62,7 +62,8 @@ record Examination(
         CauseEvidence evidence = suspicion
                 .map(each -> each.evidence(withoutFaults, assignment.avoidance().toArchive()))
                 .orElse(CauseEvidence.NONE);
-        StrikeFile.Row injections = new StrikeFile.Row(cell.id(), seed, reached.strikes(), reached.points(), evidence);
+        InjectionFile.Row injections =
+                new InjectionFile.Row(cell.id(), seed, reached.injections(), reached.points(), evidence);
         return new Examination(test, passWithoutFaults, injections, assignment.avoidance());
     }
 }

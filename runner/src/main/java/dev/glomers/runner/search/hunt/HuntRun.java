@@ -12,7 +12,7 @@ import dev.glomers.runner.archive.HuntItem;
 import dev.glomers.runner.archive.HuntManifest;
 import dev.glomers.runner.archive.HuntManifest.HuntStop;
 import dev.glomers.runner.archive.HuntRecord;
-import dev.glomers.runner.archive.StrikeFile;
+import dev.glomers.runner.archive.InjectionFile;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.run.TestPool;
@@ -80,7 +80,7 @@ public final class HuntRun {
         }
     }
 
-    public record Result(HuntStop stop, long played, int failed) {}
+    public record Result(HuntStop stop, long tests, int failed) {}
 
     /** Called by several threads, one call at a time. */
     public interface Watcher {
@@ -113,14 +113,14 @@ public final class HuntRun {
         /** Warnings, which may repeat those of the cell's earlier tests. */
         default void warned(String cell, List<String> warnings) {}
 
-        /** Comes before the test is {@linkplain #played played}. */
-        default void struck(StrikeFile.Row strikes) {}
+        /** Comes before the test is {@linkplain #ended counted}. */
+        default void injected(InjectionFile.Row injections) {}
 
-        /** Comes before each call of {@link #running} and {@link #played}. */
+        /** Comes before each call of {@link #running} and {@link #ended}. */
         default void predicts(HuntProgress progress) {}
 
         /** Comes about once a second for the oldest test that takes longer. */
-        default void running(long seed, TestStatus status, long played, int failed) {}
+        default void running(long seed, TestStatus status, long tests, int failed) {}
 
         /** The budget is spent, but the hunt goes on until its first test has ended. */
         default void waitsForFirstTest() {}
@@ -129,7 +129,7 @@ public final class HuntRun {
         default void cutOff(HuntRecord.TestRecord test) {}
 
         /** A test ended. The counts include it. */
-        void played(HuntRecord.TestRecord play, long played, int failed);
+        void ended(HuntRecord.TestRecord test, long tests, int failed);
     }
 
     /** @param method the name of a hunt of the bench, which chooses the conditions of each test */
@@ -143,7 +143,7 @@ public final class HuntRun {
         this.cells.forEach(cell -> searches.put(cell.id(), new CellSearch(cell, method, limits, part)));
         List<OpenItems> checklists =
                 searches.values().stream().map(CellSearch::openItems).toList();
-        this.state = new HuntState(limits, plays(), checklists, watcher, pool);
+        this.state = new HuntState(limits, maxTests(), checklists, watcher, pool);
     }
 
     /** What this hunt has to test. */
@@ -167,11 +167,11 @@ public final class HuntRun {
      */
     public void resume(HuntRecord hunt) {
         hunt.cells().forEach(cell -> searchOf(cell.cell().id()).resume(cell.seeds()));
-        StrikeFile.read(hunt, row -> {
+        InjectionFile.read(hunt, row -> {
             searchOf(row.cell()).addInjections(row.seed(), row.points());
             searchOf(row.cell()).addCauses(row.seed(), row.causes());
         });
-        hunt.plays(test -> {
+        hunt.readTests(test -> {
             CellSearch search = searches.get(test.cell());
             if (search != null && search.hasRun(test.seed())) {
                 search.addObservations(test.seed(), test.observations());
@@ -196,7 +196,7 @@ public final class HuntRun {
     }
 
     /** The number of tests without any limits except for the seeds. */
-    public long plays() {
+    public long maxTests() {
         return part.of(limits.seeds) * cells.size();
     }
 
@@ -226,7 +226,7 @@ public final class HuntRun {
 
     private void work() {
         try {
-            for (long index = nextIndex.getAndIncrement(); index < plays(); index = nextIndex.getAndIncrement()) {
+            for (long index = nextIndex.getAndIncrement(); index < maxTests(); index = nextIndex.getAndIncrement()) {
                 Cell cell = cells.get((int) (index % cells.size()));
                 CellSearch search = searchOf(cell.id());
                 long seed = limits.firstSeed + part.amongAll(index / cells.size());

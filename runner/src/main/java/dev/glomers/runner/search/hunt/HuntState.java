@@ -60,7 +60,7 @@ final class HuntState {
 
     synchronized void resume(HuntRecord hunt) {
         findings.resume(hunt);
-        tests = hunt.played();
+        tests = hunt.testCount();
         clock = new HuntClock(limits, new HuntManifest.TimeSpent(hunt.spentMs(), hunt.spentCpuMs()), System.nanoTime());
     }
 
@@ -152,7 +152,7 @@ final class HuntState {
             // Another thread has just reached the limit.
             return;
         }
-        watcher.struck(search.ledger().toArchive(examined.injections()));
+        watcher.injected(search.ledger().toArchive(examined.injections()));
         HuntFindings.Judged judged = findings.judge(search, examined, clock);
         Optional<Triage.Decision> decision = judged.decision();
         tests++;
@@ -160,7 +160,7 @@ final class HuntState {
         sinceNews = decision.filter(Triage.Decision::isNew).isPresent() ? 0 : sinceNews + 1;
         search.addObservations(judged.record().seed(), judged.record().observations());
         watcher.predicts(progress());
-        watcher.played(judged.record(), tests, failed);
+        watcher.ended(judged.record(), tests, failed);
         boolean isWanted = decision.filter(Triage.Decision::isWanted).isPresent();
         if (isWanted || failed >= limits.failures() || sinceNews >= limits.patience()) {
             end(HuntStop.ENOUGH_FOUND);

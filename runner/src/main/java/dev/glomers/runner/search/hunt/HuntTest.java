@@ -103,10 +103,10 @@ public record HuntTest(
                 && test.plan().faults().timing().followsTest();
     }
 
-    HuntTest knowing(InjectionCounts strikes) {
-        return strikes.equals(InjectionCounts.NONE)
+    HuntTest knowing(InjectionCounts injections) {
+        return injections.equals(InjectionCounts.NONE)
                 ? this
-                : withPlan(test.plan().with(TestOption.NEMESIS_LEDGER, strikes.text()));
+                : withPlan(test.plan().with(TestOption.NEMESIS_LEDGER, injections.text()));
     }
 
     /** A test with the user's own settings avoids nothing. */
@@ -143,8 +143,8 @@ public record HuntTest(
     }
 
     /** The test with what the CPU time has decided in this run: when it wound down, and what a start cost. */
-    HuntTest asPlayed(TestPlan played) {
-        Map<TestOption, String> decided = new TreeMap<>(played.values());
+    HuntTest asRun(TestPlan actual) {
+        Map<TestOption, String> decided = new TreeMap<>(actual.values());
         decided.keySet().retainAll(List.of(TestOption.WIND_DOWN, TestOption.START_COST));
         return decided.isEmpty() ? this : withPlan(test.plan().with(decided));
     }
@@ -226,16 +226,16 @@ public record HuntTest(
     }
 
     /** How often each fault took effect. A fault that the experiment could not even list is left out. */
-    Map<String, Long> strikesIn(TestResult result) {
+    Map<String, Long> injectionsIn(TestResult result) {
         FaultEffects effects = test.plan().tested(new FaultEffects(result.historyOrEmpty()));
-        Map<String, Long> strikes = new TreeMap<>();
+        Map<String, Long> injections = new TreeMap<>();
         for (Fault fault : Fault.values()) {
             long count = effects.count(fault, test.plan().nodes().size());
             if (count > 0 || couldHave(fault)) {
-                strikes.put(fault.label(), count);
+                injections.put(fault.label(), count);
             }
         }
-        return strikes;
+        return injections;
     }
 
     private boolean couldHave(Fault fault) {

@@ -9,8 +9,8 @@ import dev.glomers.checkers.text.Sentences;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.HuntEvidence;
 import dev.glomers.runner.archive.HuntFailure;
+import dev.glomers.runner.archive.InjectionFile;
 import dev.glomers.runner.archive.NodeStorage;
-import dev.glomers.runner.archive.StrikeFile;
 import dev.glomers.runner.run.Grading;
 import dev.glomers.runner.run.WatchedTest;
 import java.io.IOException;
@@ -101,7 +101,7 @@ public record HuntTestResult(
     HuntTestResult withWarning(String text) {
         List<String> warnings =
                 Stream.concat(Stream.of(text), reached.warnings.stream()).toList();
-        Reached warned = new Reached(reached.missedFaults, reached.strikes, reached.assertions, warnings);
+        Reached warned = new Reached(reached.missedFaults, reached.injections, reached.assertions, warnings);
         return new HuntTestResult(planned, grading, warned, evidence, failed, cpuAtVerdict, output);
     }
 
@@ -125,14 +125,17 @@ public record HuntTestResult(
      * What happened in the test beside its verdict.
      *
      * @param missedFaults the faults of the cell that have affected no node
-     * @param strikes how often each fault took effect
+     * @param injections how often each fault took effect
      */
     public record Reached(
-            List<String> missedFaults, Map<String, Long> strikes, AssertionCoverage assertions, List<String> warnings) {
+            List<String> missedFaults,
+            Map<String, Long> injections,
+            AssertionCoverage assertions,
+            List<String> warnings) {
 
-        List<StrikeFile.Count> points() {
+        List<InjectionFile.Count> points() {
             return assertions.points().entries().stream()
-                    .map(each -> new StrikeFile.Count(
+                    .map(each -> new InjectionFile.Count(
                             each.point(), each.group(), each.fault().label(), each.injected()))
                     .toList();
         }

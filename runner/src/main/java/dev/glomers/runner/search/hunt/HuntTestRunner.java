@@ -82,15 +82,15 @@ public record HuntTestRunner(
     /** Runs a test. If the hunt's own latency or load may have caused its failure, further runs decide. */
     HuntTestResult run(Cell cell, HuntTest planned, Path directory) throws IOException, InterruptedException {
         HuntTestResult first = runOnce(cell, planned, directory);
-        HuntTest played = first.planned();
+        HuntTest actual = first.planned();
         Optional<AddedLatency> latency = first.failed()
                 .filter(failed -> failed.find().isVirtual())
-                .flatMap(failed -> played.suspectedLatency(failed.test()));
+                .flatMap(failed -> actual.suspectedLatency(failed.test()));
         if (latency.isPresent()) {
             HuntTestResult alone = withoutFiles()
-                    .runOnce(cell, played.withConditions(latency.get().alone()), directory.resolve("alone"));
+                    .runOnce(cell, actual.withConditions(latency.get().alone()), directory.resolve("alone"));
             if (AddedLatency.lacksOnlyResponses(alone.grading().result().test())) {
-                return run(cell, played.withConditions(latency.get().removed()), directory.resolve("usual"))
+                return run(cell, actual.withConditions(latency.get().removed()), directory.resolve("usual"))
                         .withWarning(latency.get().warning());
             }
         }
@@ -172,17 +172,17 @@ public record HuntTestRunner(
                     observerOf(cell, planned)));
         }
         WatchedTest test = pool.run(cell, planned.test(), attempt);
-        HuntTest played = test.outcome().plan().map(planned::asPlayed).orElse(planned);
+        HuntTest actual = test.outcome().plan().map(planned::asRun).orElse(planned);
         FirstRun inMemory = first.get();
         if (inMemory != null && test.outcome() instanceof HarnessOutcome.TimedOut) {
             // Only the run for the files has timed out, so the failure stands.
             return withRemarkOn(
                     test.outcome(),
                     attempt,
-                    judge(cell, played, test, attempt, CellResult.of(inMemory.result()), inMemory.cpu()));
+                    judge(cell, actual, test, attempt, CellResult.of(inMemory.result()), inMemory.cpu()));
         }
         Duration cpu = inMemory == null ? ProcessCpu.ofFinishedWork() : inMemory.cpu();
-        return judge(cell, played, test, attempt, test.result(cell, attempt), cpu);
+        return judge(cell, actual, test, attempt, test.result(cell, attempt), cpu);
     }
 
     private SessionObserver observerOf(Cell cell, HuntTest planned) {
@@ -258,7 +258,7 @@ public record HuntTestRunner(
         HuntTestResult.Output output = new HuntTestResult.Output(test, attempt.console());
         HuntTestResult.Reached reached = new HuntTestResult.Reached(
                 planned.missedFaults(result.test()),
-                planned.strikesIn(result.test()),
+                planned.injectionsIn(result.test()),
                 result.test().coverage(),
                 planned.warningsOf(result.test()));
         Grading grading = Grading.of(planned.expected(), result, test.disturbance());

@@ -132,13 +132,13 @@ public final class KnownFailures {
         for (FaultModel model :
                 entry.scenario().isEmpty() ? formerModels(test.test().plan()) : List.<FaultModel>of()) {
             HuntTest former = HuntTest.inModel(model, cell, entry.seed().orElseThrow(), method);
-            Grading grading = played(former);
+            Grading grading = rerun(former);
             if (grading.failure().isFailure()) {
                 addTest(entry, cell, method, former, grading);
                 return;
             }
         }
-        addTest(entry, cell, method, test, played(test));
+        addTest(entry, cell, method, test, rerun(test));
     }
 
     /** In 1.4, a seed took other pairs. In 1.5, it gave Maelstrom's messages and the first kill other times, and faults other shapes. */
@@ -208,7 +208,7 @@ public final class KnownFailures {
     /** Empty for a test that has no faults to leave out, and for a scenario, whose faults count as needed. */
     private static List<Signature> failuresWithoutFaults(HuntTest test) {
         return test.without(Fault.labels())
-                .map(calm -> played(calm).failure().signatures())
+                .map(calm -> rerun(calm).failure().signatures())
                 .orElse(List.of());
     }
 
@@ -218,10 +218,10 @@ public final class KnownFailures {
      */
     private static boolean failsWithOtherMethod(Cell cell, long seed, String method) {
         HuntTest other = HuntTest.of(cell, seed, method.equals(HuntManifest.SEEDS) ? "swarm" : HuntManifest.SEEDS);
-        return !other.isSameTest(HuntTest.of(cell, seed, method)) && other.isFailure(played(other));
+        return !other.isSameTest(HuntTest.of(cell, seed, method)) && other.isFailure(rerun(other));
     }
 
-    private static Grading played(HuntTest planned) {
+    private static Grading rerun(HuntTest planned) {
         PreparedTest test = planned.test().onThisMachine();
         return Grading.of(planned.expected().expectations(), CellResult.of(Session.run(test.plan(), test.scenario())));
     }
@@ -264,9 +264,9 @@ public final class KnownFailures {
     public List<String> warnings(HuntRecord hunt) {
         List<String> warnings = nearMisses(hunt);
         Set<String> needingFaults = new HashSet<>();
-        hunt.plays(play -> {
-            if (play.passesWithoutFaults()) {
-                needingFaults.add(play.signature());
+        hunt.readTests(test -> {
+            if (test.passesWithoutFaults()) {
+                needingFaults.add(test.signature());
             }
         });
         for (KnownEntry entry : used) {
@@ -276,13 +276,13 @@ public final class KnownFailures {
                     .orElse("");
             if (!written.contains("*") && !accepted.stream().allMatch(written::equals)) {
                 String examples = accepted.stream().limit(MAX_QUOTED).collect(Collectors.joining("\", \"", "\"", "\""));
-                warnings.add(entry.place()
+                warnings.add(entry.location()
                         + ": this entry lacks a whole signature, so it can also accept a new bug. It has accepted "
                         + examples + ". Write the one that you know as its signature.");
             } else if (namesNoFaults(entry)
                     && accepted.stream().anyMatch(each -> needingFaults.contains(each) && !isLimit(each, hunt))) {
                 warnings.add(
-                        entry.place()
+                        entry.location()
                                 + ": a test with this failure has passed without faults, but the entry also accepts a bug"
                                 + " that needs none. If your bug needs a fault, name it at the end of the signature, as in (after kill).");
             }
@@ -313,7 +313,7 @@ public final class KnownFailures {
                                     .anyMatch(each -> Signature.parse(each).matches(name)))
                     .findFirst()
                     .ifPresent(find ->
-                            sentences.add(entry.place() + ": this entry is for the configuration \"" + entry.cell()
+                            sentences.add(entry.location() + ": this entry is for the configuration \"" + entry.cell()
                                     + "\", so it does not accept the failure of the configuration " + find.cell()
                                     + ". In a configuration's name, * stands for anything."));
         }

@@ -54,7 +54,7 @@ final class Suspicion {
         }
         for (String kind : kindsWithoutInjections()) {
             survived.put(kind, (int)
-                    Math.min(MAX_COUNTED_EFFECTS, test.reached().strikes().getOrDefault(kind, 0L)));
+                    Math.min(MAX_COUNTED_EFFECTS, test.reached().injections().getOrDefault(kind, 0L)));
         }
         return new CauseEvidence(
                 survived,

@@ -74,8 +74,8 @@ final class Search {
         for (Tunable tunable : space) {
             List<Integer> column = new ArrayList<>();
             for (int i = 0; i < count; i++) {
-                double place = (i + random.nextDouble()) / count;
-                int value = (int) (place * tunable.values().size());
+                double coordinate = (i + random.nextDouble()) / count;
+                int value = (int) (coordinate * tunable.values().size());
                 column.add(random.nextInt(i + 1), value);
             }
             columns.add(column);
@@ -91,7 +91,7 @@ final class Search {
                 .toList();
     }
 
-    private List<Integer> propose(int place) {
+    private List<Integer> propose(int index) {
         List<Trial> good = trials.stream()
                 .filter(Trial::keepsLimits)
                 .sorted(Comparator.comparingDouble(Trial::cost))
@@ -102,7 +102,7 @@ final class Search {
                     .toList();
             return changed(closest.get(random.nextInt(Math.min(3, closest.size()))));
         }
-        return switch (place % 4) {
+        return switch (index % 4) {
             case 0, 1 -> towardsLimit(good.get(random.nextInt(Math.min(2, good.size()))));
             case 2 -> inWidestGap(good);
             default -> changed(good.get(random.nextInt(good.size())));
@@ -128,8 +128,8 @@ final class Search {
         return good.size() < 2 ? changed(good.get(0)) : between(good.get(widest), good.get(widest + 1), 0.5);
     }
 
-    private static double gap(List<Trial> byCost, int place) {
-        return byCost.get(place + 1).cost() / Math.max(byCost.get(place).cost(), 1e-9);
+    private static double gap(List<Trial> byCost, int index) {
+        return byCost.get(index + 1).cost() / Math.max(byCost.get(index).cost(), 1e-9);
     }
 
     /** Steps of all sizes are equally likely. Usually only one parameter changes. */

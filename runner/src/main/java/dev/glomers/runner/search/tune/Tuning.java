@@ -50,7 +50,7 @@ public final class Tuning {
     public record Plan(int trials, int seeds, int check, long seed) {
         private List<Long> seeds(long first, int count) {
             return LongStream.range(0, count)
-                    .mapToObj(place -> seed * SEEDS_OF_A_SEARCH + first + place)
+                    .mapToObj(index -> seed * SEEDS_OF_A_SEARCH + first + index)
                     .toList();
         }
     }
@@ -86,9 +86,9 @@ public final class Tuning {
             settings.add(withoutEffectless(trial));
         }
         List<Cell> cells = new ArrayList<>();
-        int place = 0;
+        int index = 0;
         for (SortedMap<String, String> setting : settings) {
-            int count = place++ <= CHECKED ? plan.check() : Math.min(SEEDS_FOR_OTHERS, plan.check());
+            int count = index++ <= CHECKED ? plan.check() : Math.min(SEEDS_FOR_OTHERS, plan.check());
             cells.addAll(cells(setting, plan.seeds(FIRST_NEW_SEED, count)));
         }
         return cells;
@@ -107,7 +107,7 @@ public final class Tuning {
         List<Long> seeds = plan.seeds(1, plan.seeds());
         List<List<Measurement>> runs = run(settings, seeds.subList(0, 1));
         List<Integer> promising = IntStream.range(0, settings.size())
-                .filter(place -> outcome(runs.get(place)) == Outcome.KEEPS_LIMITS)
+                .filter(index -> outcome(runs.get(index)) == Outcome.KEEPS_LIMITS)
                 .boxed()
                 .toList();
         List<List<Measurement>> more =

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The arguments of {@code java}. It knows which of them are paths, so that the command can run in another place. */
+/** The arguments of {@code java}. It knows which of them are paths, so that the command can run in another directory. */
 public record JavaCommand(List<String> arguments) {
     public static final String JAVA = "java";
     public static final List<String> CLASS_PATH = List.of("-cp", "-classpath", "--class-path");

@@ -20,7 +20,7 @@ public final class Steps {
     private static final double SMALLEST = 0.1;
     /** Measurements with less noise than this share of their level count as equally exact. */
     private static final double EXACT = 0.005;
-    /** An archive has thousands of places for a step, so a false one must be very improbable. */
+    /** An archive has thousands of positions for a step, so a false one must be very improbable. */
     private static final double RISK = 1e-6;
 
     private static final int MAX_PARTS = 8;
@@ -57,7 +57,7 @@ public final class Steps {
         while (bounds.size() > 2) {
             int weakest = IntStream.range(1, bounds.size() - 1)
                     .boxed()
-                    .max(comparingDouble(place -> chance(bounds, place)))
+                    .max(comparingDouble(index -> chance(bounds, index)))
                     .orElseThrow();
             if (chance(bounds, weakest) <= RISK) {
                 break;
@@ -85,10 +85,10 @@ public final class Steps {
     }
 
     /** The probability that noise alone makes such a step; 1 for one that does not matter. */
-    private double chance(List<Integer> bounds, int place) {
-        int from = bounds.get(place - 1);
-        int at = bounds.get(place);
-        int to = bounds.get(place + 1);
+    private double chance(List<Integer> bounds, int index) {
+        int from = bounds.get(index - 1);
+        int at = bounds.get(index);
+        int to = bounds.get(index + 1);
         double before = mean(from, at);
         double after = mean(at, to);
         double level = Math.max(Math.abs(before), Math.abs(after));

@@ -38,8 +38,8 @@ final class AnswerTest {
         for (int seed = 0; seed < messages.length; seed++) {
             Map<String, String> parameters = new TreeMap<>(Map.of("node", design, "seed", Integer.toString(seed)));
             Stream.of(setting.split(" ", -1))
-                    .map(pair -> pair.split("=", 2))
-                    .forEach(pair -> parameters.put(pair[0], pair[1]));
+                    .map(tuple -> tuple.split("=", 2))
+                    .forEach(tuple -> parameters.put(tuple[0], tuple[1]));
             cells.add(SampleCells.cell("c" + cells.size())
                     .with(parameters)
                     .seeded(seed)

@@ -237,9 +237,9 @@ final class RerunCommandsTest {
 
     @Test
     void aNodeWhoseFolderIsGoneHasNoCommandForTheTestAlone(@TempDir Path folder) {
-        for (Path place : List.of(folder, folder.resolve("gone"))) {
-            List<RerunCommands> ways = ways(1L, "test", "-w", "echo", "--bin", "./run", "--cwd", place.toString());
-            assertEquals(Files.exists(place), !harness(ways, "bench").isEmpty(), ways::toString);
+        for (Path directory : List.of(folder, folder.resolve("gone"))) {
+            List<RerunCommands> ways = ways(1L, "test", "-w", "echo", "--bin", "./run", "--cwd", directory.toString());
+            assertEquals(Files.exists(directory), !harness(ways, "bench").isEmpty(), ways::toString);
         }
     }
 

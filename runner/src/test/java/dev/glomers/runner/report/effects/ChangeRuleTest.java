@@ -33,7 +33,7 @@ final class ChangeRuleTest {
 
     private static MetricChange judge(Metric metric, Sample before, Sample after) {
         return ChangeRule.USUAL.judge(
-                metric, SamplePair.of(before, after).stream().toList());
+                metric, Contrast.of(before, after).stream().toList());
     }
 
     @ParameterizedTest
@@ -66,10 +66,10 @@ final class ChangeRuleTest {
     /** Users read these values from the rows {@code *} of a comparison's CSV file. */
     @Test
     void theValueOfSeveralSettingsIsTheGeometricMeanOfAllTheirRepeats() {
-        SamplePair small =
-                SamplePair.of(sample(true, "1 2 4"), sample(true, "1 4 16")).orElseThrow();
-        SamplePair large =
-                SamplePair.of(sample(true, "4 8 16"), sample(true, "4 16 64")).orElseThrow();
+        Contrast small =
+                Contrast.of(sample(true, "1 2 4"), sample(true, "1 4 16")).orElseThrow();
+        Contrast large =
+                Contrast.of(sample(true, "4 8 16"), sample(true, "4 16 64")).orElseThrow();
 
         MetricChange change = ChangeRule.USUAL.judge(Metric.MSGS_PER_OP, List.of(small, large));
 
@@ -91,15 +91,15 @@ final class ChangeRuleTest {
                 1,
                 Sample.of(Collections.nCopies(20, new Sample.Observation("7", 900, null)), true)
                         .size());
-        SamplePair pair = new SamplePair(sample(true, "10 20 30"), sample(true, "12 23 38"));
+        Contrast contrast = new Contrast(sample(true, "10 20 30"), sample(true, "12 23 38"));
         assertEquals(
                 ChangeRule.USUAL
-                        .judge(Metric.OP_P50, List.of(pair, pair))
+                        .judge(Metric.OP_P50, List.of(contrast, contrast))
                         .interval()
                         .orElseThrow()
                         .high(),
                 ChangeRule.USUAL
-                        .judge(Metric.OP_P50, Collections.nCopies(9, pair))
+                        .judge(Metric.OP_P50, Collections.nCopies(9, contrast))
                         .interval()
                         .orElseThrow()
                         .high(),
@@ -124,14 +124,14 @@ final class ChangeRuleTest {
     }
 
     /** The values are so large that no metric's resolution matters. */
-    private static List<SamplePair> randomSettings(Random random) {
+    private static List<Contrast> randomSettings(Random random) {
         int repeats = 1 + random.nextInt(8);
         double noise = Math.pow(10, -3 * random.nextDouble());
         double factor = Math.exp(random.nextGaussian() * (random.nextBoolean() ? 0.05 : 0.5));
         boolean hasFaults = random.nextBoolean();
         int otherSeeds = random.nextBoolean() ? 0 : repeats;
         DoubleUnaryOperator noisy = uniform -> 1e6 * Math.exp(noise * uniform);
-        return Stream.generate(() -> new SamplePair(
+        return Stream.generate(() -> new Contrast(
                         sample(hasFaults, 0, random.doubles(repeats).map(noisy)),
                         sample(
                                 hasFaults,
@@ -181,13 +181,14 @@ final class ChangeRuleTest {
     @Test
     void aChangeThatTheRepeatsAreSaidToShowIsClearInAboutFourOfFiveAttempts() {
         Random random = new Random(7);
-        List<SamplePair> pilot = noisyPair(random, 400, 1);
+        List<Contrast> pilot = noisyContrast(random, 400, 1);
         Sensitivity sensitivity = ChangeRule.USUAL
                 .sensitivity(ChangeRule.USUAL.judge(Metric.OP_P50, pilot), pilot)
                 .orElseThrow();
         for (int repeats : List.of(3, 20)) {
             double ratio = sensitivity.smallestRatio(repeats);
-            long clear = Stream.generate(() -> ChangeRule.USUAL.judge(Metric.OP_P50, noisyPair(random, repeats, ratio)))
+            long clear = Stream.generate(
+                            () -> ChangeRule.USUAL.judge(Metric.OP_P50, noisyContrast(random, repeats, ratio)))
                     .limit(300)
                     .filter(MetricChange::isClear)
                     .count();
@@ -195,9 +196,9 @@ final class ChangeRuleTest {
         }
     }
 
-    private static List<SamplePair> noisyPair(Random random, int repeats, double ratio) {
+    private static List<Contrast> noisyContrast(Random random, int repeats, double ratio) {
         DoubleUnaryOperator noisy = any -> 100 * Math.exp(0.1 * random.nextGaussian());
-        return List.of(new SamplePair(
+        return List.of(new Contrast(
                 sample(true, 0, random.doubles(repeats).map(noisy)),
                 sample(true, 0, random.doubles(repeats).map(noisy).map(it -> ratio * it))));
     }

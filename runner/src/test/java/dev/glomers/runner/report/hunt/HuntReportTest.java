@@ -15,9 +15,9 @@ import dev.glomers.runner.archive.HuntManifest;
 import dev.glomers.runner.archive.HuntManifest.HuntStop;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.HuntWriter;
+import dev.glomers.runner.archive.InjectionFile;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleHunts;
-import dev.glomers.runner.archive.StrikeFile;
 import dev.glomers.runner.cli.common.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ final class HuntReportTest {
         return SampleHunts.write(
                 Archive.open(folder),
                 manifest,
-                List.of(SampleHunts.play("a", 1, ""), SampleHunts.play("a", 2, failure)));
+                List.of(SampleHunts.test("a", 1, ""), SampleHunts.test("a", 2, failure)));
     }
 
     @Test
@@ -258,7 +258,7 @@ final class HuntReportTest {
         writer.writeEnd(LATER, HuntRecord.read(writer.directory()).outcome(HuntStop.OUT_OF_TIME), List.of());
         writer.release();
         HuntRecord hunt = HuntRecord.read(writer.directory());
-        assertEquals(1, hunt.played());
+        assertEquals(1, hunt.testCount());
         assertEquals(
                 List.of(pair),
                 hunt.verdict().gaps().stream().map(HuntItem::obligation).toList());
@@ -307,25 +307,27 @@ final class HuntReportTest {
     @Test
     void theStrikesOfEachFinishedTestCountOnceAndUntriedPointsComeFirst() throws IOException {
         HuntWriter writer = HuntWriter.start(Archive.open(folder), SampleHunts.manifest(SampleCells.START, null, "a"));
-        List<StrikeFile.Count> counts = List.of(
-                new StrikeFile.Count("db syncs log", "db syncs", "kill", 2),
-                new StrikeFile.Count("db syncs log", "db syncs", "pause", 0),
-                new StrikeFile.Count("db writes <img>", "db writes", "kill", 0));
+        List<InjectionFile.Count> counts = List.of(
+                new InjectionFile.Count("db syncs log", "db syncs", "kill", 2),
+                new InjectionFile.Count("db syncs log", "db syncs", "pause", 0),
+                new InjectionFile.Count("db writes <img>", "db writes", "kill", 0));
         Files.writeString(writer.directory().resolve("strikes.jsonl"), "null\n{}\n{\"cell\":");
         for (long seed : List.of(1L, 2L, 2L, 3L)) {
-            writer.add(new StrikeFile.Row("a", seed, Map.of("kill", 3L), counts, CauseEvidence.NONE));
+            writer.add(new InjectionFile.Row("a", seed, Map.of("kill", 3L), counts, CauseEvidence.NONE));
         }
         writer.add(missing(1));
         writer.add(missing(2));
         writer.release();
 
-        StrikeSummary strikes =
-                StrikeSummary.of(HuntRecord.read(writer.directory())).orElseThrow();
+        InjectionSummary injections =
+                InjectionSummary.of(HuntRecord.read(writer.directory())).orElseThrow();
 
-        assertEquals(Map.of("kill", 6L), strikes.faults());
+        assertEquals(Map.of("kill", 6L), injections.faults());
         assertEquals(
                 List.of(Map.of("kill", 0L), Map.of("kill", 4L, "pause", 0L)),
-                strikes.points().stream().map(StrikeSummary.PointRow::strikes).toList());
+                injections.points().stream()
+                        .map(InjectionSummary.PointRow::injections)
+                        .toList());
         assertTrue(page(writer.directory()).contains("db writes &lt;img&gt;"));
     }
 

@@ -3,15 +3,15 @@ package dev.glomers.runner.search.hunt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.glomers.runner.archive.StrikeFile;
+import dev.glomers.runner.archive.InjectionFile;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class CellLedgerTest {
     private final CellLedger ledger = new CellLedger();
 
-    private static List<StrikeFile.Count> strikes(long count) {
-        return List.of(new StrikeFile.Count("db syncs log", "db syncs", "kill", count));
+    private static List<InjectionFile.Count> injections(long count) {
+        return List.of(new InjectionFile.Count("db syncs log", "db syncs", "kill", count));
     }
 
     private long knownTo(int test) throws InterruptedException {
@@ -22,7 +22,7 @@ final class CellLedgerTest {
     void whatATestLearnsDoesNotDependOnTheOrderInWhichOthersEndOrAsk() throws InterruptedException {
         assertEquals(0, knownTo(1));
         for (int test : List.of(4, 2, 0, 3, 1, 1)) {
-            ledger.add(test, strikes(1L << test));
+            ledger.add(test, injections(1L << test));
         }
 
         assertEquals(0b1, knownTo(2));
@@ -33,7 +33,7 @@ final class CellLedgerTest {
 
     @Test
     void aTestWaitsForThoseThatItLearnsFrom() {
-        ledger.add(1, strikes(1));
+        ledger.add(1, injections(1));
         Thread.currentThread().interrupt();
 
         assertThrows(InterruptedException.class, () -> ledger.awaitFor(3));
@@ -41,8 +41,8 @@ final class CellLedgerTest {
 
     @Test
     void aPointThatWasOnlyPassedIsArchivedOnce() {
-        assertEquals(strikes(0), ledger.toArchive(strikes(0)));
-        assertEquals(List.of(), ledger.toArchive(strikes(0)));
-        assertEquals(strikes(1), ledger.toArchive(strikes(1)));
+        assertEquals(injections(0), ledger.toArchive(injections(0)));
+        assertEquals(List.of(), ledger.toArchive(injections(0)));
+        assertEquals(injections(1), ledger.toArchive(injections(1)));
     }
 }

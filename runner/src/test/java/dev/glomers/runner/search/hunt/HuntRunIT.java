@@ -72,7 +72,7 @@ final class HuntRunIT {
 
     private static class Found implements HuntRun.Watcher {
         private final TreeSet<Long> seeds = new TreeSet<>();
-        private final List<TestRecord> plays = new ArrayList<>();
+        private final List<TestRecord> tests = new ArrayList<>();
         private final List<HuntFailure> finds = new ArrayList<>();
         private final Set<String> known = new TreeSet<>();
 
@@ -92,16 +92,16 @@ final class HuntRunIT {
         }
 
         @Override
-        public void played(TestRecord play, long played, int failed) {
-            plays.add(play);
-            if (play.hasFailed()) {
-                seeds.add(play.seed());
+        public void ended(TestRecord test, long count, int failed) {
+            tests.add(test);
+            if (test.hasFailed()) {
+                seeds.add(test.seed());
             }
         }
 
         private PassRate rate() {
             return new PassRate(
-                    (int) plays.stream().filter(play -> !play.hasFailed()).count(), plays.size());
+                    (int) tests.stream().filter(test -> !test.hasFailed()).count(), tests.size());
         }
     }
 
@@ -220,8 +220,8 @@ final class HuntRunIT {
                 cell("seed=2,strategy=star", CellStatus.VALID, Map.of("seed", "2", "strategy", "star")));
         Found found = new Found();
         var unused = huntRun(cells, limits(1, 5, LONG, 100, 2), found).execute();
-        assertEquals(5, found.plays.size());
-        assertEquals("strategy=star", found.plays.get(0).cell());
+        assertEquals(5, found.tests.size());
+        assertEquals("strategy=star", found.tests.get(0).cell());
     }
 
     @Test
@@ -263,7 +263,7 @@ final class HuntRunIT {
                 .execute();
         assertEquals(
                 Map.of("alone", 11L, "b", 1L),
-                found.plays.stream().collect(Collectors.groupingBy(TestRecord::cell, Collectors.counting())));
+                found.tests.stream().collect(Collectors.groupingBy(TestRecord::cell, Collectors.counting())));
     }
 
     @Test
@@ -319,7 +319,7 @@ final class HuntRunIT {
         });
         Found found = new Found() {
             @Override
-            public void played(TestRecord play, long played, int failed) {
+            public void ended(TestRecord test, long count, int failed) {
                 hasFirstEnded.countDown();
             }
         };
@@ -347,8 +347,8 @@ final class HuntRunIT {
         Found found = huntOneSeed(engine, new Found());
 
         assertEquals(List.of(), found.finds);
-        assertEquals(HuntRecord.Ending.TIMED_OUT, found.plays.get(0).ending());
-        assertEquals(1, found.plays.get(0).evidence().testsWithoutEvidence());
+        assertEquals(HuntRecord.Ending.TIMED_OUT, found.tests.get(0).ending());
+        assertEquals(1, found.tests.get(0).evidence().testsWithoutEvidence());
         assertEquals("known", huntOneSeed(engine, accepting).finds.get(0).known());
     }
 
@@ -390,10 +390,10 @@ final class HuntRunIT {
         HuntRun[] huntRun = new HuntRun[1];
         Found found = new Found() {
             @Override
-            public void played(TestRecord play, long played, int failed) {
-                super.played(play, played, failed);
+            public void ended(TestRecord test, long count, int failed) {
+                super.ended(test, count, failed);
                 // Only the tests from seed 1000 on, which never end, are left.
-                if (played == 6) {
+                if (count == 6) {
                     huntRun[0].stop();
                 }
             }
@@ -427,9 +427,9 @@ final class HuntRunIT {
                     HuntManifest.SEEDS,
                     found);
             var unused = huntRun.execute();
-            assertEquals(huntRun.plays(), found.plays.size());
-            found.plays.stream()
-                    .filter(play -> play.cell().equals("a"))
+            assertEquals(huntRun.maxTests(), found.tests.size());
+            found.tests.stream()
+                    .filter(test -> test.cell().equals("a"))
                     .map(TestRecord::seed)
                     .forEach(seeds::add);
         }
@@ -474,7 +474,7 @@ final class HuntRunIT {
         HuntRun.Limits limits = new HuntRun.Limits(1, 6, LONG, 100, OptionalInt.empty());
         var unused = new HuntRun(engine, List.of(heavy), limits, HuntPart.WHOLE, HuntManifest.SEEDS, found).execute();
         assertEquals(1, most.get());
-        assertEquals(6, found.plays.size());
+        assertEquals(6, found.tests.size());
         HuntFailure first = found.finds.get(0);
         assertFalse(first.isVirtual());
         assertTrue(Files.isRegularFile(folder.resolve(first.name()).resolve("results.edn")), "the store is kept");

@@ -28,25 +28,25 @@ final class StepsTest {
         return all;
     }
 
-    private static List<Integer> places(double... figures) {
+    private static List<Integer> indexes(double... figures) {
         return Steps.in(figures).stream().map(Step::at).toList();
     }
 
     @Test
     void figuresThatRepeatShowTheirStepInTheFirstRun() {
         assertEquals(List.of(new Step(3, 24, 31.5)), Steps.in(levels(24, 3, 31.5, 1)));
-        assertEquals(List.of(20), places(levels(1, 20, 0, 1)));
-        assertEquals(List.of(5), places(levels(0, 5, 0.5, 2)));
-        assertEquals(List.of(20, 25), places(levels(1.1, 20, 1.4, 5, 1.1, 20)));
+        assertEquals(List.of(20), indexes(levels(1, 20, 0, 1)));
+        assertEquals(List.of(5), indexes(levels(0, 5, 0.5, 2)));
+        assertEquals(List.of(20, 25), indexes(levels(1.1, 20, 1.4, 5, 1.1, 20)));
     }
 
     @Test
     void smallAndSingleChangesAreNoSteps() {
-        assertEquals(List.of(), places(levels(1, 20, 1.05, 20)));
-        assertEquals(List.of(), places(levels(1, 20, 1.5, 1, 1, 20)));
-        assertEquals(List.of(), places(levels(1, 2, 2, 1)));
-        assertEquals(List.of(), places(1, 1, 0, 1, 1, 1, 0, 1, 1, 0, 1, 1, 0, 0, 1, 1));
-        assertEquals(List.of(), places());
+        assertEquals(List.of(), indexes(levels(1, 20, 1.05, 20)));
+        assertEquals(List.of(), indexes(levels(1, 20, 1.5, 1, 1, 20)));
+        assertEquals(List.of(), indexes(levels(1, 2, 2, 1)));
+        assertEquals(List.of(), indexes(1, 1, 0, 1, 1, 1, 0, 1, 1, 0, 1, 1, 0, 0, 1, 1));
+        assertEquals(List.of(), indexes());
     }
 
     /** With 250 series for each experiment, even one in a thousand would show every week. */
@@ -63,7 +63,7 @@ final class StepsTest {
                 double[] figures = DoubleStream.generate(() -> noise.applyAsDouble(random))
                         .limit(4 + i % 47)
                         .toArray();
-                wrong.merge(name, places(figures).size(), Integer::sum);
+                wrong.merge(name, indexes(figures).size(), Integer::sum);
             }
         });
         assertEquals(Map.of("3 %", 0, "25 %", 0, "skewed", 0), wrong);
@@ -80,7 +80,7 @@ final class StepsTest {
                             DoubleStream.generate(() -> 115 + 3 * random.nextGaussian())
                                     .limit(5))
                     .toArray();
-            if (!places(figures).equals(List.of(20))) {
+            if (!indexes(figures).equals(List.of(20))) {
                 late.add(i);
             }
         }

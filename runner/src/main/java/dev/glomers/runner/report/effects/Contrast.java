@@ -7,16 +7,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** One setting on both sides of a comparison: in two runs, with two designs, or at two values of a condition. */
-public record SamplePair(Sample before, Sample after) {
+public record Contrast(Sample before, Sample after) {
     /** Empty if one side lacks the metric. */
-    public static Optional<SamplePair> of(Metric metric, List<CellRecord> before, List<CellRecord> after) {
+    public static Optional<Contrast> of(Metric metric, List<CellRecord> before, List<CellRecord> after) {
         return of(Sample.of(before, metric), Sample.of(after, metric));
     }
 
-    public static Optional<SamplePair> of(Sample before, Sample after) {
+    public static Optional<Contrast> of(Sample before, Sample after) {
         return before.size() == 0 || after.size() == 0
                 ? Optional.empty()
-                : Optional.of(new SamplePair(before.pairedWith(after), after.pairedWith(before)));
+                : Optional.of(new Contrast(before.matchedWith(after), after.matchedWith(before)));
     }
 
     Stream<Sample> both() {

@@ -3,7 +3,7 @@ package dev.glomers.bench.input.secret;
 import java.util.List;
 
 /** What a value in an experiment, a workload or a Compose file is, according to the keys above it. */
-enum ValuePlace {
+enum ValueKind {
     /** A parameter or the name of a case, by which reports tell cells apart. */
     AXIS,
     /** The value of an environment variable or a build argument. */
@@ -62,7 +62,7 @@ enum ValuePlace {
             "serves-clients");
 
     /** @param path as {@link YamlValues#values} has it */
-    static ValuePlace of(List<String> path) {
+    static ValueKind of(List<String> path) {
         String key = at(path, 0);
         return switch (key) {
             case "cases" -> at(path, 2).equals("name") ? AXIS : of(from(path, 2));
@@ -77,14 +77,14 @@ enum ValuePlace {
         };
     }
 
-    private static ValuePlace inNode(List<String> path) {
+    private static ValueKind inNode(List<String> path) {
         if (at(path, path.size() - 2).equals("env")) {
             return VARIABLE;
         }
         return path.contains("args") ? AXIS : OTHER;
     }
 
-    private static ValuePlace inService(List<String> path) {
+    private static ValueKind inService(List<String> path) {
         return switch (at(path, 0)) {
             case "" -> OTHER;
             case "env", "environment" -> VARIABLE;
@@ -100,7 +100,7 @@ enum ValuePlace {
         };
     }
 
-    private static ValuePlace inWorkload(List<String> path) {
+    private static ValueKind inWorkload(List<String> path) {
         return switch (at(path, 0)) {
             case "headers" -> FIELD;
             case "databases" -> List.of("user", "password").contains(at(path, 2)) ? FIELD : OTHER;
@@ -111,7 +111,7 @@ enum ValuePlace {
         };
     }
 
-    private static ValuePlace inPreparation(List<String> path) {
+    private static ValueKind inPreparation(List<String> path) {
         return switch (at(path, 0)) {
             case "send", "value" -> FIELD;
             case "query", "command" -> SCRIPT;
@@ -120,7 +120,7 @@ enum ValuePlace {
         };
     }
 
-    private static ValuePlace inRequest(List<String> path) {
+    private static ValueKind inRequest(List<String> path) {
         return switch (at(path, 0)) {
             case "headers" -> FIELD;
             case "http" -> REQUEST;

@@ -1,10 +1,10 @@
 package dev.glomers.checkers.elle;
 
-import dev.glomers.checkers.PairIds;
+import dev.glomers.checkers.TupleIds;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnOrder;
 import dev.glomers.checkers.edn.Keyword;
-import dev.glomers.checkers.elle.RegisterVersions.Pairs;
+import dev.glomers.checkers.elle.RegisterVersions.Edges;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -15,12 +15,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A set of ordered pairs of versions. */
-final class VersionPairs implements Pairs {
+/** A set of edges between versions. */
+final class VersionEdges implements Edges {
     private final VersionIds versions = new VersionIds();
     private final List<@Nullable Object> keys = new ArrayList<>();
     private final List<@Nullable Object> values = new ArrayList<>();
-    private final PairIds pairs = new PairIds();
+    private final TupleIds edges = new TupleIds();
     final IntList earlier = new IntList();
     private final IntList later = new IntList();
 
@@ -28,7 +28,7 @@ final class VersionPairs implements Pairs {
     public void add(@Nullable Object key, @Nullable Object first, @Nullable Object second) {
         int from = number(key, first);
         int to = number(key, second);
-        if (pairs.add(from, to) == earlier.size()) {
+        if (edges.add(from, to) == earlier.size()) {
             earlier.add(from);
             later.add(to);
         }
@@ -44,17 +44,17 @@ final class VersionPairs implements Pairs {
     }
 
     boolean contains(@Nullable Object key, @Nullable Object first, @Nullable Object second) {
-        return pairs.get(versions.get(key, first), versions.get(key, second)) != PairIds.NONE;
+        return edges.get(versions.get(key, first), versions.get(key, second)) != TupleIds.NONE;
     }
 
-    /** Calls this with the first pairs. */
-    void forEach(int count, Pairs action) {
+    /** Calls this with the first edges. */
+    void forEach(int count, Edges action) {
         for (int i = 0; i < count; i++) {
             action.add(keys.get(earlier.get(i)), values.get(earlier.get(i)), values.get(later.get(i)));
         }
     }
 
-    /** The entries of {@code cyclic-versions} for these pairs. */
+    /** The entries of {@code cyclic-versions} for these edges. */
     List<Object> cycles(List<Keyword> tried) {
         GraphBuilder graph = new GraphBuilder(values.size());
         for (int i = 0; i < earlier.size(); i++) {

@@ -17,10 +17,10 @@ import java.util.function.Consumer;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code strikes.jsonl}, which gets a line when a test of a hunt ends. A resumed hunt learns from it, and reports add it up. */
-public final class StrikeFile {
+public final class InjectionFile {
     private static final String NAME = "strikes.jsonl";
 
-    private StrikeFile() {}
+    private InjectionFile() {}
 
     /**
      * What one test has struck.
@@ -66,9 +66,9 @@ public final class StrikeFile {
                         unread.put(cell.cell().id(), (BitSet) cell.seeds().clone()));
         readAll(hunt.directory().resolve(NAME), row -> {
             BitSet seeds = unread.get(row.cell());
-            long place = row.seed() - hunt.manifest().run().seed();
-            if (seeds != null && place >= 0 && place < Integer.MAX_VALUE && seeds.get((int) place)) {
-                seeds.clear((int) place);
+            long index = row.seed() - hunt.manifest().run().seed();
+            if (seeds != null && index >= 0 && index < Integer.MAX_VALUE && seeds.get((int) index)) {
+                seeds.clear((int) index);
                 rows.accept(row);
             }
         });
@@ -82,7 +82,7 @@ public final class StrikeFile {
                 ArchiveJson.readLine(line, Row.class).ifPresent(rows);
             }
         } catch (NoSuchFileException e) {
-            // Earlier releases recorded no strikes.
+            // Earlier releases recorded no injections.
         } catch (IOException e) {
             throw new ArchiveException(file, "can't be read (" + e + ")", "Delete the file, or hunt again", e);
         }

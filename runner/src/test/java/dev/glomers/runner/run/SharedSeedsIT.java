@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A repeat has the same seed, and so the same faults, in every setting of a matrix. */
-final class PairedSeedsIT {
+final class SharedSeedsIT {
     private static final String ECHO = """
             workload: echo
             node: {program: echo}
@@ -116,7 +116,7 @@ final class PairedSeedsIT {
     void unpairedCellsHaveSeedsOfTheirOwn() {
         assertEquals(
                 24,
-                distinct(cells(ECHO), cell -> CellTask.seedOf(cell.unpaired(), 0))
+                distinct(cells(ECHO), cell -> CellTask.seedOf(cell.withOwnSeed(), 0))
                         .size());
     }
 

@@ -3,7 +3,7 @@ package dev.glomers.runner.report.hunt;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.HuntRecord;
-import dev.glomers.runner.archive.StrikeFile;
+import dev.glomers.runner.archive.InjectionFile;
 import dev.glomers.runner.report.format.SafeText;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,14 +22,14 @@ import java.util.stream.IntStream;
  * @param faults how often each fault that fits the workload took effect, in all cells
  * @param points those that a node has passed, with the least tried first
  */
-public record StrikeSummary(HuntRecord hunt, SortedMap<String, Long> faults, List<PointRow> points) {
+public record InjectionSummary(HuntRecord hunt, SortedMap<String, Long> faults, List<PointRow> points) {
     private static final int MAX_EXAMPLES = 3;
     private static final int MAX_EXAMPLE_LENGTH = 60;
 
-    /** @param strikes for each fault that fits the point, how often it has struck there */
-    public record PointRow(String cell, String point, SortedMap<String, Long> strikes) {
+    /** @param injections for each fault that fits the point, how often it has struck there */
+    public record PointRow(String cell, String point, SortedMap<String, Long> injections) {
         private long total() {
-            return strikes.values().stream().mapToLong(Long::longValue).sum();
+            return injections.values().stream().mapToLong(Long::longValue).sum();
         }
 
         public String name() {
@@ -37,27 +37,27 @@ public record StrikeSummary(HuntRecord hunt, SortedMap<String, Long> faults, Lis
         }
 
         public String struckBy() {
-            return counted(strikes);
+            return counted(injections);
         }
 
         public String neverStruckBy() {
-            return strikes.entrySet().stream()
+            return injections.entrySet().stream()
                     .filter(each -> each.getValue() == 0)
                     .map(Map.Entry::getKey)
                     .collect(Collectors.joining(", "));
         }
     }
 
-    /** Empty for a hunt without tests, and for one whose release recorded no strikes. */
-    public static Optional<StrikeSummary> of(HuntRecord hunt) {
+    /** Empty for a hunt without tests, and for one whose release recorded no injections. */
+    public static Optional<InjectionSummary> of(HuntRecord hunt) {
         SortedMap<String, Long> faults = new TreeMap<>();
         SortedMap<String, SortedMap<String, PointRow>> cells = new TreeMap<>();
-        StrikeFile.read(hunt, row -> {
+        InjectionFile.read(hunt, row -> {
             row.faults().forEach((fault, count) -> faults.merge(fault, count, Long::sum));
             SortedMap<String, PointRow> ofCell = cells.computeIfAbsent(row.cell(), first -> new TreeMap<>());
-            for (StrikeFile.Count count : row.points()) {
+            for (InjectionFile.Count count : row.points()) {
                 ofCell.computeIfAbsent(count.point(), name -> new PointRow(row.cell(), name, new TreeMap<>()))
-                        .strikes()
+                        .injections()
                         .merge(count.fault(), count.struck(), Long::sum);
             }
         });
@@ -65,7 +65,7 @@ public record StrikeSummary(HuntRecord hunt, SortedMap<String, Long> faults, Lis
                 .flatMap(ofCell -> ofCell.values().stream())
                 .sorted(Comparator.comparingLong(PointRow::total))
                 .toList();
-        return cells.isEmpty() ? Optional.empty() : Optional.of(new StrikeSummary(hunt, faults, points));
+        return cells.isEmpty() ? Optional.empty() : Optional.of(new InjectionSummary(hunt, faults, points));
     }
 
     public boolean hasSeveralCells() {
@@ -120,8 +120,8 @@ public record StrikeSummary(HuntRecord hunt, SortedMap<String, Long> faults, Lis
     }
 
     /** Such as {@code kill 12 times, pause once}. */
-    private static String counted(SortedMap<String, Long> strikes) {
-        return strikes.entrySet().stream()
+    private static String counted(SortedMap<String, Long> injections) {
+        return injections.entrySet().stream()
                 .filter(each -> each.getValue() > 0)
                 .map(each -> each.getKey() + " " + (each.getValue() == 1 ? "once" : Plural.of(each.getValue(), "time")))
                 .collect(Collectors.joining(", "));

@@ -15,16 +15,16 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * A generator played to its end in virtual time, by workers that do nothing but take their time.
+ * A generator run to its end in virtual time, by workers that do nothing but take their time.
  *
  * @param history what happened
  * @param lines what the generator wrote to the log
  */
-public record Play(History history, List<String> lines) {
+public record GeneratorRun(History history, List<String> lines) {
     private static final long MILLI = 1_000_000;
 
     /** Every op takes a millisecond, and is ok. */
-    public static Play of(int clients, Generator generator) {
+    public static GeneratorRun of(int clients, Generator generator) {
         return of(clients, generator, op -> MILLI, op -> OpType.OK);
     }
 
@@ -35,7 +35,7 @@ public record Play(History history, List<String> lines) {
     }
 
     /** Every op takes as many nanoseconds as it is told, and ends as it is told; the nemesis's at once. */
-    public static Play of(int clients, Generator generator, ToLongFunction<Op> nanos, Ending ending) {
+    public static GeneratorRun of(int clients, Generator generator, ToLongFunction<Op> nanos, Ending ending) {
         VirtualEventLoop loop = new VirtualEventLoop();
         long[] silentUntil = {0};
         List<Worker> workers = new ArrayList<>();
@@ -70,7 +70,7 @@ public record Play(History history, List<String> lines) {
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
-        return new Play(interpreter.history(), lines);
+        return new GeneratorRun(interpreter.history(), lines);
     }
 
     /** The clients' invocations and the nemesis's first halves. */

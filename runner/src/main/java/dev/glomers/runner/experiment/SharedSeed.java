@@ -16,9 +16,9 @@ import java.util.TreeMap;
  * @param faultOptions the values of {@link FaultSeeds#OPTIONS} for each way in which the matrix injects faults. The
  *     shared seed should hit a node with each of them
  */
-public record Pairing(List<Map<TestOption, String>> faultOptions) {
+public record SharedSeed(List<Map<TestOption, String>> faultOptions) {
     /** For the cells of one case. */
-    static Pairing of(List<Cell> cells) {
+    static SharedSeed of(List<Cell> cells) {
         // Faults that hit a node of a small cluster also hit one of a larger cluster, so the smallest one decides.
         Map<Object, Map<TestOption, String>> smallest = new LinkedHashMap<>();
         for (Cell cell : cells) {
@@ -31,7 +31,7 @@ public record Pairing(List<Map<TestOption, String>> faultOptions) {
                 smallest.merge(key, options, (one, other) -> nodes(one) <= nodes(other) ? one : other);
             }
         }
-        return new Pairing(List.copyOf(smallest.values()));
+        return new SharedSeed(List.copyOf(smallest.values()));
     }
 
     /** A wrong value is reported elsewhere. */
