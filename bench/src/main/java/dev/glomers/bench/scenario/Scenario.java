@@ -55,29 +55,8 @@ public record Scenario(
     }
 
     public Scenario(
-            String name,
-            List<String> flags,
-            Optional<String> plan,
-            OptionalLong seed,
-            List<String> members,
-            List<Event> events,
-            List<MessageRule> messages) {
-        this(name, flags, plan, seed, members, events, messages, false);
-    }
-
-    public Scenario(
             String name, List<String> flags, OptionalLong seed, List<Event> events, List<MessageRule> messages) {
-        this(name, flags, seed, List.of(), events, messages);
-    }
-
-    public Scenario(
-            String name,
-            List<String> flags,
-            OptionalLong seed,
-            List<String> members,
-            List<Event> events,
-            List<MessageRule> messages) {
-        this(name, flags, Optional.empty(), seed, members, events, messages);
+        this(name, flags, Optional.empty(), seed, List.of(), events, messages, false);
     }
 
     /** @throws ScenarioException if the file is not a scenario */
@@ -140,7 +119,15 @@ public record Scenario(
             events.add(index, Event.fault(fault, fault));
         }
         boolean haveChanged = events.stream().anyMatch(event -> event.isOf(Fault.MEMBERSHIP));
-        return new Scenario("run", flags, OptionalLong.of(seed), haveChanged ? List.of() : members, events, messages);
+        return new Scenario(
+                "run",
+                flags,
+                Optional.empty(),
+                OptionalLong.of(seed),
+                haveChanged ? List.of() : members,
+                events,
+                messages,
+                false);
     }
 
     public String text() {

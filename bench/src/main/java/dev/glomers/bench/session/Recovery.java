@@ -94,7 +94,8 @@ public final class Recovery {
                 named.selfTest(),
                 named.servers(),
                 named.clientProgram(),
-                named.functions());
+                named.functions(),
+                Optional.empty());
     }
 
     /**

@@ -32,46 +32,19 @@ public record NamedWorkload(
         Optional<Functions> functions,
         Optional<Path> jarDirectory) {
 
-    /** A workload whose definition names no jar. */
-    public NamedWorkload(
-            String name,
-            String flag,
-            Optional<String> definition,
-            Function<WorkloadOptions, Workload> source,
-            Function<WorkloadOptions, List<Sentences>> selfTest,
-            Optional<Servers> servers,
-            Optional<ClientProgram> clientProgram,
-            Optional<Functions> functions) {
-        this(name, flag, definition, source, selfTest, servers, clientProgram, functions, Optional.empty());
-    }
-
-    /** A workload that calls no functions. */
-    public NamedWorkload(
-            String name,
-            String flag,
-            Optional<String> definition,
-            Function<WorkloadOptions, Workload> source,
-            Function<WorkloadOptions, List<Sentences>> selfTest,
-            Optional<Servers> servers,
-            Optional<ClientProgram> clientProgram) {
-        this(name, flag, definition, source, selfTest, servers, clientProgram, Optional.empty());
-    }
-
-    /** A workload whose requests Glomers sends. */
-    public NamedWorkload(
-            String name,
-            String flag,
-            Optional<String> definition,
-            Function<WorkloadOptions, Workload> source,
-            Function<WorkloadOptions, List<Sentences>> selfTest,
-            Optional<Servers> servers) {
-        this(name, flag, definition, source, selfTest, servers, Optional.empty());
-    }
-
     /** A workload that sends messages, and has no self-test. */
     public NamedWorkload(
             String name, String flag, Optional<String> definition, Function<WorkloadOptions, Workload> source) {
-        this(name, flag, definition, source, options -> List.of(), Optional.empty());
+        this(
+                name,
+                flag,
+                definition,
+                source,
+                options -> List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     public NamedWorkload withFlag(String other) {

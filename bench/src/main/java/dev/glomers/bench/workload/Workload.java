@@ -41,43 +41,6 @@ public record Workload(
         Tolerance tolerance) {
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
-    /** A workload with the default tolerance. */
-    public Workload(
-            Supplier<WorkloadClient> client,
-            boolean reusableClients,
-            Function<String, OnError> onError,
-            Duration timeout,
-            Generator generator,
-            Optional<Generator> finalGenerator,
-            OpRule rule,
-            Checker checker,
-            Map<String, MockServer> mocks) {
-        this(
-                client,
-                reusableClients,
-                onError,
-                timeout,
-                generator,
-                finalGenerator,
-                rule,
-                checker,
-                mocks,
-                Tolerance.DEFAULT);
-    }
-
-    /** A workload without mocks. */
-    public Workload(
-            Supplier<WorkloadClient> client,
-            boolean reusableClients,
-            Function<String, OnError> onError,
-            Duration timeout,
-            Generator generator,
-            Optional<Generator> finalGenerator,
-            OpRule rule,
-            Checker checker) {
-        this(client, reusableClients, onError, timeout, generator, finalGenerator, rule, checker, Map.of());
-    }
-
     /**
      * A workload with a client for every process, which trusts the codes of errors, without an order of ops and without
      * final ops.
@@ -91,7 +54,9 @@ public record Workload(
                 generator,
                 Optional.empty(),
                 OpRule.ANY_ORDER,
-                checker);
+                checker,
+                Map.of(),
+                Tolerance.DEFAULT);
     }
 
     public Workload withReusableClients() {

@@ -57,34 +57,6 @@ public record HuntFailure(
         conditions = Collections.unmodifiableSortedMap(new TreeMap<>(conditions));
     }
 
-    /** A failure that has just been found: it is not yet known, shrunk or repeated. */
-    public HuntFailure(
-            String cell,
-            String failure,
-            long seed,
-            CellStatus status,
-            String explanation,
-            List<String> argv,
-            boolean isVirtual,
-            SortedMap<String, String> conditions) {
-        this(
-                cell,
-                failure,
-                List.of(),
-                Map.of(),
-                seed,
-                status,
-                explanation,
-                Map.of(),
-                argv,
-                isVirtual,
-                conditions,
-                null,
-                null,
-                null,
-                null);
-    }
-
     /**
      * A test reduced to the parts that its failure needs. Next to the find's file are its scenario ({@code .txt}), its
      * space-time diagram ({@code .html}), and a picture ({@code .svg}) if it is small. No unit test can show a missed

@@ -103,10 +103,6 @@ public record HuntManifest(
         return outcome == null ? null : outcome.stop();
     }
 
-    HuntManifest withRun(RunManifest newRun) {
-        return copy(this, set(HuntManifest::run).to(newRun));
-    }
-
     /** The seeds and the time limit may be higher than before. */
     HuntManifest resumed(RunManifest.Resumption resumption, long newSeeds, long newBudgetMs) {
         return copy(
@@ -122,14 +118,6 @@ public record HuntManifest(
         Map<String, List<String>> all = new TreeMap<>(warnings);
         all.put(cell, texts);
         return copy(this, set(HuntManifest::warnings).to(all));
-    }
-
-    HuntManifest withSpent(TimeSpent time) {
-        return copy(this, set(HuntManifest::spent).to(time));
-    }
-
-    HuntManifest withChecklist(List<HuntItem> items) {
-        return copy(this, set(HuntManifest::checklist).to(items));
     }
 
     /** Each warning once, after the first cell that has it. */

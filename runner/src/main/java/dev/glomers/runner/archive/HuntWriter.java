@@ -1,5 +1,8 @@
 package dev.glomers.runner.archive;
 
+import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import dev.glomers.runner.archive.HuntManifest.KnownFailure;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +33,11 @@ public final class HuntWriter {
     public static HuntWriter start(Archive archive, HuntManifest manifest) {
         Path directory = archive.newFolder(manifest.run());
         RunManifest run = manifest.run().withRunId(String.valueOf(directory.getFileName()));
-        return WriteLock.hold(directory, run.argv(), lock -> new HuntWriter(directory, manifest.withRun(run), lock));
+        return WriteLock.hold(
+                directory,
+                run.argv(),
+                lock -> new HuntWriter(
+                        directory, copy(manifest, set(HuntManifest::run).to(run)), lock));
     }
 
     /** The seeds and the time limit include those of earlier sessions. */
@@ -84,12 +91,12 @@ public final class HuntWriter {
     }
 
     public synchronized void writeChecklist(List<HuntItem> items) {
-        manifest = manifest.withChecklist(items);
+        manifest = copy(manifest, set(HuntManifest::checklist).to(items));
         writeManifest();
     }
 
     public synchronized void writeSpent(HuntManifest.TimeSpent time) {
-        manifest = manifest.withSpent(time);
+        manifest = copy(manifest, set(HuntManifest::spent).to(time));
         writeManifest();
     }
 

@@ -73,12 +73,19 @@ public final class SampleHunts {
         return new HuntFailure(
                 cell,
                 failure,
+                List.of(),
+                Map.of(),
                 seed,
                 CellStatus.INVALID,
                 explanation,
+                Map.of(),
                 List.of("test", "-w", "broadcast", "--seed", Long.toString(seed)),
                 true,
-                Collections.emptySortedMap());
+                Collections.emptySortedMap(),
+                null,
+                null,
+                null,
+                null);
     }
 
     /** A hunt that has ended, with these tests and what they found. */

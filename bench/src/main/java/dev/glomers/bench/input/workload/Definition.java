@@ -66,7 +66,8 @@ record Definition(
                 options -> SelfTest.warnings(this, options),
                 servers,
                 Optional.empty(),
-                functions);
+                functions,
+                Optional.empty());
     }
 
     /** Begins a test. */

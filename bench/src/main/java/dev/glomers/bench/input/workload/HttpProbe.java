@@ -103,7 +103,16 @@ public final class HttpProbe {
             DefinedClient.Shared shared = written.sharedByClients(options);
             return written.workload(options, shared, () -> new Browser(written, reader, shared));
         };
-        return new NamedWorkload(name, flag, Optional.of(text), source, options -> List.of(), written.servers());
+        return new NamedWorkload(
+                name,
+                flag,
+                Optional.of(text),
+                source,
+                options -> List.of(),
+                written.servers(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /**

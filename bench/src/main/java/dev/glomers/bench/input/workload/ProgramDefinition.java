@@ -108,7 +108,9 @@ record ProgramDefinition(ClientProgram program, Optional<WorkloadChecks> checks)
                 this::workload,
                 options -> List.of(),
                 Optional.empty(),
-                Optional.of(program));
+                Optional.of(program),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** The session starts the programs itself, so this workload is only a checker. */

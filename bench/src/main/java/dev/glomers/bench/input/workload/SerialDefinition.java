@@ -23,7 +23,15 @@ record SerialDefinition(
     @Override
     public NamedWorkload named(String name, String flag, String text) {
         return new NamedWorkload(
-                name, flag, Optional.of(text), this::workload, options -> List.of(), definition.servers());
+                name,
+                flag,
+                Optional.of(text),
+                this::workload,
+                options -> List.of(),
+                definition.servers(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     @Override

@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -78,7 +79,9 @@ final class EveryCheckIT {
                 workload.source(),
                 options -> List.of(),
                 workload.servers(),
-                workload.clientProgram());
+                workload.clientProgram(),
+                Optional.empty(),
+                Optional.empty());
         Launch launch = new Launch.InThisJvm(List.of(), () -> new StandInNode(service));
         Role role = Role.serving(Role.DEFAULT_NAME, 1, launch, Readiness.of(silent));
         return Simulation.of(TestPlan.builder(silent).roles(List.of(role)).build());

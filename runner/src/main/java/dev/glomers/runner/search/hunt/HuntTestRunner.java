@@ -237,14 +237,21 @@ public record HuntTestRunner(
         return new HuntFailure(
                 cell.id(),
                 hasPassed ? NOT_REPRODUCIBLE : grading.failureName(),
+                List.of(),
+                Map.of(),
                 planned.test().plan().seed(),
                 hasPassed ? CellStatus.UNKNOWN : grading.result().status(),
                 hasPassed
                         ? "The test was not valid at first, but passed when it ran again to write its files."
                         : FileToRead.withoutLogs(grading.explanation()),
+                Map.of(),
                 pool.engine().recordedArgv(planned.test()),
                 CellTask.isRepeatable(cell, pool.engine()),
-                planned.conditions());
+                planned.conditions(),
+                null,
+                null,
+                null,
+                null);
     }
 
     /** Adds to a failure that its second run has no result, if that is so. */
