@@ -129,13 +129,13 @@ public final class Orders {
     public Result runOrder() {
         while (failure == null && !waiting.isEmpty() && continues.test(runs)) {
             List<Beginning> some = next();
-            List<ScenarioRun> runs = some.stream().map(this::run).toList();
-            @Nullable Watched[] watched = new Watched[runs.size()];
+            List<ScenarioRun> batch = some.stream().map(this::run).toList();
+            @Nullable Watched[] watched = new Watched[batch.size()];
             ParallelTests.first(
-                    IntStream.range(0, runs.size()).boxed().toList(),
+                    IntStream.range(0, batch.size()).boxed().toList(),
                     Runtime.getRuntime().availableProcessors(),
                     i -> {
-                        watched[i] = Watched.of(runs.get(i));
+                        watched[i] = Watched.of(batch.get(i));
                         return false;
                     });
             for (int i = 0; i < watched.length && failure == null; i++) {
@@ -143,7 +143,7 @@ public final class Orders {
                 if (run == null) {
                     return result(); // interrupted
                 }
-                take(some.get(i), runs.get(i), run);
+                take(some.get(i), batch.get(i), run);
             }
         }
         return result();
