@@ -1,10 +1,12 @@
 package dev.glomers.bench.workload;
 
 import dev.glomers.wire.Json;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -26,6 +28,12 @@ public enum Topology {
 
     public String label() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    public static Optional<Topology> of(String label) {
+        return Arrays.stream(values())
+                .filter(topology -> topology.label().equals(label))
+                .findFirst();
     }
 
     /** The neighbours by node. As in Maelstrom, a line of one node has no entries. */
