@@ -232,7 +232,7 @@ final class Draft {
                 .map(name -> Words.of(name.matches("[a-z].*") ? name : "the-" + name))
                 .filter(name -> !RESERVED.contains(name)
                         && ownerOf(name).isEmpty()
-                        && !probe.captured().containsKey(name))
+                        && !probe.connection().captured().containsKey(name))
                 .findFirst()
                 .orElseThrow();
     }

@@ -116,7 +116,7 @@ final class LockOuts {
                 exclude(write, "changes the credentials: after it, the login " + login);
             }
         }
-        Optional<String> error = target.probe().logIn();
+        Optional<String> error = target.connection().logIn();
         if (error.isPresent()) {
             throw new Found(exclude(write, "changes the credentials: after it, " + error.get()));
         }

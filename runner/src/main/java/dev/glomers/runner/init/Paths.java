@@ -256,7 +256,7 @@ final class Paths {
         }
         List<String> existing = confirmed(item, filled(item, each -> {
             List<Object> values = new ArrayList<>();
-            target.probe().captured().keySet().stream()
+            target.connection().captured().keySet().stream()
                     .filter(name -> Words.key(name).equals(Words.key(each.name())))
                     .forEach(name -> values.add(Templates.variable(name, List.of())));
             item.nouns()
@@ -324,7 +324,7 @@ final class Paths {
                 .get()
                 .or(() -> {
                     // A background job may create the item.
-                    target.probe().sleep(Duration.ofSeconds(1));
+                    target.connection().sleep(Duration.ofSeconds(1));
                     return search.get();
                 })
                 .stream()

@@ -1,7 +1,6 @@
 package dev.glomers.runner.init;
 
 import dev.glomers.bench.input.workload.HttpProbe;
-import dev.glomers.bench.simulation.RunningSimulation;
 import dev.glomers.runner.init.api.Operation;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,15 +24,13 @@ final class Probe {
 
     private static final Duration LONG_WAIT = Duration.ofMinutes(3);
 
-    private final HttpProbe http;
     private final Set<Operation> throttled = new LinkedHashSet<>();
     private final Set<String> headers;
     private final Consumer<String> progress;
     private final boolean isVerbose;
     private boolean hasReportedWait;
-    private @Nullable RunningSimulation simulation;
+    private @Nullable Connection connection;
     private long unique = FIRST_UNIQUE;
-    private Instant startDate = Instant.EPOCH;
     private int renewedLogins;
     private boolean hasCookies;
     private Optional<Operation> lastSent = Optional.empty();
@@ -42,22 +39,19 @@ final class Probe {
      * @param headers the names of those that the workload adds
      * @param isVerbose whether the progress includes each request with its response
      */
-    Probe(HttpProbe http, Set<String> headers, Consumer<String> progress, boolean isVerbose) {
-        this.http = http;
+    Probe(Set<String> headers, Consumer<String> progress, boolean isVerbose) {
         this.headers = headers;
         this.progress = progress;
         this.isVerbose = isVerbose;
     }
 
-    void connect(RunningSimulation started, Instant date) {
-        startDate = date;
-        simulation = started;
+    void connect(Connection started) {
+        connection = started;
         lastSent = Optional.empty();
     }
 
-    /** What the experiment's own setup and login have captured. */
-    Map<String, Object> captured() {
-        return http.captured();
+    Connection connection() {
+        return Objects.requireNonNull(connection);
     }
 
     boolean sendsHeader(String name) {
@@ -66,10 +60,6 @@ final class Probe {
 
     Optional<Operation> lastSent() {
         return lastSent;
-    }
-
-    void sleep(Duration time) {
-        Objects.requireNonNull(simulation).runFor(time);
     }
 
     /** Whether a value has a number that this probe has made up, and so did not exist when the system started. */
@@ -93,14 +83,9 @@ final class Probe {
         return unique++;
     }
 
-    /** Repeats the experiment's login, if it has one, and returns its error. */
-    Optional<String> logIn() {
-        return http.logIn(this::runOp);
-    }
-
     /** Whether the service may have a database server, whose replies a hunt can read. */
     boolean hasSeveralNodes() {
-        return Objects.requireNonNull(simulation).nodes().size() > 1;
+        return connection().nodeCount() > 1;
     }
 
     /** Whether the service has set a cookie so far. */
@@ -115,7 +100,7 @@ final class Probe {
 
     /** Compares responses by the simulated clock of this moment. */
     Differences differences() {
-        return new Differences(startDate.plus(elapsed()));
+        return new Differences(connection().now());
     }
 
     /**
@@ -128,8 +113,8 @@ final class Probe {
         keys.put(Request.READ_ONLY, request.isRead());
         lastSent = Optional.of(request.operation());
 
-        Duration start = elapsed();
-        HttpProbe.Answer answer = http.send(Trees.json(keys), Trees.json(known), number, choice, this::runOp);
+        Instant start = connection().now();
+        HttpProbe.Answer answer = connection().send(Trees.json(keys), Trees.json(known), number, choice);
         renewedLogins += answer.hasLoggedInAgain() ? 1 : 0;
         Response response = new Response(
                 answer.status(), answer.isOk(), answer.text(), Trees.children(Trees.of(answer.variables())));
@@ -137,7 +122,7 @@ final class Probe {
         if (isVerbose) {
             progress.accept("  " + answer.request() + " " + response);
         }
-        reportWait(request, elapsed().minus(start));
+        reportWait(request, Duration.between(start, connection().now()));
         if (answer.status() == 429) {
             throttled.add(request.operation());
             if (throttled.size() >= MAX_THROTTLED) {
@@ -148,14 +133,6 @@ final class Probe {
         boolean hasErrors = request.operation().isGraphQl()
                 && Trees.at(response.body(), List.of("errors", "0")).isPresent();
         return hasErrors ? response.asRefusal() : response;
-    }
-
-    private void runOp() {
-        Objects.requireNonNull(simulation).clients().get(0).call(HttpProbe.OP, unique);
-    }
-
-    private Duration elapsed() {
-        return Objects.requireNonNull(simulation).elapsed();
     }
 
     private void reportWait(Request request, Duration time) {

@@ -98,7 +98,7 @@ final class Reads {
         List<Request> showing = List.of();
         List<Reading> readings = new ArrayList<>();
         for (Iterator<Duration> waits = WAITS.iterator(); response.isOk() && showing.isEmpty() && waits.hasNext(); ) {
-            target.probe().sleep(waits.next());
+            target.connection().sleep(waits.next());
             showing = showing(write, reads, before, round, readings);
         }
         // Such a wait costs CPU time, so an operation gets only one.
@@ -106,7 +106,7 @@ final class Reads {
             // In that time, the data of other resources may change by itself.
             before.keySet().removeIf(read -> !isRelated(read, write) && !target.isConsumer(read));
             if (!before.isEmpty()) {
-                target.probe().sleep(CACHE_TIME);
+                target.connection().sleep(CACHE_TIME);
                 showing = showing(write, List.copyOf(before.keySet()), before, round, readings);
             }
         }
@@ -211,7 +211,7 @@ final class Reads {
         boolean isUnrelated = draft.setUpOf(read).isEmpty() && !isRelated(read, write) && !after.isPage();
         if (!drifting.containsKey(read.operation())) {
             // An uptime and the date of a fresh token have whole seconds.
-            target.probe().sleep(Duration.ofSeconds(1));
+            target.connection().sleep(Duration.ofSeconds(1));
         }
         Set<List<String>> noise = target.probe().differences().between(after, round.send(read));
         noise.addAll(drifting.computeIfAbsent(

@@ -30,7 +30,7 @@ record References(Target target, Writes writes) {
     Object withProducers(Object template, Operation consumer) {
         return Templates.renamed(template, name -> {
             if (target.draft().ownerOf(name).isPresent()
-                    || target.probe().captured().containsKey(name)) {
+                    || target.connection().captured().containsKey(name)) {
                 return name;
             }
             return producer(name.replaceFirst("^other-", ""), consumer)
@@ -65,7 +65,7 @@ record References(Target target, Writes writes) {
 
     /** What the login captures under this name. With a user for each round, the login is a request of the draft. */
     private Optional<Object> ofSession(String variable) {
-        if (target.probe().captured().containsKey(variable)) {
+        if (target.connection().captured().containsKey(variable)) {
             return Optional.of(Templates.variable(variable, List.of()));
         }
         return target.selection().api().login().requests().stream()

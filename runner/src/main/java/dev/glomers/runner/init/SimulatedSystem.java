@@ -4,18 +4,22 @@ import dev.glomers.bench.input.workload.HttpProbe;
 import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.simulation.Outcome;
+import dev.glomers.bench.simulation.RunningSimulation;
 import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.bench.workload.NamedWorkload;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Starts the system of an experiment in the simulator, so that no request of the probe leaves it. */
 final class SimulatedSystem {
@@ -45,7 +49,7 @@ final class SimulatedSystem {
         this.experiment = experiment;
         this.directory = directory;
         this.plans = plans;
-        this.probe = new Probe(http, experiment.headers(), progress, isVerbose);
+        this.probe = new Probe(experiment.headers(), progress, isVerbose);
         this.hasReadiness = experiment.has("ready");
     }
 
@@ -93,7 +97,7 @@ final class SimulatedSystem {
         AtomicReference<Response> first = new AtomicReference<>();
         AtomicBoolean hasEnded = new AtomicBoolean();
         Outcome outcome = Simulation.of(test).clients(1).drive(simulation -> {
-            probe.connect(simulation, test.date());
+            probe.connect(new Started(http, simulation, test.date()));
             Response response = awaitService(path);
             first.set(response);
             if (response.status() != Response.NONE) {
@@ -117,7 +121,7 @@ final class SimulatedSystem {
     private Response awaitService(String path) {
         Response response = probe.get(path);
         for (int second = 0; second < patienceSeconds(response); second++) {
-            probe.sleep(Duration.ofSeconds(1));
+            probe.connection().sleep(Duration.ofSeconds(1));
             response = probe.get(path);
             if (response.isOk() && !hasReadiness) {
                 hasReadiness = true;
@@ -133,5 +137,41 @@ final class SimulatedSystem {
             case 502, 503, 504 -> MAX_WAIT_SECONDS;
             default -> 0;
         };
+    }
+
+    private record Started(HttpProbe http, RunningSimulation simulation, Instant date) implements Connection {
+        @Override
+        public HttpProbe.Answer send(JsonNode keys, JsonNode known, long unique, int choice) {
+            return http.send(keys, known, unique, choice, () -> runOp(unique));
+        }
+
+        @Override
+        public Optional<String> logIn() {
+            return http.logIn(() -> runOp(0));
+        }
+
+        private void runOp(long value) {
+            simulation.clients().get(0).call(HttpProbe.OP, value);
+        }
+
+        @Override
+        public Map<String, Object> captured() {
+            return http.captured();
+        }
+
+        @Override
+        public void sleep(Duration time) {
+            simulation.runFor(time);
+        }
+
+        @Override
+        public Instant now() {
+            return date.plus(simulation.elapsed());
+        }
+
+        @Override
+        public int nodeCount() {
+            return simulation.nodes().size();
+        }
     }
 }

@@ -30,6 +30,10 @@ record Target(
         return account.exists() && draft.users().hasGivenLogin();
     }
 
+    Connection connection() {
+        return probe.connection();
+    }
+
     /** All who can send a request. The user of the workload's login comes last, since all rounds share that user's data. */
     List<Account> senders() {
         List<Account> senders = new ArrayList<>(List.of(account));
