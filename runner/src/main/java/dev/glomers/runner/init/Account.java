@@ -112,7 +112,7 @@ record Account(List<Request> requests, Map<String, Object> headers, Optional<Req
                                 .map(Templates::literal)
                                 .filter(value -> !field.valueIn(user).equals(Optional.of(value)))
                                 .map(value -> registeredBy(
-                                        user.with(field.place(), value),
+                                        user.with(field.pointer(), value),
                                         Words.of(value instanceof String word ? word : field.name()),
                                         draft)))
                 .limit(MAX_OTHER_ROLES)

@@ -3,7 +3,6 @@ package dev.glomers.runner.init;
 import dev.glomers.runner.init.api.Login;
 import dev.glomers.runner.init.api.LoginNames;
 import dev.glomers.runner.init.api.Operation;
-import dev.glomers.runner.init.api.Parameter;
 import dev.glomers.runner.init.api.Procedure;
 import dev.glomers.runner.init.api.Words;
 import java.util.ArrayList;
@@ -40,8 +39,8 @@ final class Catalog {
 
     /** A POST to {@code /orders/checkout} may create an order. Empty for other kinds of paths. */
     private static String collectionOfAction(Operation operation) {
-        boolean isAction = operation.method().equals("POST")
-                && operation.parameters(Parameter.In.PATH).isEmpty()
+        boolean isAction = operation.is("POST")
+                && operation.hasFixedPath()
                 && !Words.isPlural(operation.path())
                 && !LoginNames.isLoginPath(operation.path());
         return Words.literals(operation.path()).stream()
@@ -63,17 +62,12 @@ final class Catalog {
 
     /** The reads that need neither an id nor a body. */
     Stream<Operation> plainReads() {
-        return reads().stream()
-                .filter(each -> each.method().equals("GET")
-                        && each.parameters(Parameter.In.PATH).isEmpty());
+        return reads().stream().filter(each -> each.is("GET") && each.hasFixedPath());
     }
 
     /** The writes by POST that need no id in their path. */
     Stream<Operation> plainPosts() {
-        return operations.stream()
-                .filter(each -> each.method().equals("POST")
-                        && each.isWriting()
-                        && each.parameters(Parameter.In.PATH).isEmpty());
+        return operations.stream().filter(each -> each.is("POST") && each.isWriting() && each.hasFixedPath());
     }
 
     /** The operation of a request of a {@link Login}, whose path begins with the base path. */
@@ -92,7 +86,7 @@ final class Catalog {
 
     Optional<Operation> find(String method, String pattern) {
         return byPattern.getOrDefault(pattern, List.of()).stream()
-                .filter(each -> each.method().equals(method) && each.isWriting() != method.equals("GET"))
+                .filter(each -> each.is(method) && each.isWriting() != method.equals("GET"))
                 .findFirst();
     }
 
@@ -107,34 +101,33 @@ final class Catalog {
     /** The operations that may create a thing of this name for a consumer, the likeliest first. */
     List<Operation> producers(String noun, Operation consumer) {
         return about(noun, consumer)
-                .filter(each -> each.pattern().endsWith("{}")
-                        ? mayCreateAtItsPath(each)
-                        : each.method().equals("POST") && each.isWriting())
+                .filter(each -> each.endsWithId() ? mayCreateAtItsPath(each) : each.is("POST") && each.isWriting())
                 .filter(each -> each.procedure().map(Procedure::creates).orElse(true))
-                // An action on an order returns that order, and does not create one.
-                .filter(each -> isNamed(each, noun)
-                        || each.parameters(Parameter.In.PATH).isEmpty()
-                        || Words.literals(each.path()).stream().map(Words::key).noneMatch(Words.key(noun)::equals))
-                .sorted(Comparator.comparing(each -> each.pattern().endsWith("{}") && !isCreation(each)))
+                .filter(each -> !isActionOn(noun, each))
+                .sorted(Comparator.comparing(each -> each.endsWithId() && !isCreation(each)))
                 .limit(3)
                 .toList();
+    }
+
+    /** An action on an order returns that order, and does not create one. */
+    private static boolean isActionOn(String noun, Operation operation) {
+        boolean isInPath =
+                Words.literals(operation.path()).stream().map(Words::key).anyMatch(Words.key(noun)::equals);
+        return isInPath && !operation.hasFixedPath() && !isNamed(operation, noun);
     }
 
     /** A POST to an item, as to {@code /users/{name}}, more likely updates it if the collection has a POST too. */
     private boolean mayCreateAtItsPath(Operation operation) {
         String collection = operation.pattern().replaceFirst("/\\{}$", "");
-        return operation.method().equals("PUT")
+        return operation.is("PUT")
                 || isCreation(operation)
-                || operation.method().equals("POST") && find("POST", collection).isEmpty();
+                || operation.is("POST") && find("POST", collection).isEmpty();
     }
 
     /** The operations that may list the things of this name, the likeliest first. */
     List<Operation> lists(String noun, Operation consumer) {
         return about(noun, consumer)
-                .filter(each -> each.method().equals("GET")
-                        && !each.isWriting()
-                        && !each.pattern().endsWith("{}")
-                        && isNamed(each, noun))
+                .filter(each -> each.is("GET") && !each.isWriting() && !each.endsWithId() && isNamed(each, noun))
                 .limit(2)
                 .toList();
     }
@@ -164,12 +157,12 @@ final class Catalog {
         if (procedure.isPresent()) {
             return operation.isWriting() && procedure.get().creates();
         }
-        if (operation.pattern().endsWith("{}")) {
-            return operation.method().equals("POST") && operation.statuses().contains(201);
+        if (operation.endsWithId()) {
+            return operation.is("POST") && operation.statuses().contains(201);
         }
         List<String> literals = Words.literals(operation.route());
-        return operation.method().equals("POST")
-                && (byPattern.containsKey(operation.pattern() + "/{}")
-                        || !literals.isEmpty() && !literals.get(0).equals(operation.noun()));
+        boolean hasItems = byPattern.containsKey(operation.pattern() + "/{}");
+        boolean namesCollection = !literals.isEmpty() && !literals.get(0).equals(operation.noun());
+        return operation.is("POST") && (hasItems || namesCollection);
     }
 }

@@ -56,7 +56,7 @@ record Credentials(Request registration, Draft draft) {
             if (field.valueIn(login).orElse(0) instanceof String guess
                     && (field.isPassword() || Templates.isInvented(guess))) {
                 filled = filled.with(
-                        field.place(),
+                        field.pointer(),
                         (field.isPassword() ? password() : sources.apply(field))
                                 .map(this::valueOf)
                                 .orElse(guess));
@@ -71,8 +71,8 @@ record Credentials(Request registration, Draft draft) {
                 .flatMap(password -> identities().stream()
                         .map(identity -> registration
                                 .withInput(Map.of())
-                                .with(identity.place(), valueOf(identity))
-                                .with(password.place(), valueOf(password))
+                                .with(identity.pointer(), valueOf(identity))
+                                .with(password.pointer(), valueOf(password))
                                 .fields()))
                 .toList();
     }

@@ -19,18 +19,20 @@ record Differences(Instant now) {
 
     private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[T ][\\d:.]+");
 
-    /** The places of {@link Response#content} at which two responses differ. */
+    /** The pointers into {@link Response#content} at which two responses differ. */
     Set<List<String>> between(Response one, Response other) {
         Map<List<String>, Object> first = one.content();
         Map<List<String>, Object> second = other.content();
-        Set<List<String>> places = new LinkedHashSet<>(first.keySet());
-        places.addAll(second.keySet());
-        places.removeIf(place -> Objects.equals(first.get(place), second.get(place))
-                || one.isPage()
-                        && withoutCurrentTimes(first.getOrDefault(place, ""))
-                                .equals(withoutCurrentTimes(second.getOrDefault(place, "")))
-                || isCurrentTime(first.getOrDefault(place, "")) && isCurrentTime(second.getOrDefault(place, "")));
-        return places;
+        Set<List<String>> pointers = new LinkedHashSet<>(first.keySet());
+        pointers.addAll(second.keySet());
+        pointers.removeIf(pointer -> Objects.equals(first.get(pointer), second.get(pointer))
+                || followsClock(first.getOrDefault(pointer, ""), second.getOrDefault(pointer, ""), one.isPage()));
+        return pointers;
+    }
+
+    private boolean followsClock(Object one, Object other, boolean isInPage) {
+        boolean isSameLine = isInPage && withoutCurrentTimes(one).equals(withoutCurrentTimes(other));
+        return isSameLine || isCurrentTime(one) && isCurrentTime(other);
     }
 
     /** A line of a page may say when its user was last seen. */

@@ -44,7 +44,7 @@ final class Draft {
     private final Map<String, Set<String>> variablesByName = new LinkedHashMap<>();
     private final Map<String, Capture> captures = new LinkedHashMap<>();
     private final Map<Operation, Response> samples = new LinkedHashMap<>();
-    /** The places at which two responses of each operation have differed. */
+    /** The pointers at which two responses of each operation have differed. */
     private final Map<Operation, Set<List<String>>> varying = new LinkedHashMap<>();
 
     /** The name of the request from which each twin or variant was made. */
@@ -62,7 +62,7 @@ final class Draft {
 
     private int rounds;
 
-    private final Map<Object, Boolean> freshness = new LinkedHashMap<>();
+    private final Map<String, Boolean> freshness = new LinkedHashMap<>();
 
     private record Capture(String request, String word, Object part) {}
 
@@ -140,7 +140,10 @@ final class Draft {
             return request;
         }
         Round round = newRound();
-        boolean collides = round.setUp(request).isOk() && !round.send(request).isOk();
+        if (!round.setUp(request).isOk()) {
+            return request;
+        }
+        boolean collides = !round.send(request).isOk();
         return collides ? redirected(request, Map.of(parent.get().name(), twin(parent.get(), number))) : request;
     }
 
@@ -178,8 +181,7 @@ final class Draft {
     /** A template that takes its values from the twins of the requests that it names. */
     Object ofTwin(Object template, int number) {
         Map<String, Request> others = new LinkedHashMap<>();
-        ownersOf(Templates.variables(template))
-                .forEach(owner -> others.put(owner.name(), number == 0 ? owner : twin(owner, number)));
+        sourcesOf(template).forEach(owner -> others.put(owner.name(), number == 0 ? owner : twin(owner, number)));
         return Templates.renamed(template, name -> redirected(name, others));
     }
 
@@ -250,6 +252,11 @@ final class Draft {
                 .toList();
     }
 
+    /** The requests from which a template takes values. */
+    List<Request> sourcesOf(Object template) {
+        return ownersOf(Templates.variables(template));
+    }
+
     /** All that must precede a request, in order. */
     List<Request> setUpOf(Request request) {
         return withNeeds(request.variables());
@@ -271,13 +278,13 @@ final class Draft {
 
     /** Returns whether a response redirects for the first time to the other spelling of a path, with or without a final slash. */
     boolean recordSpelling(Request request, Response response) {
-        return response.header("location")
-                .filter(any -> List.of(301, 307, 308).contains(response.status()))
-                .map(location -> location.split("\\?", 2)[0].endsWith("/"))
-                .filter(hasSlash -> hasSlash != request.path().endsWith("/"))
-                .filter(hasSlash ->
-                        endsWithSlash.putIfAbsent(request.operation().pattern(), hasSlash) == null)
-                .isPresent();
+        Optional<String> location = response.header("location");
+        if (location.isEmpty() || !List.of(301, 307, 308).contains(response.status())) {
+            return false;
+        }
+        boolean hasSlash = location.get().split("\\?", 2)[0].endsWith("/");
+        boolean isOtherSpelling = hasSlash != request.path().endsWith("/");
+        return isOtherSpelling && endsWithSlash.putIfAbsent(request.operation().pattern(), hasSlash) == null;
     }
 
     /** The request as a client sends it. */
@@ -293,8 +300,8 @@ final class Draft {
                 : request.withPath(request.path().replaceFirst("(?<=.)/?$", hasSlash ? "/" : ""));
     }
 
-    /** Whether two rounds give a template different values. Once both have given it one, it costs no further rounds. */
-    boolean isFresh(Object template) {
+    /** The template, if two rounds give it different values. Once both have given it one, it costs no further rounds. */
+    Optional<String> confirmFresh(String template) {
         if (!freshness.containsKey(template)) {
             Optional<Object> first = newRound().valueOf(template);
             Optional<Object> second = newRound().valueOf(template);
@@ -302,7 +309,7 @@ final class Draft {
                 freshness.put(template, !first.equals(second));
             }
         }
-        return freshness.getOrDefault(template, false);
+        return freshness.getOrDefault(template, false) ? Optional.of(template) : Optional.empty();
     }
 
     void recordSample(Request request, Response response) {
@@ -313,8 +320,8 @@ final class Draft {
         }
     }
 
-    /** The places at which a write's response has new values each time, as it has for an id. */
-    Set<List<String>> varyingPlaces(Request write) {
+    /** The pointers at which a write's response has new values each time, as it has for an id. */
+    Set<List<String>> varyingPointers(Request write) {
         if (!varying.containsKey(write.operation())) {
             newRound().setUp(write);
         }

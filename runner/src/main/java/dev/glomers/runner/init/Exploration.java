@@ -4,6 +4,7 @@ import dev.glomers.runner.init.Omission.Cause;
 import dev.glomers.runner.init.api.Body;
 import dev.glomers.runner.init.api.Login;
 import dev.glomers.runner.init.api.Operation;
+import dev.glomers.runner.init.api.Values;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -41,7 +42,7 @@ final class Exploration {
                         each -> catalog.find("POST", each.pattern()).isEmpty()))
                 .limit(MAX_FIRST_READS)
                 .toList();
-        String base = basePath(selection.api().basePaths(), plainReads, probe);
+        String base = Values.literal(findBasePath(selection.api().basePaths(), probe));
         SignUp signUp = new SignUp(new Target(selection, catalog, base, Account.NONE, probe, draft));
         Account account = maySignUp ? users.signUp(signUp::find) : Account.NONE;
         account.steps(draft).forEach(step -> users.recordStep(step, Users.USER));
@@ -79,39 +80,40 @@ final class Exploration {
                 .forEach(operation -> lockOuts.exclude(operation, reason));
     }
 
-    private static String basePath(List<String> bases, List<Operation> reads, Probe probe) {
-        String base = bases.stream()
-                .filter(each -> bases.size() == 1
-                        || reads.stream()
-                                .anyMatch(read -> probe.get(each + read.path()).status() != 404))
-                .findFirst()
-                .orElse(bases.get(0));
-        return Templates.literal(base).toString();
+    private String findBasePath(List<String> bases, Probe probe) {
+        if (bases.size() > 1) {
+            for (String base : bases) {
+                for (Operation read : plainReads) {
+                    if (probe.get(base + read.path()).status() != 404) {
+                        return base;
+                    }
+                }
+            }
+        }
+        return bases.get(0);
     }
 
     /** @throws LockOuts.Found if the caller must restart the system, and call this again */
     void run(Consumer<String> progress) {
         plainReads.stream()
-                .filter(each -> lockOuts.reason(each).isEmpty())
+                .filter(each -> !lockOuts.excludes(each))
                 .map(target::bare)
                 .flatMap(this::asCanaries)
-                .filter(read -> lockOuts.tryRead(read).isOk())
-                .forEach(lockOuts::recordWorking);
+                .forEach(lockOuts::tryAsCanary);
         writes.search(chosen, operation -> {
             if (tried.add(operation)) {
                 report("Tried", tried.size(), progress);
             }
         });
-        if (chosen.stream().allMatch(each -> writes.working(each).isEmpty())) {
+        if (writes.allWorking().stream().map(Request::operation).noneMatch(chosen::contains)) {
             return;
         }
         Reads reads = new Reads(target, writes, lockOuts);
         new Queries(target, writes, reads).find().forEach(reads::add);
         Variants variants = new Variants(target, writes, reads, lockOuts);
         for (Operation operation : chosen) {
-            if (!finished.containsKey(operation)
-                    && !draft().usesAsRead(operation)
-                    && !target.draft().isFull()) {
+            boolean isOpen = !finished.containsKey(operation) && !draft().usesAsRead(operation);
+            if (isOpen && !draft().isFull()) {
                 writes.working(operation).ifPresent(write -> finished.put(operation, variants.test(write)));
                 report("Searched the reads and variants for", chosen.indexOf(operation) + 1, progress);
             }

@@ -15,9 +15,9 @@ import java.util.stream.IntStream;
 /**
  * A parameter, a body, or a part of these.
  *
- * @param place where it stands in the input of a {@link Request}
+ * @param pointer where it stands in the input of a {@link Request}
  */
-record Field(List<String> place, Schema schema, boolean isRequired) {
+record Field(List<String> pointer, Schema schema, boolean isRequired) {
     /** The query parameters, the headers and the body. */
     static List<Field> of(Operation operation) {
         List<Field> fields = new ArrayList<>();
@@ -29,7 +29,7 @@ record Field(List<String> place, Schema schema, boolean isRequired) {
         }
         operation
                 .body()
-                .filter(body -> !operation.method().equals("GET"))
+                .filter(body -> !operation.is("GET"))
                 .ifPresent(body -> fields.add(new Field(List.of(Request.BODY), body.schema(), true)));
         return fields;
     }
@@ -47,7 +47,7 @@ record Field(List<String> place, Schema schema, boolean isRequired) {
                 fields.addAll(field.properties());
                 Set<String> undeclared = Trees.children(value).keySet();
                 undeclared.removeAll(field.schema.properties().keySet());
-                undeclared.forEach(name -> fields.add(new Field(Trees.below(field.place, name), Schema.ANY, true)));
+                undeclared.forEach(name -> fields.add(new Field(Trees.below(field.pointer, name), Schema.ANY, true)));
             } else if (value instanceof List<?> list) {
                 IntStream.range(0, list.size()).mapToObj(field::element).forEach(fields::add);
             }
@@ -62,11 +62,11 @@ record Field(List<String> place, Schema schema, boolean isRequired) {
     }
 
     String name() {
-        return Trees.field(place.subList(1, place.size()));
+        return Trees.field(pointer.subList(1, pointer.size()));
     }
 
     boolean isIn(String part) {
-        return place.get(0).equals(part);
+        return pointer.get(0).equals(part);
     }
 
     boolean isNumber() {
@@ -82,18 +82,22 @@ record Field(List<String> place, Schema schema, boolean isRequired) {
     }
 
     Optional<Object> valueIn(Request request) {
-        return Trees.at(request.input(), place);
+        return Trees.at(request.input(), pointer);
+    }
+
+    boolean isSentIn(Request request) {
+        return valueIn(request).isPresent();
     }
 
     List<Field> properties() {
         Set<String> required = schema.required();
         return schema.properties().entrySet().stream()
-                .map(each ->
-                        new Field(Trees.below(place, each.getKey()), each.getValue(), required.contains(each.getKey())))
+                .map(each -> new Field(
+                        Trees.below(pointer, each.getKey()), each.getValue(), required.contains(each.getKey())))
                 .toList();
     }
 
     Field element(int index) {
-        return new Field(Trees.below(place, String.valueOf(index)), schema.item(index), true);
+        return new Field(Trees.below(pointer, String.valueOf(index)), schema.item(index), true);
     }
 }

@@ -20,12 +20,10 @@ record FirstGuesses(Target target, Inputs inputs) {
         List<Request> guesses = new ArrayList<>(List.of(minimal));
         guesses.addAll(new RecordedGuesses(minimal, inputs).all());
         guesses.add(minimal.withInput(Texts.withReversedPeriod(minimal.input())));
-        boolean isCreation = target.catalog().isCreation(minimal.operation());
-        boolean isUndescribed = minimal.fields().equals(Map.of())
-                && minimal.operation().recorded().isEmpty();
-        if (isCreation
-                && body.schema().required().isEmpty()
-                && minimal.operation().recorded().isEmpty()) {
+        boolean isCreation = target.isCreation(minimal);
+        boolean isRecorded = minimal.operation().recorded().isPresent();
+        boolean isUndescribed = minimal.fields().equals(Map.of()) && !isRecorded;
+        if (isCreation && body.schema().required().isEmpty() && !isRecorded) {
             // A service without validation would store an item that is of no use.
             guesses.add(0, inputs.request(Inputs.Extent.COMPLETE));
         }
@@ -38,9 +36,8 @@ record FirstGuesses(Target target, Inputs inputs) {
         bodyOfCreation(minimal)
                 .ifPresent(each -> guesses.add(isUndescribed ? 0 : guesses.size(), minimal.withBody(each)));
         if (isUndescribed && isCreation) {
-            guesses.add(minimal.withBody(inputs.candidates(
-                            new Field(body.place(), minimal.operation().response(), true))
-                    .get(0)));
+            guesses.add(inputs.withGuess(
+                    minimal, new Field(body.pointer(), minimal.operation().response(), true)));
         }
         return Stream.concat(guesses.stream(), extents);
     }

@@ -53,7 +53,7 @@ final class FormSignUp {
                     .forEach((variable, part) -> captures.put(
                             "${" + variable + "}", draft.capture(added, variable.replaceFirst("\\w+-", ""), part)));
             if (isLast) {
-                return Optional.of(added).filter(this::works).filter(this::works);
+                return tryInTwoRounds(added);
             }
             after = List.of(added.name());
         }
@@ -64,7 +64,7 @@ final class FormSignUp {
         String http = String.valueOf(step.get("http"));
         String target = http.substring(http.indexOf(' ') + 1);
         Optional<Operation> operation = http.startsWith("GET ")
-                ? Optional.of(Operation.get(target))
+                ? Optional.of(Operation.of("GET", target))
                 : anonymous.catalog().operationOf(step);
         return operation.map(each -> new Request(
                 each,
@@ -74,8 +74,13 @@ final class FormSignUp {
                         text -> words.getOrDefault(text, captures.getOrDefault(text, text)))));
     }
 
-    private boolean works(Request form) {
-        Response response = draft.newRound().send(form);
-        return response.isOk() && !Trial.redirectsElsewhere(form, response);
+    private Optional<Request> tryInTwoRounds(Request form) {
+        for (int round = 0; round < 2; round++) {
+            Response response = draft.newRound().send(form);
+            if (!response.isOk() || Trial.redirectsElsewhere(form, response)) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(form);
     }
 }

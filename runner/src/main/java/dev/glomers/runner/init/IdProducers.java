@@ -5,9 +5,9 @@ import dev.glomers.runner.init.api.Schema;
 import dev.glomers.runner.init.api.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -32,26 +32,24 @@ record IdProducers(Target target, Writes writes) {
         Optional<String> latestId = Optional.empty();
         for (Field field : guessedFields(request, Long.class)) {
             Round round = target.draft().newRound();
-            if (field.schema()
-                            .maximum()
-                            .filter(most -> most.longValue() < UNKNOWN_ID)
-                            .isPresent()
-                    || works
-                            && round.send(request.with(field.place(), UNKNOWN_ID))
-                                    .isOk()) {
+            boolean isBounded = field.schema()
+                    .maximum()
+                    .filter(most -> most.longValue() < UNKNOWN_ID)
+                    .isPresent();
+            boolean takesUnknownId = false;
+            if (works && !isBounded) {
+                takesUnknownId =
+                        round.send(request.with(field.pointer(), UNKNOWN_ID)).isOk();
+            }
+            if (isBounded || takesUnknownId) {
                 // A service that does not check to_id most likely means an item like that of from_id.
                 bound = latestId.isPresent() && References.looksLikeId(field)
                         ? withId(bound, field, latestId.get())
                         : bound;
                 continue;
             }
-            Request current = bound;
-            latestId = producers(request)
-                    .flatMap(producer -> ids(producer, field)
-                            .limit(1)
-                            .filter(id -> awaitsNextId(current, field, producer, id, round)))
-                    .findFirst();
-            bound = latestId.map(id -> withId(current, field, id)).orElse(current);
+            latestId = findCountedId(bound, field, round);
+            bound = latestId.isPresent() ? withId(bound, field, latestId.get()) : bound;
             if (works && latestId.isEmpty() && !References.looksLikeId(field)) {
                 writes.recordPlainNumber(field);
             }
@@ -59,20 +57,33 @@ record IdProducers(Target target, Writes writes) {
         return bound;
     }
 
-    /** Whether the service refuses the producer's next id in this field, and responds otherwise once that item exists. */
-    private boolean awaitsNextId(Request request, Field field, Request producer, String id, Round round) {
+    private Optional<String> findCountedId(Request request, Field field, Round round) {
+        return producers(request)
+                .flatMap(
+                        producer -> ids(producer, field)
+                                .findFirst()
+                                .flatMap(id -> tryNextId(request, field, producer, id, round))
+                                .stream())
+                .findFirst();
+    }
+
+    /** Returns the id if the service refuses its next value in this field, and responds otherwise once that item exists. */
+    private Optional<String> tryNextId(Request request, Field field, Request producer, String id, Round round) {
         target.draft().setUpOf(request).forEach(round::setUp);
         // The set-up may have the producer and its first twin.
         if (!(round.valueOf(target.draft().ofTwin(id, 2)).orElse("") instanceof Long latest)) {
-            return false;
+            return Optional.empty();
         }
-        Request early = request.with(field.place(), latest + 1);
+        Request early = request.with(field.pointer(), latest + 1);
         Response before = round.send(early);
-        return !before.isOk()
-                && round.send(producer).isOk()
-                && !Refusal.of(early, before)
-                        .kind()
-                        .equals(Refusal.of(early, round.send(early)).kind());
+        if (before.isOk()) {
+            return Optional.empty();
+        }
+        if (!round.send(producer).isOk()) {
+            return Optional.empty();
+        }
+        Refusal after = Refusal.of(early, round.send(early));
+        return after.isLike(Refusal.of(early, before)) ? Optional.empty() : Optional.of(id);
     }
 
     /** A refused request with ids in place of one guessed value, and then of two. The likeliest come first. */
@@ -128,14 +139,9 @@ record IdProducers(Target target, Writes writes) {
     Request withoutNeedlessIds(Request working, Request refused) {
         Request kept = working;
         for (Field field : guessedFields(refused, String.class)) {
-            List<String> producers =
-                    target
-                            .draft()
-                            .ownersOf(Templates.variables(field.valueIn(working).orElse("")))
-                            .stream()
-                            .map(Request::name)
-                            .toList();
-            Request control = kept.with(field.place(), field.valueIn(refused).orElseThrow())
+            List<String> producers = Request.namesOf(
+                    target.draft().sourcesOf(field.valueIn(working).orElse("")));
+            Request control = kept.with(field.pointer(), field.valueIn(refused).orElseThrow())
                     .following(producers);
             // A number in a string could be the id of another round's item.
             if (!producers.isEmpty() && Numbers.sentIn(field, refused).isEmpty()) {
@@ -148,24 +154,29 @@ record IdProducers(Target target, Writes writes) {
 
     /** The write in which an optional field refers to a further resource, if the service accepts one. */
     Optional<Request> withReference(Request write, Field optional) {
-        Round round = target.draft().newRound();
-        // A set-up that has the write itself uses up what the later guesses need.
-        Predicate<Request> needsOwnRound = guess ->
-                target.account().usesCookie() || target.draft().setUpOf(guess).contains(write);
-        return references(write, optional)
-                .filter(each -> !target.resourcesOf(each).equals(target.resourcesOf(write)))
-                .filter(each -> (needsOwnRound.test(each) ? target.draft().newRound() : round)
-                        .send(each)
-                        .isOk())
-                .findFirst();
+        Round shared = target.draft().newRound();
+        for (Iterator<Request> guesses = references(write, optional).iterator(); guesses.hasNext(); ) {
+            Request guess = guesses.next();
+            if (target.resourcesOf(guess).equals(target.resourcesOf(write))) {
+                continue;
+            }
+            // A set-up that has the write itself uses up what the later guesses need.
+            boolean needsOwnRound = target.account().usesCookie()
+                    || target.draft().setUpOf(guess).contains(write);
+            Round round = needsOwnRound ? target.draft().newRound() : shared;
+            if (round.send(guess).isOk()) {
+                return Optional.of(guess);
+            }
+        }
+        return Optional.empty();
     }
 
     private Stream<Request> references(Request write, Field optional) {
         Inputs inputs = writes.inputsOf(write);
         List<Request> filled = inputs.candidates(optional).stream()
-                .map(value -> write.with(optional.place(), value))
+                .map(value -> write.with(optional.pointer(), value))
                 .toList();
-        if (inputs.refers(optional)) {
+        if (inputs.findReference(optional).isPresent()) {
             // A field named coupon may take the id or the code.
             return filled.stream().limit(References.looksLikeId(optional) ? 1 : 2);
         }
@@ -180,10 +191,8 @@ record IdProducers(Target target, Writes writes) {
     }
 
     private List<Field> guessedFields(Request request, Class<?> type) {
-        return Field.in(request).stream()
-                .filter(field -> mayTakeId(field)
-                        && !writes.isPlainNumber(field)
-                        && !writes.inputsOf(request).isGiven(field))
+        return target.freeFields(request)
+                .filter(field -> mayTakeId(field) && !writes.isPlainNumber(field))
                 .filter(field -> field.valueIn(request)
                         .filter(value -> !Templates.refers(value)
                                 && type.isInstance(Templates.filled(value, Probe.FIRST_UNIQUE)))
@@ -200,7 +209,7 @@ record IdProducers(Target target, Writes writes) {
                 && !field.isIn(Request.HEADERS)
                 && !field.isPassword()
                 && !schema.is("boolean")
-                && schema.choices().isEmpty()
+                && !schema.isEnumeration()
                 && !schema.format().matches("date.*|time|uri|binary|float|double");
     }
 
@@ -211,8 +220,8 @@ record IdProducers(Target target, Writes writes) {
                 + Trees.scalars(consumer.input()).keySet();
         return Stream.concat(catalog.all().stream().filter(catalog::isCreation), catalog.plainPosts())
                 .distinct()
-                .filter(each -> (!each.equals(consumer.operation()) || !writes.isSearching())
-                        && writes.failure(each).filter(Response::isDenied).isEmpty())
+                .filter(each -> !each.equals(consumer.operation()) || !writes.isSearching())
+                .filter(each -> !writes.isDenied(each))
                 .sorted(Comparator.comparing((Operation each) -> !Words.has(names, each.noun()))
                         .thenComparing(each -> !catalog.isCreation(each))
                         .thenComparing(Words.nearestTo(consumer.operation())))
@@ -237,6 +246,6 @@ record IdProducers(Target target, Writes writes) {
     private Request withId(Request request, Field field, String id) {
         return writes.inputsOf(request)
                 .asConsumer(request)
-                .with(field.place(), target.draft().ofTwin(id, request.names(id) ? 1 : 0));
+                .with(field.pointer(), target.draft().ofTwin(id, request.names(id) ? 1 : 0));
     }
 }

@@ -39,39 +39,38 @@ final class Ids {
             ids.add(draft.capture(
                     producer, name, producer.path().replaceAll("/$", "").replaceFirst(".*/", "")));
         }
-        places(sample.body(), name, noun, schema).forEach(place -> ids.add(Templates.variable(producer.name(), place)));
+        pointers(sample.body(), name, noun, schema)
+                .forEach(pointer -> ids.add(Templates.variable(producer.name(), pointer)));
         if (sample.header("location").isPresent()) {
             String id = draft.capture(
                     producer,
                     "id",
                     new TreeMap<>(Map.of("regex", "([^/?#]+)/?(?:[?#]|$)", "in", "${headers.Location}")));
             // A form may always lead to the same page.
-            if (draft.isFresh(id)) {
-                ids.add(id);
-            }
+            draft.confirmFresh(id).ifPresent(ids::add);
         }
         Object sent = producer.fields();
-        for (List<String> place : places(sent, name, noun, schema)) {
-            String value = Trees.at(sent, place).orElseThrow().toString();
+        for (List<String> pointer : pointers(sent, name, noun, schema)) {
+            String value = Trees.at(sent, pointer).orElseThrow().toString();
             if (Templates.isInvented(value)) {
-                ids.add(draft.capture(producer, Trees.field(place), value));
+                ids.add(draft.capture(producer, Trees.field(pointer), value));
             } else if (!Templates.isUnique(value)) {
                 ids.add(value);
             }
         }
         // Whatever its name, a value that is new in each response may be an id.
         Map<List<String>, Object> values = Trees.scalars(sample.body());
-        draft.varyingPlaces(producer).stream()
-                .filter(place -> mayBeId(place, values.getOrDefault(place, "")))
-                .sorted(Comparator.comparing(
-                        place -> values.getOrDefault(place, "").toString().contains(String.valueOf(sample.unique()))))
+        draft.varyingPointers(producer).stream()
+                .filter(pointer -> mayBeId(pointer, values.getOrDefault(pointer, "")))
+                .sorted(Comparator.comparing(pointer ->
+                        values.getOrDefault(pointer, "").toString().contains(String.valueOf(sample.unique()))))
                 .limit(MAX_GUESSES)
-                .forEach(place -> ids.add(Templates.variable(producer.name(), place)));
+                .forEach(pointer -> ids.add(Templates.variable(producer.name(), pointer)));
         return ids.stream().distinct().toList();
     }
 
-    /** The places of an item that may have the value for this name, the likeliest first. */
-    static List<List<String>> places(Object item, String name, String noun, Schema schema) {
+    /** The pointers into an item that may have the value for this name, the likeliest first. */
+    static List<List<String>> pointers(Object item, String name, String noun, Schema schema) {
         String own = Words.key(name);
         List<String> usual = List.of(WORDS.split("\\|", -1));
         List<String> wanted = new ArrayList<>(List.of(own, Words.singular(name).replaceFirst(".*-", "")));
@@ -82,26 +81,27 @@ final class Ids {
         int exactNames = wanted.size();
         wanted.add(Words.key(noun) + "id");
         wanted.addAll(usual);
-        // A response that is only a number or a word has the empty place.
+        // A response that is only a number or a word has the empty pointer.
         wanted.add("");
         Map<List<String>, Integer> ranks = new LinkedHashMap<>();
-        Trees.scalars(item).forEach((place, value) -> {
-            if (!mayBeId(place, value)) {
+        Trees.scalars(item).forEach((pointer, value) -> {
+            if (!mayBeId(pointer, value)) {
                 return;
             }
-            int whole = wanted.indexOf(Words.key(String.join("-", place)));
-            if (whole < 0 && place.size() == 1 && Words.endsWith(place.get(0), noun + "-id")) {
+            int whole = wanted.indexOf(Words.key(String.join("-", pointer)));
+            if (whole < 0 && pointer.size() == 1 && Words.endsWith(pointer.get(0), noun + "-id")) {
                 // The id of a key may be called accessKeyId.
                 whole = exactNames;
             }
-            int position = whole >= 0 ? whole : wanted.indexOf(Words.key(Trees.field(place)));
+            int position = whole >= 0 ? whole : wanted.indexOf(Words.key(Trees.field(pointer)));
             boolean hasOtherType =
                     value instanceof Number ? schema.is("string") && !own.endsWith("id") : schema.is("integer");
-            int flaws = (whole >= 0 ? 0 : 2 * place.size()) + (hasOtherType ? 1 : 0) + (position < exactNames ? 0 : 1);
+            int flaws =
+                    (whole >= 0 ? 0 : 2 * pointer.size()) + (hasOtherType ? 1 : 0) + (position < exactNames ? 0 : 1);
             if (position >= 0) {
-                ranks.put(place, flaws * wanted.size() + position);
-            } else if (place.size() == 1 && Words.endsWith(place.get(0), own)) {
-                ranks.put(place, Integer.MAX_VALUE);
+                ranks.put(pointer, flaws * wanted.size() + position);
+            } else if (pointer.size() == 1 && Words.endsWith(pointer.get(0), own)) {
+                ranks.put(pointer, Integer.MAX_VALUE);
             }
         });
         return ranks.entrySet().stream()
@@ -111,10 +111,10 @@ final class Ids {
                 .toList();
     }
 
-    private static boolean mayBeId(List<String> place, Object value) {
-        return place.size() <= MAX_DEPTH
+    private static boolean mayBeId(List<String> pointer, Object value) {
+        return pointer.size() <= MAX_DEPTH
                 && !(value instanceof Boolean)
-                && Templates.canName(place)
+                && Templates.canName(pointer)
                 && value.toString().matches("[^\\n<]{1,200}");
     }
 

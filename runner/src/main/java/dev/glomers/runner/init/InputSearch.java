@@ -68,8 +68,9 @@ final class InputSearch {
                 return Optional.of(request);
             }
             Refusal refusal = Refusal.of(request, response);
-            if (refusals.putIfAbsent(innerBody(request) + refusal.kind(), new Attempt(request, response, refusal))
-                    == null) {
+            String kind = innerBody(request) + refusal.kind();
+            if (!refusals.containsKey(kind)) {
+                refusals.put(kind, new Attempt(request, response, refusal));
                 new ArrayDeque<>(repairs(request, refusal)).descendingIterator().forEachRemaining(open::addFirst);
             }
         }
@@ -87,12 +88,13 @@ final class InputSearch {
     Optional<Request> wrapped() {
         Attempt first = attempts().get(0);
         Request empty = first.request.withBody(Map.of());
-        return FirstGuesses.wrapped(first.request)
-                .filter(any -> !isHopeless() && !empty.is("DELETE") && !inputs.isGiven(Field.body(empty.operation())))
-                .filter(any -> Refusal.of(empty, trial.apply(empty))
-                        .kind()
-                        .equals(first.refusal().kind()))
-                .flatMap(this::from);
+        Optional<Request> wrapped = FirstGuesses.wrapped(first.request);
+        boolean mayGuessBody = !empty.is("DELETE") && !inputs.isGiven(Field.body(empty.operation()));
+        if (wrapped.isEmpty() || !mayGuessBody || isHopeless()) {
+            return Optional.empty();
+        }
+        Refusal ofEmpty = Refusal.of(empty, trial.apply(empty));
+        return ofEmpty.isLike(first.refusal) ? from(wrapped.get()) : Optional.empty();
     }
 
     /** Forgets the earlier refusals, whose requests had wrong ids. */
@@ -109,7 +111,7 @@ final class InputSearch {
             return Optional.empty();
         }
         List<List<Request>> changes = Field.in(start).stream()
-                .filter(field -> !inputs.isGiven(field) && field.valueIn(start).isPresent())
+                .filter(field -> !inputs.isGiven(field) && field.isSentIn(start))
                 .map(field -> changes(start, field, List.of()))
                 .toList();
         Stream<Request> otherTypes = Field.in(start).stream()
@@ -142,25 +144,19 @@ final class InputSearch {
 
     /** Whether an attempt has added a field that was missed, or has got rid of a complaint without losing a reference. */
     private static boolean improves(Attempt next, Attempt earlier) {
-        if (next.request.fields().equals(Map.of())
-                || next.refusal().kind().equals(earlier.refusal().kind())) {
+        if (next.request.fields().equals(Map.of()) || next.refusal.isLike(earlier.refusal)) {
             return false;
         }
         List<Field> fields = Field.in(next.request);
         List<Field> blamedBefore =
                 fields.stream().filter(earlier.refusal()::mentions).toList();
         List<Field> blamedNow = fields.stream().filter(next.refusal()::mentions).toList();
-        if (blamedBefore.stream()
-                .anyMatch(field -> field.valueIn(next.request).isPresent()
-                        && field.valueIn(earlier.request).isEmpty())) {
-            return true;
-        }
-        if (earlier.response.status() == 404 && next.references() > earlier.references()) {
-            return true;
-        }
-        return blamedNow.size() < blamedBefore.size()
-                && blamedBefore.containsAll(blamedNow)
-                && next.references() >= earlier.references();
+        boolean addsMissedField = blamedBefore.stream()
+                .anyMatch(field -> field.isSentIn(next.request) && !field.isSentIn(earlier.request));
+        boolean addsMissedItem = earlier.response.status() == 404 && next.references() > earlier.references();
+        boolean hasFewerComplaints = blamedNow.size() < blamedBefore.size() && blamedBefore.containsAll(blamedNow);
+        boolean keepsReferences = next.references() >= earlier.references();
+        return addsMissedField || addsMissedItem || hasFewerComplaints && keepsReferences;
     }
 
     /** One attempt for each distinct refusal. */
@@ -177,12 +173,11 @@ final class InputSearch {
                 .filter(each -> each.valueIn(request).orElse("") instanceof Map
                         && each.properties().isEmpty())
                 .findFirst();
-        if (freeForm.isPresent()
-                || request.body().orElse(Map.of()) instanceof Map
-                        && fields.stream()
-                                .allMatch(each ->
-                                        each.schema().is("") || each.name().isEmpty())) {
-            List<String> parent = freeForm.map(Field::place).orElseGet(() -> innerBody(request));
+        boolean blamesDescribedField = fields.stream()
+                .anyMatch(each -> !each.schema().is("") && !each.name().isEmpty());
+        boolean mayLackField = request.body().orElse(Map.of()) instanceof Map && !blamesDescribedField;
+        if (freeForm.isPresent() || mayLackField) {
+            List<String> parent = freeForm.map(Field::pointer).orElseGet(() -> innerBody(request));
             refusal.missingFields().stream()
                     .filter(name -> all.stream()
                             .noneMatch(field -> Words.key(field.name()).equals(Words.key(name))))
@@ -193,13 +188,11 @@ final class InputSearch {
         }
         fields.removeIf(inputs::isGiven);
         // Missing fields come first, and a part before the whole.
-        fields.sort(Comparator.comparing((Field each) -> each.valueIn(request).isPresent())
-                .thenComparing(each -> -each.place().size()));
+        fields.sort(Comparator.comparing((Field each) -> each.isSentIn(request))
+                .thenComparing(each -> -each.pointer().size()));
         Request completed = request;
         for (Field field : fields) {
-            completed = field.valueIn(request).isEmpty()
-                    ? completed.with(field.place(), inputs.candidates(field).get(0))
-                    : completed;
+            completed = field.isSentIn(request) ? completed : inputs.withGuess(completed, field);
         }
         List<Request> repairs = new ArrayList<>(List.of(completed));
         fields.stream()
@@ -213,7 +206,7 @@ final class InputSearch {
         return repairs;
     }
 
-    /** The place of the body's fields, which may stand in a wrapper such as {@code {user: {...}}}. */
+    /** The pointer to the body's fields, which may stand in a wrapper such as {@code {user: {...}}}. */
     private static List<String> innerBody(Request request) {
         Map<String, Object> fields = Trees.children(request.fields());
         boolean isWrapped = fields.size() == 1 && fields.values().iterator().next() instanceof Map;
@@ -246,7 +239,7 @@ final class InputSearch {
 
     private List<Request> changes(Request request, Field field, List<?> offered) {
         Object current = field.valueIn(request).orElse(Trees.NULL);
-        if (field.schema().is("") && field.place().equals(innerBody(request))) {
+        if (field.schema().is("") && field.pointer().equals(innerBody(request))) {
             return List.of();
         }
         List<Object> values = new ArrayList<>(offered);
@@ -264,7 +257,7 @@ final class InputSearch {
                 .distinct()
                 .filter(value -> !value.equals(current))
                 .limit(MAX_VALUES_OF_FIELD)
-                .map(value -> request.with(field.place(), value))
+                .map(value -> request.with(field.pointer(), value))
                 .collect(Collectors.toCollection(ArrayList::new));
         if (field.isPassword()) {
             // A password and its confirmation must change together.
@@ -278,7 +271,7 @@ final class InputSearch {
         if (!field.isRequired() || field.schema().is("")) {
             changes.add(
                     Math.min(field.isRequired() ? MAX_VALUES_OF_FIELD / 2 : 1, changes.size()),
-                    request.with(field.place(), null));
+                    request.with(field.pointer(), null));
         }
         return changes;
     }

@@ -28,6 +28,7 @@ final class Inputs {
 
     private static final String VERSIONS = "version|revision|rev|sha|etag";
 
+    private final Target target;
     private final References references;
     private final Operation operation;
     /** The request with only its path. */
@@ -53,6 +54,7 @@ final class Inputs {
     }
 
     Inputs(References references, Operation operation, String path) {
+        this.target = references.target();
         this.references = references;
         this.operation = operation;
         this.bare = new Request(operation, path, Map.of());
@@ -67,11 +69,9 @@ final class Inputs {
         extent = wanted;
         // Numbers and dates depend on whether any field refers to a resource, which only a first pass shows.
         latest = build();
-        isConsumer = references.target().isConsumer(latest);
+        isConsumer = target.isConsumer(latest);
         Account sender = references.writes().senderOf(bare);
-        Request request = references
-                .target()
-                .sentBy(sender, sender.signed(afterProducersOfGivenIds(withoutRepetitions(build()))));
+        Request request = target.sentBy(sender, sender.signed(afterProducersOfGivenIds(withoutRepetitions(build()))));
         extent = Extent.MINIMAL;
         return request;
     }
@@ -80,12 +80,12 @@ final class Inputs {
     Request asConsumer(Request request) {
         Request changed = request;
         for (Field field : Field.in(request)) {
-            if (field.isScalar()
-                    && !isGiven(field)
-                    && field.schema().choices().isEmpty()
+            boolean isFree =
+                    field.isScalar() && !isGiven(field) && !field.schema().isEnumeration();
+            if (isFree
                     && field.valueIn(request)
                             .equals(Optional.of(invented(field, false).get(0)))) {
-                changed = changed.with(field.place(), invented(field, true).get(0));
+                changed = changed.with(field.pointer(), invented(field, true).get(0));
             }
         }
         return changed;
@@ -104,9 +104,7 @@ final class Inputs {
     }
 
     private Request following(Request request, Object template) {
-        return request.following(references.target().draft().ownersOf(Templates.variables(template)).stream()
-                .map(Request::name)
-                .toList());
+        return request.following(Request.namesOf(target.draft().sourcesOf(template)));
     }
 
     /** A second field with the same time ends a period, and one with the same id names a second item, as in a transfer. */
@@ -114,19 +112,18 @@ final class Inputs {
         Request changed = request;
         Set<String> seen = new LinkedHashSet<>();
         for (Field field : Field.in(request)) {
-            if (field.valueIn(request).orElse(0) instanceof String text
-                    && !isGiven(field)
+            boolean isGuessed = !isGiven(field)
                     && field.schema().source().isEmpty()
-                    && field.schema().recorded().isEmpty()) {
+                    && field.schema().recorded().isEmpty();
+            if (isGuessed && field.valueIn(request).orElse(0) instanceof String text) {
                 boolean isRepeated = !seen.add(text);
-                boolean hasRole = references.target().draft().ownersOf(Templates.variables(text)).stream()
+                boolean hasRole = target.draft().sourcesOf(text).stream()
                         .anyMatch(owner -> Ids.stem(field.name())
                                 .endsWith("-" + owner.operation().noun()));
                 if (hasRole && (isRepeated || bare.names(text))) {
-                    changed = changed.with(
-                            field.place(), references.target().draft().ofTwin(text, 1));
+                    changed = changed.with(field.pointer(), target.draft().ofTwin(text, 1));
                 } else if (isRepeated) {
-                    changed = changed.with(field.place(), Texts.later(text));
+                    changed = changed.with(field.pointer(), Texts.later(text));
                 }
             }
         }
@@ -140,12 +137,12 @@ final class Inputs {
             boolean guardsWrite =
                     operation.isWriting() && extent != Extent.REQUIRED && (isIfMatch(field) || isIdempotencyKey(field));
             boolean isSetByWorkload =
-                    field.isIn(Request.HEADERS) && references.target().probe().sendsHeader(field.name());
+                    field.isIn(Request.HEADERS) && target.probe().sendsHeader(field.name());
             if ((field.isRequired() || guardsWrite || isGiven(field)) && !isSetByWorkload) {
-                request = request.with(field.place(), first(field));
+                request = request.with(field.pointer(), first(field));
             }
         }
-        Optional<Object> body = references.target().selection().body(operation);
+        Optional<Object> body = target.selection().body(operation);
         return body.isPresent()
                 ? request.with(List.of(Request.BODY), references.withProducers(body.get(), operation))
                 : request;
@@ -155,29 +152,26 @@ final class Inputs {
     List<Request> withOtherType(Request request, Field field) {
         Object value = field.valueIn(request).orElse(Map.of());
         if (value instanceof Number) {
-            return List.of(request.with(field.place(), value.toString()));
+            return List.of(request.with(field.pointer(), value.toString()));
         }
         if (!(value instanceof String text) || text.matches(".*\\.to-(number|text)}")) {
             return List.of();
         }
         if (!Templates.refers(text)) {
-            return List.of(request.with(field.place(), 1L));
+            return List.of(request.with(field.pointer(), 1L));
         }
-        Draft draft = references.target().draft();
+        Draft draft = target.draft();
         Object id = draft.newRound().valueOf(text).orElse("");
         if (Numbers.parsed(id).isPresent()) {
-            return List.of(
-                    request.with(field.place(), text.replace("}", id instanceof Number ? ".to-text}" : ".to-number}")));
+            return List.of(request.with(
+                    field.pointer(), text.replace("}", id instanceof Number ? ".to-text}" : ".to-number}")));
         }
         // A producer that returns no number has still made sure that a first item exists.
-        return List.of(following(request.with(field.place(), 1L), text));
+        return List.of(following(request.with(field.pointer(), 1L), text));
     }
 
-    /** Whether the user has decided this field, so that no guess may change it. */
     boolean isGiven(Field field) {
-        Selection selection = references.target().selection();
-        return selection.parameter(field.name()).isPresent()
-                || field.isIn(Request.BODY) && selection.body(operation).isPresent();
+        return target.selection().isGiven(operation, field);
     }
 
     /** The values that a field could have, the likeliest first. */
@@ -194,11 +188,15 @@ final class Inputs {
         }
         field.schema().alternatives().stream()
                 .limit(4)
-                .forEach(each -> candidates.add(first(new Field(field.place(), each, true))));
+                .forEach(each -> candidates.add(first(new Field(field.pointer(), each, true))));
         if (!field.isScalar() && field.schema().required().isEmpty()) {
             candidates.add(field.schema().is("array") ? List.of() : Map.of());
         }
         return candidates.stream().distinct().toList();
+    }
+
+    Request withGuess(Request request, Field field) {
+        return request.with(field.pointer(), candidates(field).get(0));
     }
 
     private Object first(Field field) {
@@ -209,12 +207,12 @@ final class Inputs {
         if (field.schema().is("null")) {
             return Trees.NULL;
         }
-        boolean isTooLarge = ++values > MAX_VALUES || field.place().size() > MAX_DEPTH;
+        boolean isTooLarge = ++values > MAX_VALUES || field.pointer().size() > MAX_DEPTH;
         if (field.schema().is("array")) {
             return isTooLarge || field.schema().maxItems() == 0 ? List.of() : elements(field);
         }
         if (field.schema().is("object")
-                || field.place().size() == 1 && field.schema().is("")) {
+                || field.pointer().size() == 1 && field.schema().is("")) {
             return isTooLarge ? Map.of() : references.embedded(field, operation).orElseGet(() -> object(field));
         }
         return scalars(field).get(0);
@@ -231,10 +229,18 @@ final class Inputs {
     private Map<String, Object> object(Field object) {
         Map<String, Object> fields = new LinkedHashMap<>();
         boolean hasCredentials = bare.is("POST") && object.properties().stream().anyMatch(Field::isPassword);
-        object.properties().stream()
-                .filter(each -> isWanted(each)
-                        || hasCredentials && Placeholder.ofField(each.name()).isPresent())
-                .forEach(each -> fields.put(key(each), first(each)));
+        for (Field field : object.properties()) {
+            boolean isCredential =
+                    hasCredentials && Placeholder.ofField(field.name()).isPresent();
+            boolean isNeeded = field.isRequired() || isGiven(field);
+            boolean refers = false;
+            if (!isNeeded && dependsOnReference(field)) {
+                refers = findReference(field).isPresent();
+            }
+            if (isNeeded || isCredential || isInExtent(field, refers)) {
+                fields.put(key(field), first(field));
+            }
+        }
         if (extent != Extent.REQUIRED && !Templates.isUnique(fields)) {
             editable(object.properties()).stream()
                     .filter(each -> !fields.containsKey(key(each)) && (fields.isEmpty() || Texts.isLabel(each)))
@@ -245,54 +251,65 @@ final class Inputs {
             object.schema()
                     .additionalProperties()
                     .ifPresent(each ->
-                            fields.put("name", first(new Field(Trees.below(object.place(), "name"), each, true))));
+                            fields.put("name", first(new Field(Trees.below(object.pointer(), "name"), each, true))));
         }
         return fields;
     }
 
     private static String key(Field field) {
-        return field.place().get(field.place().size() - 1);
+        return field.pointer().get(field.pointer().size() - 1);
     }
 
-    private boolean isWanted(Field field) {
-        if (field.isRequired() || isGiven(field)) {
-            return true;
-        }
+    /** The search for a reference sends requests, so it runs only where {@link #isInExtent} needs its result. */
+    private boolean dependsOnReference(Field optional) {
+        return extent == Extent.MINIMAL ? mayBeFirstSupply(optional) : extent != Extent.REQUIRED;
+    }
+
+    private boolean mayBeFirstSupply(Field field) {
+        return !bare.isUpdate() && Numbers.mayBeSupply(field);
+    }
+
+    private boolean isInExtent(Field optional, boolean refers) {
+        boolean isShallowData = optional.pointer().size() <= MAX_DEPTH_OF_OPTIONAL && !References.looksLikeId(optional);
         return switch (extent) {
             case REQUIRED -> false;
-            case MINIMAL ->
-                isIdempotencyKey(field)
-                        || !bare.isUpdate() && Numbers.mayBeSupply(field) && !refers(field)
-                        || isVersion(field);
-            case RELATED -> refers(field);
-            case COMPLETE ->
-                refers(field) || field.place().size() <= MAX_DEPTH_OF_OPTIONAL && !References.looksLikeId(field);
+            case MINIMAL -> isIdempotencyKey(optional) || isVersion(optional) || mayBeFirstSupply(optional) && !refers;
+            case RELATED -> refers;
+            case COMPLETE -> refers || isShallowData;
         };
     }
 
-    /** Whether a field takes the id of another resource, or a list of such ids. */
-    boolean refers(Field field) {
+    /** What shows that a field takes the id of another resource, or a list of such ids. This may get a producer to work. */
+    Optional<Object> findReference(Field field) {
         Field id = field.schema().is("array") ? field.element(0) : field;
-        return id.schema().choices().isEmpty()
-                && (id.schema().source().isPresent()
-                        || !references.named(id, operation).isEmpty()
-                        || references.embedded(id, operation).isPresent());
+        if (id.schema().isEnumeration()) {
+            return Optional.empty();
+        }
+        return id.schema()
+                .source()
+                .map(Object.class::cast)
+                .or(() -> references.named(id, operation).stream().findFirst())
+                .or(() -> references.embedded(id, operation));
+    }
+
+    /** The fields for which {@link #findReference} finds something. */
+    List<Field> findReferring(List<Field> fields) {
+        List<Field> referring = new ArrayList<>();
+        for (Field field : fields) {
+            findReference(field).ifPresent(any -> referring.add(field));
+        }
+        return referring;
     }
 
     /** Whether an operation may create things of this name. */
     boolean isProducible(String noun) {
-        return !references.target().catalog().producers(noun, operation).isEmpty();
+        return !target.catalog().producers(noun, operation).isEmpty();
     }
 
     /** Those fields that hold plain data, with the texts first. */
     List<Field> editable(List<Field> fields) {
         return fields.stream()
-                .filter(each -> !isGiven(each)
-                        && !isAddress(each)
-                        && !maySpoilLogin(each)
-                        && !References.looksLikeId(each)
-                        && !each.isPassword()
-                        && !isVersion(each))
+                .filter(each -> !isGiven(each) && !identifiesItem(each) && !each.isPassword() && !maySpoilLogin(each))
                 .sorted(Comparator.comparing((Field each) -> !each.isScalar())
                         .thenComparing(each -> Texts.isLabel(each)
                                 ? Texts.LABELS.indexOf(Words.of(each.name()))
@@ -300,11 +317,15 @@ final class Inputs {
                 .toList();
     }
 
+    private boolean identifiesItem(Field field) {
+        return isAddress(field) || References.looksLikeId(field) || isVersion(field);
+    }
+
     /** To find out that an optional field renames the experiment's own user would cost a restart. */
     private boolean maySpoilLogin(Field field) {
         return bare.isUpdate()
                 && !references.writes().senderOf(bare).exists()
-                && !references.target().isConsumer(bare)
+                && !target.isConsumer(bare)
                 && Placeholder.ofField(field.name()).isPresent();
     }
 
@@ -334,7 +355,7 @@ final class Inputs {
         Schema schema = field.schema();
         List<Object> guesses = new ArrayList<>(
                 references.sourced(field.name(), schema).stream().toList());
-        if (!schema.choices().isEmpty()) {
+        if (schema.isEnumeration()) {
             List<Object> choices = new ArrayList<>(schema.choices());
             choices.sort(Comparator.comparing(choice -> !schema.examples().contains(choice)));
             boolean areWords = choices.stream()
@@ -345,15 +366,14 @@ final class Inputs {
             choices.forEach(choice -> guesses.add(Templates.literal(choice)));
             return guesses;
         }
+        boolean isOwnId = bare.isUpdate() && Words.of(field.name()).equals("id");
         if (isIfMatch(field)) {
             references.entityTag(operation).ifPresent(guesses::add);
             guesses.addAll(references.echoed("version", bare));
             guesses.add("*");
         } else if (isIdempotencyKey(field)) {
             guesses.add(Templates.UUID);
-        } else if (isAddress(field)
-                || Words.endsWith(field.name(), VERSIONS)
-                || bare.isUpdate() && Words.of(field.name()).equals("id")) {
+        } else if (isAddress(field) || Words.endsWith(field.name(), VERSIONS) || isOwnId) {
             guesses.addAll(echoed(field));
             references.current(field.name(), operation).ifPresent(guesses::add);
         }

@@ -3,6 +3,7 @@ package dev.glomers.runner.init;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
@@ -14,7 +15,7 @@ import java.util.function.IntFunction;
  *
  * @param effect that of the write in a round of its own
  */
-record Limits(Target target, Writes writes, Reads reads, Request write, Reads.Effect effect) {
+record Limits(Target target, Reads reads, Request write, Reads.Effect effect) {
     /** If more requests of a series succeed, it has no limit that a round could afford to reach. */
     static final int MAX_COUNTED = 5;
 
@@ -25,10 +26,10 @@ record Limits(Target target, Writes writes, Reads reads, Request write, Reads.Ef
         }
         IntFunction<Request> repetitions = number -> write;
         int fitting = countFitting(round, repetitions);
-        Quantities quantities = new Quantities(target, writes, write, effect);
+        Quantities quantities = new Quantities(target, write, effect);
         if (fitting == 1) {
             draft().recordGuarded(write);
-        } else if (quantities.largest().filter(largest -> add(largest, "all")).isEmpty()) {
+        } else if (quantities.largest().flatMap(largest -> add(largest, "all")).isEmpty()) {
             if (fitting <= MAX_COUNTED) {
                 addLast(fitting, repetitions);
             } else {
@@ -52,7 +53,7 @@ record Limits(Target target, Writes writes, Reads reads, Request write, Reads.Ef
 
     /** Whether it acts on an item, with neither a text nor a quantity of its own. */
     private boolean isPlainAction() {
-        return !write.operation().pattern().endsWith("{}")
+        return !write.operation().endsWithId()
                 && !Templates.isUnique(write.keys())
                 && Field.in(write).stream()
                         .noneMatch(field -> Numbers.sentIn(field, write).isPresent());
@@ -70,15 +71,18 @@ record Limits(Target target, Writes writes, Reads reads, Request write, Reads.Ef
         // Users compete for a product or an event, but not for somebody's order.
         boolean isContested =
                 target.resourcesOf(write).stream().filter(target::hasFreshUser).noneMatch(target::isConsumer);
-        if ((isContested || round.send(series.apply(1)).isOk()) && add(series.apply(1), "by-other-user")) {
-            approachBy(series);
+        if (!isContested) {
+            isContested = round.send(series.apply(1)).isOk();
+        }
+        if (isContested) {
+            add(series.apply(1), "by-other-user").ifPresent(added -> approachBy(series));
         }
     }
 
     private void approachWithOtherParents() {
         List<Request> parents = parents();
-        if (draft().ownersOf(write.after()).stream().allMatch(draft().users()::isStep)
-                && (parents.size() > 1 || hasOtherUsers())) {
+        boolean needsNoState = draft().ownersOf(write.after()).stream().allMatch(draft().users()::isStep);
+        if (needsNoState && (parents.size() > 1 || hasOtherUsers())) {
             for (Request parent : parents) {
                 approachBy(number -> draft().redirected(write, Map.of(parent.name(), draft().twin(parent, number))));
             }
@@ -108,11 +112,12 @@ record Limits(Target target, Writes writes, Reads reads, Request write, Reads.Ef
 
     /** How many writes succeed in a row, including the one that the round has had. */
     private int countFitting(Round round, IntFunction<Request> series) {
-        int count = 1;
-        while (count <= MAX_COUNTED && round.send(series.apply(count)).isLike(effect.response())) {
-            count++;
+        for (int count = 1; count <= MAX_COUNTED; count++) {
+            if (!round.send(series.apply(count)).isLike(effect.response())) {
+                return count;
+            }
         }
-        return count;
+        return MAX_COUNTED + 1;
     }
 
     /** Adds the last request of a series that fits, with the earlier ones as its set-up. */
@@ -129,15 +134,15 @@ record Limits(Target target, Writes writes, Reads reads, Request write, Reads.Ef
         }
     }
 
-    /** Returns whether the variant works in a new round, and so has entered the workload. */
-    private boolean add(Request variant, String suffix) {
+    /** Returns the variant if it works in a new round, and so has entered the workload. */
+    private Optional<Request> add(Request variant, String suffix) {
         Request added = draft().addVariant(variant, variant.name() + "-" + suffix);
         draft().recordGuarded(added);
         Response response = reads.observe(added, draft().newRound()).response();
         if (!effect.isSeen() && response.isLike(effect.response())) {
             draft().test(added);
         }
-        return draft().isTested(added);
+        return Optional.of(added).filter(draft()::isTested);
     }
 
     private Draft draft() {

@@ -43,11 +43,16 @@ final class LockOuts {
     }
 
     void recordWorking(Request request) {
+        boolean isRepeatable = request.isRead() || target.isCreation(request);
         // A registration works without a session.
-        if (!target.isConsumer(request)
-                && !request.hasPassword()
-                && (request.isRead() || target.catalog().isCreation(request.operation()))) {
+        if (isRepeatable && !target.isConsumer(request) && !request.hasPassword()) {
             canaries.add(request);
+        }
+    }
+
+    void tryAsCanary(Request read) {
+        if (tryRead(read).isOk()) {
+            recordWorking(read);
         }
     }
 
@@ -92,22 +97,25 @@ final class LockOuts {
                 throw new Found(exclude(suspect, "locks the clients out: after it, " + failure.get()));
             }
             exclude(suspect, "ends the session: after it, " + failure.get());
-        } else if (target.probe().renewedLogins() > logins && endsSessionAgain(suspect)) {
-            exclude(suspect, "ends the session: after it, the client had to log in again");
+        } else if (target.probe().renewedLogins() > logins) {
+            confirmEndOfSession(suspect);
         }
     }
 
     /** The session may also have expired by itself. */
-    private boolean endsSessionAgain(Request suspect) {
+    private void confirmEndOfSession(Request suspect) {
         Round round = target.draft().newRound();
         round.send(suspect);
         int logins = target.probe().renewedLogins();
-        return failedCanary(suspect, round).isPresent() || target.probe().renewedLogins() > logins;
+        Optional<String> failure = failedCanary(suspect, round);
+        if (failure.isPresent() || target.probe().renewedLogins() > logins) {
+            exclude(suspect, "ends the session: after it, the client had to log in again");
+        }
     }
 
     /** A session can outlive its credentials. */
     private void checkLogin(Request write, Round round) {
-        if (reason(write.operation()).isPresent() || target.catalog().isCreation(write.operation())) {
+        if (excludes(write.operation()) || target.isCreation(write)) {
             return;
         }
         if (target.account().requests().size() > 1 && hasOtherPassword(write)) {
@@ -139,9 +147,9 @@ final class LockOuts {
                 .orElseGet(() -> canariesFor(suspect));
         for (Request canary : chosen) {
             Response answer = round.send(canary);
-            if (!answer.isOk()
-                    && answer.status() != 429
-                    && (canary.isRead() || !QUOTA_STATUSES.contains(answer.status()))) {
+            boolean isOverQuota =
+                    answer.status() == 429 || !canary.isRead() && QUOTA_STATUSES.contains(answer.status());
+            if (!answer.isOk() && !isOverQuota) {
                 return Optional.of(canary.operation() + " " + answer);
             }
         }
@@ -157,8 +165,7 @@ final class LockOuts {
         List<Request> usable = canaries.stream()
                 .distinct()
                 .filter(each -> target.hasFreshUser(each) == target.hasFreshUser(suspect))
-                .filter(each ->
-                        reason(each.operation()).isEmpty() && !each.operation().equals(suspect.operation()))
+                .filter(each -> !excludes(each.operation()) && !each.operation().equals(suspect.operation()))
                 .sorted(Comparator.comparing(Request::operation, Words.nearestTo(suspect.operation())))
                 .toList();
         List<Request> writes = usable.stream()
@@ -187,6 +194,10 @@ final class LockOuts {
 
     boolean isHarmful(Request variant) {
         return harmfulVariants.contains(variant.named(""));
+    }
+
+    boolean excludes(Operation operation) {
+        return reasons.containsKey(operation);
     }
 
     Optional<Omission> reason(Operation operation) {

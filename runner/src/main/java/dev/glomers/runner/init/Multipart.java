@@ -15,13 +15,13 @@ final class Multipart {
 
     static String of(Object fields, Schema schema) {
         StringBuilder text = new StringBuilder();
-        Trees.scalars(fields).forEach((place, value) -> {
-            Schema declared = schema.property(Trees.field(place));
+        Trees.scalars(fields).forEach((pointer, value) -> {
+            Schema declared = schema.property(Trees.field(pointer));
             Schema field = declared.is("array") ? declared.items() : declared;
             text.append("--%s\r\nContent-Disposition: form-data; name=\"%s\"%s\r\n"
                     .formatted(
                             BOUNDARY,
-                            Templates.literal(Trees.field(place)),
+                            Templates.literal(Trees.field(pointer)),
                             field.format().equals("binary")
                                     ? file(field.contentType().orElse("text/plain"), value)
                                     : "\r\n\r\n" + value));

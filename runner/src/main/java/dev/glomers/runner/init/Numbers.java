@@ -33,7 +33,7 @@ final class Numbers {
 
     /** Whether an optional field may be a stock or a balance, which is zero or unlimited by default. */
     static boolean mayBeSupply(Field field) {
-        return field.isNumber() && field.schema().choices().isEmpty() && !References.looksLikeId(field);
+        return field.isNumber() && !field.schema().isEnumeration() && !References.looksLikeId(field);
     }
 
     /** The value of a number, or of a decimal in a string. */
@@ -48,21 +48,21 @@ final class Numbers {
         return field.valueIn(request)
                 .filter(value -> Trees.isScalar(value)
                         && Templates.variables(value).isEmpty()
-                        && field.schema().choices().isEmpty())
+                        && !field.schema().isEnumeration())
                 .flatMap(value -> parsed(Templates.filled(value, Probe.FIRST_UNIQUE)));
     }
 
     /** The request with the nearest valid number in a field, as a string if the field takes one. */
     static Request with(Request request, Field field, double number) {
         Object valid = within(field.schema(), (long) number);
-        return request.with(field.place(), field.schema().is("string") ? valid.toString() : valid);
+        return request.with(field.pointer(), field.schema().is("string") ? valid.toString() : valid);
     }
 
     /** The nearest number that the schema allows. */
     static Object within(Schema schema, long wanted) {
         BigDecimal number = BigDecimal.valueOf(wanted);
         number = schema.minimum().map(number::max).orElse(number);
-        Optional<BigDecimal> step = schema.multipleOf().filter(each -> each.signum() > 0);
+        Optional<BigDecimal> step = schema.multipleOf();
         if (step.isPresent()) {
             number = number.divide(step.get(), 0, RoundingMode.CEILING).multiply(step.get());
         }

@@ -49,7 +49,7 @@ record Omission(Cause cause, String evidence) {
         if (response.status() == Response.NOT_SENT) {
             return Cause.NO_SET_UP;
         }
-        if (response.status() == Response.NONE || response.status() >= 500) {
+        if (response.hasFailed()) {
             return Cause.SERVER_ERROR;
         }
         return response.isDenied() ? Cause.DENIED : Cause.REFUSED;

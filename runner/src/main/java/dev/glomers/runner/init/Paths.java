@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -50,7 +49,7 @@ final class Paths {
         }
 
         String pattern() {
-            return Operation.get(path).pattern();
+            return Operation.of("GET", path).pattern();
         }
 
         boolean isWholePath() {
@@ -116,16 +115,12 @@ final class Paths {
             found = produced(item);
         }
         if (found.isEmpty()) {
-            found = filled(
-                    item,
-                    each -> references.sourced(each.name(), each.schema()).stream()
-                            .toList());
+            found = filled(item, this::sourced);
         }
         if (!found.isEmpty()) {
             known.put(item.path, found);
             // A POST to an item may insist on a new name.
-            boolean isPostToItem =
-                    item.mayBeCreated() && item.operation.method().equals("POST");
+            boolean isPostToItem = item.mayBeCreated() && item.operation.is("POST");
             return Stream.concat(
                             found.stream(),
                             filled(item, each -> isPostToItem ? invented(each) : List.of()).stream()
@@ -142,18 +137,21 @@ final class Paths {
                 .isEmpty();
     }
 
+    private List<Object> sourced(Parameter parameter) {
+        return references.sourced(parameter.name(), parameter.schema()).stream().toList();
+    }
+
+    private boolean isLinkedToWrite(Parameter parameter) {
+        return parameter.schema().source().orElse(null) instanceof Source.Response source
+                && target.catalog()
+                        .named(source.after().orElse(source.operation()))
+                        .filter(Operation::isWriting)
+                        .isPresent();
+    }
+
     /** The item is one that an earlier request of the round creates. */
     private List<String> produced(Item item) {
-        List<String> linked = filled(
-                item,
-                each -> each.schema().source().orElse(null) instanceof Source.Response source
-                                && target.catalog()
-                                        .named(source.after().orElse(source.operation()))
-                                        .filter(Operation::isWriting)
-                                        .isPresent()
-                        ? references.sourced(each.name(), each.schema()).stream()
-                                .toList()
-                        : List.of());
+        List<String> linked = filled(item, each -> isLinkedToWrite(each) ? sourced(each) : List.of());
         if (!linked.isEmpty()) {
             return linked;
         }
@@ -223,7 +221,8 @@ final class Paths {
                             .limit(1)
                             .toList())) {
                 Response found = round.send(writes.readAt(read.get(), guess));
-                if (found.isOk() && isSameItem(round.setUp(producer), found)) {
+                Response created = round.setUp(producer);
+                if (found.isOk() && isSameItem(created, found)) {
                     return List.of(guess);
                 }
             }
@@ -317,17 +316,21 @@ final class Paths {
             // The client may be allowed to write what it must not read.
             return guesses.stream().limit(MAX_UNCONFIRMED).toList();
         }
-        Supplier<Optional<String>> search = () -> guesses.stream()
-                .filter(guess -> round.send(writes.readAt(read.get(), guess)).isOk())
-                .findFirst();
-        return search
-                .get()
-                .or(() -> {
-                    // A background job may create the item.
-                    target.connection().sleep(Duration.ofSeconds(1));
-                    return search.get();
-                })
-                .stream()
-                .toList();
+        Optional<String> found = firstReadable(read.get(), guesses, round);
+        if (found.isEmpty()) {
+            // A background job may create the item.
+            target.connection().sleep(Duration.ofSeconds(1));
+            found = firstReadable(read.get(), guesses, round);
+        }
+        return found.stream().toList();
+    }
+
+    private Optional<String> firstReadable(Operation read, List<String> paths, Round round) {
+        for (String path : paths) {
+            if (round.send(writes.readAt(read, path)).isOk()) {
+                return Optional.of(path);
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -25,7 +25,7 @@ record Prerequisites(Target target, Writes writes) {
         }
         String item = resources.get(resources.size() - 1).operation().pattern() + "/{}/";
         target.catalog().all().stream()
-                .filter(each -> each.method().equals("POST") && each.pattern().startsWith(item))
+                .filter(each -> each.is("POST") && each.pattern().startsWith(item))
                 .sorted(Words.nearestTo(request.operation()))
                 .limit(MAX_GUESSES)
                 .forEach(writes::working);
@@ -34,8 +34,7 @@ record Prerequisites(Target target, Writes writes) {
     /** The request after other writes, and then with one changed value in its set-up. */
     Stream<Request> all(Request request) {
         List<Request> sequences = afterOthers(request);
-        Optional<Response> failure = writes.failure(request.operation());
-        if (failure.filter(Response::isDenied).isPresent()) {
+        if (writes.isDenied(request.operation())) {
             return sequences.stream().limit(2);
         }
         Stream<Request> afterLarger = sequences.stream()
@@ -64,18 +63,17 @@ record Prerequisites(Target target, Writes writes) {
 
     /** The request with a zero or an empty list, which may be all that a field accepts. */
     private Stream<Request> emptied(Request request) {
-        return Field.in(request).stream()
-                .filter(field -> field.isRequired() && !writes.inputsOf(request).isGiven(field))
+        return target.freeFields(request)
+                .filter(Field::isRequired)
                 .flatMap(field -> field.schema().is("array")
-                        ? Stream.of(request.with(field.place(), List.of()))
+                        ? Stream.of(request.with(field.pointer(), List.of()))
                         : Numbers.sentIn(field, request).map(any -> Numbers.with(request, field, 0)).stream())
                 .limit(MAX_GUESSES);
     }
 
     private Stream<Request> changedSetUps(
             Request request, Request step, BiFunction<Request, Field, Stream<Request>> changes) {
-        return Field.in(step).stream()
-                .filter(field -> !writes.inputsOf(step).isGiven(field))
+        return target.freeFields(step)
                 .flatMap(field -> changes.apply(step, field))
                 .filter(changed -> !changed.equals(step))
                 .map(changed -> target.draft().withSetUp(request, changed));
@@ -95,7 +93,7 @@ record Prerequisites(Target target, Writes writes) {
         } else if (current instanceof String text) {
             values.add(Texts.past(text));
         }
-        return values.stream().map(value -> step.with(field.place(), value));
+        return values.stream().map(value -> step.with(field.pointer(), value));
     }
 
     /** The request after each of the likeliest other writes on its resources, and at last after several together. */
@@ -118,7 +116,7 @@ record Prerequisites(Target target, Writes writes) {
                     .filter(each -> !target.draft().users().isStep(each))
                     .toList();
             if (proven.stream().allMatch(each -> related.contains(each) && !needsMore(each, request))) {
-                sequences.add(proven.stream().map(Request::name).toList());
+                sequences.add(Request.namesOf(proven));
             }
         }
         List<String> likeliest = related.stream()
@@ -183,7 +181,7 @@ record Prerequisites(Target target, Writes writes) {
                 .thenComparing(each -> refusal.filter(text -> text.mentionsPathOf(each.operation()))
                         .isEmpty())
                 .thenComparing(each -> Collections.disjoint(target.resourcesOf(each), target.resourcesOf(request)))
-                .thenComparing(each -> target.catalog().isCreation(each.operation()) && !target.isConsumer(each))
+                .thenComparing(each -> target.isCreation(each) && !target.isConsumer(each))
                 // The newest link of a chain of states is the one that has not been tried yet.
                 .thenComparing(each -> -each.after().size())
                 .thenComparing(each -> needsMore(each, request))

@@ -73,7 +73,7 @@ final class Probe {
 
     Response get(String path) {
         return send(
-                new Request(Operation.get(path), Templates.literal(path).toString(), Map.of()),
+                new Request(Operation.of("GET", path), Templates.literal(path).toString(), Map.of()),
                 Map.of(),
                 nextUnique(),
                 0);

@@ -6,14 +6,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Searches for the numbers with which one write fits and two do not, such as the whole balance. Any number can be such a
  * quantity, in the write or in its set-up. The changes of the reads suggest the values, and the service decides.
  */
-record Quantities(Target target, Writes writes, Request write, Reads.Effect effect) {
+record Quantities(Target target, Request write, Reads.Effect effect) {
     private static final int MAX_FIELDS = 4;
     private static final int MAX_FACTORS = 4;
     /** Where the search for a limit that no read shows begins. A much larger quantity could keep a service busy. */
@@ -61,9 +60,8 @@ record Quantities(Target target, Writes writes, Request write, Reads.Effect effe
     }
 
     private List<Field> numbersOf(Request request) {
-        return Field.in(request).stream()
-                .filter(field -> Numbers.sentIn(field, request).isPresent()
-                        && !writes.inputsOf(request).isGiven(field))
+        return target.freeFields(request)
+                .filter(field -> Numbers.sentIn(field, request).isPresent())
                 .sorted(Comparator.comparing(References::looksLikeId))
                 .limit(MAX_FIELDS)
                 .toList();
@@ -83,12 +81,12 @@ record Quantities(Target target, Writes writes, Request write, Reads.Effect effe
         for (Reads.Reading reading : effect.readings()) {
             Map<List<String>, Double> before = numbersIn(reading.before());
             Map<List<String>, Double> after = numbersIn(reading.after());
-            before.forEach((place, old) -> {
-                double step = after.getOrDefault(place, old) - old;
+            before.forEach((pointer, old) -> {
+                double step = after.getOrDefault(pointer, old) - old;
                 if (step != 0) {
                     toZero.add(-old / step);
                     before.forEach((other, bound) -> {
-                        if (step > 0 && bound > old && other.size() == place.size()) {
+                        if (step > 0 && bound > old && other.size() == pointer.size()) {
                             toNeighbour.add((bound - old) / step);
                         }
                     });
@@ -108,22 +106,23 @@ record Quantities(Target target, Writes writes, Request write, Reads.Effect effe
         Map<List<String>, Double> numbers = new LinkedHashMap<>();
         // A line of a page may read "7 left".
         response.content()
-                .forEach((place, value) -> Numbers.parsed(
+                .forEach((pointer, value) -> Numbers.parsed(
                                 response.isPage() ? value.toString().replaceAll("^\\D+|\\D+$", "") : value)
                         .filter(number -> !target.probe().differences().isCurrentTime(number))
-                        .ifPresent(number -> numbers.put(place, number)));
+                        .ifPresent(number -> numbers.put(pointer, number)));
         return numbers;
     }
 
     /** The first candidate that the service accepts, if it refuses its repetition. The refused ones use nothing up. */
     private Optional<Request> fittingOnce(Stream<Request> candidates) {
         Round round = target.draft().newRound();
-        Predicate<Request> fits = each -> round.send(each).isLike(effect.response());
-        return candidates
-                .distinct()
-                .filter(each -> !each.equals(write))
-                .filter(fits)
-                .findFirst()
-                .filter(fits.negate());
+        for (Request candidate :
+                candidates.distinct().filter(each -> !each.equals(write)).toList()) {
+            if (round.send(candidate).isLike(effect.response())) {
+                boolean fitsTwice = round.send(candidate).isLike(effect.response());
+                return fitsTwice ? Optional.empty() : Optional.of(candidate);
+            }
+        }
+        return Optional.empty();
     }
 }

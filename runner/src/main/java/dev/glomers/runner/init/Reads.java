@@ -35,7 +35,7 @@ final class Reads {
 
     private final Set<Operation> observed = new LinkedHashSet<>();
 
-    /** The places at which each read has changed within a second without a write. The lines of a page have no fixed places. */
+    /** The pointers at which each read has changed within a second without a write. The lines of a page have no fixed positions. */
     private final Map<Operation, Set<List<String>>> drifting = new LinkedHashMap<>();
 
     private final boolean isSmall;
@@ -61,11 +61,16 @@ final class Reads {
                 all.add(read);
             });
         }
-        isSmall = all.stream().filter(read -> !target.isConsumer(read)).count() <= MAX_UNRELATED_LISTS;
+        List<Request> shared =
+                all.stream().filter(read -> !target.isConsumer(read)).toList();
+        isSmall = shared.size() <= MAX_UNRELATED_LISTS;
         if (isSmall) {
-            all.removeIf(read -> !target.isConsumer(read)
-                    && (lockOuts.tryRead(read).status() == Response.NONE
-                            || lockOuts.reason(read.operation()).isPresent()));
+            for (Request read : shared) {
+                Response response = lockOuts.tryRead(read);
+                if (response.status() == Response.NONE || lockOuts.excludes(read.operation())) {
+                    all.remove(read);
+                }
+            }
         }
     }
 
@@ -76,11 +81,12 @@ final class Reads {
 
     /** A list of only the items that belong to a fresh resource, for each parameter that can name one. */
     private List<Request> filtered(Request list, Inputs inputs) {
-        return Field.of(list.operation()).stream()
-                .filter(field ->
-                        field.isIn(Request.QUERY) && field.valueIn(list).isEmpty() && inputs.refers(field))
+        List<Field> unused = Field.of(list.operation()).stream()
+                .filter(field -> field.isIn(Request.QUERY) && !field.isSentIn(list))
+                .toList();
+        return inputs.findReferring(unused).stream()
                 .filter(field -> !Ids.stem(field.name()).equals(list.operation().noun()))
-                .map(field -> list.with(field.place(), inputs.candidates(field).get(0)))
+                .map(field -> inputs.withGuess(list, field))
                 .filter(target::isConsumer)
                 .map(draft::add)
                 .toList();
@@ -127,19 +133,19 @@ final class Reads {
             if (!isRedundant(read, write, showing)) {
                 Response now = round.read(read);
                 // Two users may see the same.
-                if (answers.add(List.of(read.target(), now.text())) && shows(read, old, now, write, round)) {
-                    showing.add(read);
-                    readings.add(new Reading(old, now));
+                if (answers.add(List.of(read.target(), now.text()))) {
+                    confirmChange(read, old, now, write, round).ifPresent(reading -> {
+                        showing.add(read);
+                        readings.add(reading);
+                    });
                 }
             }
         });
         // The remaining reads are about the item that the write has created. For a variant, a list is enough.
         if (draft.originalOf(write).isEmpty() || showing.stream().noneMatch(read -> isRelated(read, write))) {
-            reads.stream()
-                    .filter(read ->
-                            !before.containsKey(read) && round.send(read).isOk())
-                    .findFirst()
-                    .ifPresent(showing::add);
+            List<Request> remaining =
+                    reads.stream().filter(read -> !before.containsKey(read)).toList();
+            round.firstAccepted(remaining).ifPresent(showing::add);
         }
         return showing;
     }
@@ -154,8 +160,7 @@ final class Reads {
                     .anyMatch(other -> other.operation().equals(read.operation()) && target.isConsumer(other));
         }
         // A creation that a kill cuts off has no id, and so needs a list of its kind.
-        return showing.stream()
-                .anyMatch(other -> !target.catalog().isCreation(write.operation()) || isRelated(other, write));
+        return showing.stream().anyMatch(other -> !target.isCreation(write) || isRelated(other, write));
     }
 
     /** A large API has too many reads to send them all, and its logs record the order of any two writes. */
@@ -169,20 +174,18 @@ final class Reads {
                     && !target.isConsumer(read)
                     && target.catalog().find("POST", read.operation().pattern()).isPresent()
                     && !isOfResource(read, write);
-            return !isOtherList
-                    || write.is("POST")
-                            && (target.isConsumer(write)
-                                    || !target.catalog().isCreation(write.operation())
-                                    || !Templates.isUnique(write.input()));
+            boolean createsIndependentItem =
+                    !target.isConsumer(write) && target.isCreation(write) && Templates.isUnique(write.input());
+            return !isOtherList || write.is("POST") && !createsIndependentItem;
         }
-        return target.isConsumer(read)
-                && (isItem(read) && isOfResource(read, read) || draft.isTested(read) || isBesideAction(read, write));
+        boolean isOfParent = isItem(read) && isOfResource(read, read);
+        return target.isConsumer(read) && (isOfParent || draft.isTested(read) || isBesideAction(read, write));
     }
 
     /** Paying an order may show only in that order's invoice. */
     private boolean isBesideAction(Request read, Request write) {
         return write.is("POST")
-                && !target.catalog().isCreation(write.operation())
+                && !target.isCreation(write)
                 && target.resourcesOf(read).equals(target.resourcesOf(write));
     }
 
@@ -190,44 +193,52 @@ final class Reads {
         return target.resourcesOf(consumer).stream().anyMatch(resource -> isRelated(read, resource));
     }
 
-    private boolean shows(Request read, Response before, Response after, Request write, Round round) {
-        if (before.status() >= 500
-                || before.status() == Response.NONE
-                || before.text().contains("\0")) {
+    /** Returns the two responses if the write has made them differ. */
+    private Optional<Reading> confirmChange(Request read, Response before, Response after, Request write, Round round) {
+        Optional<Reading> reading = Optional.of(new Reading(before, after));
+        boolean isBinary = before.text().contains("\0");
+        if (before.hasFailed() || isBinary) {
             useless.add(read.operation());
-            return false;
+            return Optional.empty();
         }
         if (!before.isOk() || !after.isOk()) {
+            boolean hasAppeared = before.isAbsent() && after.isOk();
+            boolean hasGone = before.isOk() && after.isAbsent();
             // That an item is gone needs no proof by each of its parts.
-            return (after.isOk() || isRelated(read, write) || !write.is("DELETE"))
-                    && before.isOk() != after.isOk()
-                    && List.of(404, 410).contains(Math.max(before.status(), after.status()));
+            boolean isPartOfDeleted = write.is("DELETE") && !isRelated(read, write);
+            return hasAppeared || hasGone && !isPartOfDeleted ? reading : Optional.empty();
         }
         Set<List<String>> changes = target.probe().differences().between(before, after);
-
         if (changes.isEmpty()) {
-            return false;
+            return Optional.empty();
         }
+        Set<List<String>> noise = findNoise(read, after, round);
         boolean isUnrelated = draft.setUpOf(read).isEmpty() && !isRelated(read, write) && !after.isPage();
+        if (!isUnrelated) {
+            return noise.containsAll(changes) ? Optional.empty() : reading;
+        }
+        if (!noise.isEmpty()) {
+            useless.add(read.operation());
+            return Optional.empty();
+        }
+        // A ledger gets an entry or a setting gets its value, whereas statistics only count.
+        Map<List<String>, Object> now = after.content();
+        boolean hasOtherEntries = now.size() != before.content().size();
+        boolean hasSentValue =
+                changes.stream().anyMatch(pointer -> target.probe().hasMadeUp(now.getOrDefault(pointer, "")));
+        return hasOtherEntries || hasSentValue ? reading : Optional.empty();
+    }
+
+    /** Where a read changes without a write. */
+    private Set<List<String>> findNoise(Request read, Response latest, Round round) {
         if (!drifting.containsKey(read.operation())) {
             // An uptime and the date of a fresh token have whole seconds.
             target.connection().sleep(Duration.ofSeconds(1));
         }
-        Set<List<String>> noise = target.probe().differences().between(after, round.send(read));
+        Set<List<String>> noise = target.probe().differences().between(latest, round.send(read));
         noise.addAll(drifting.computeIfAbsent(
-                read.operation(), first -> after.isPage() ? Set.of() : new LinkedHashSet<>(noise)));
-        if (isUnrelated) {
-            if (!noise.isEmpty()) {
-                useless.add(read.operation());
-            }
-            // A ledger gets an entry or a setting gets its value, whereas statistics only count.
-            Map<List<String>, Object> now = after.content();
-            return noise.isEmpty()
-                    && (now.size() != before.content().size()
-                            || changes.stream()
-                                    .anyMatch(place -> target.probe().hasMadeUp(now.getOrDefault(place, ""))));
-        }
-        return !noise.containsAll(changes);
+                read.operation(), first -> latest.isPage() ? Set.of() : new LinkedHashSet<>(noise)));
+        return noise;
     }
 
     /** The reads as their usual users send them, and then as the writer does, who may see more, or be the round's only user. */

@@ -15,7 +15,7 @@ final class RecordedGuesses {
     private static final int MAX_SINGLE_FIELDS = 8;
 
     private final Request first;
-    /** The recorded text at each place for which the first guess has neither a reference nor a constant. */
+    /** The recorded text at each pointer for which the first guess has neither a reference nor a constant. */
     private final Map<List<String>, String> texts = new LinkedHashMap<>();
 
     RecordedGuesses(Request first, Inputs inputs) {
@@ -23,25 +23,25 @@ final class RecordedGuesses {
         for (Field field : Field.in(first)) {
             Object sent = field.valueIn(first).orElse(Trees.NULL);
             if (field.schema().recorded().stream().findFirst().orElse(0) instanceof String text
-                    && field.schema().choices().isEmpty()
+                    && !field.schema().isEnumeration()
                     && !inputs.isGiven(field)
                     && RecordedText.candidates(text).contains(sent.toString())
                     && !RecordedText.unique(text).isEmpty()) {
-                texts.put(field.place(), text);
+                texts.put(field.pointer(), text);
             }
         }
     }
 
     /** The request as it was recorded, and then with more and more unique texts. */
     List<Request> all() {
-        List<Request> guesses = new ArrayList<>(List.of(varied((place, text) -> false, 0)));
+        List<Request> guesses = new ArrayList<>(List.of(varied((pointer, text) -> false, 0)));
         texts.keySet().stream()
                 .limit(MAX_SINGLE_FIELDS)
-                .forEach(one -> guesses.add(varied((place, text) -> place.equals(one), 0)));
+                .forEach(one -> guesses.add(varied((pointer, text) -> pointer.equals(one), 0)));
         // Addresses, codes and numbers, but neither names nor dates.
-        guesses.add(varied((place, text) -> text.matches("(?!\\d{4}-).*[\\d@].*"), 0));
-        guesses.add(varied((place, text) -> true, 0));
-        guesses.add(varied((place, text) -> true, 1));
+        guesses.add(varied((pointer, text) -> text.matches("(?!\\d{4}-).*[\\d@].*"), 0));
+        guesses.add(varied((pointer, text) -> true, 0));
+        guesses.add(varied((pointer, text) -> true, 1));
         return guesses;
     }
 

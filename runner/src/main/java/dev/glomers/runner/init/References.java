@@ -1,7 +1,6 @@
 package dev.glomers.runner.init;
 
 import dev.glomers.runner.init.api.Operation;
-import dev.glomers.runner.init.api.Parameter;
 import dev.glomers.runner.init.api.Placeholder;
 import dev.glomers.runner.init.api.Procedure;
 import dev.glomers.runner.init.api.Schema;
@@ -59,8 +58,7 @@ record References(Target target, Writes writes) {
 
     /** Whether a template takes its value from a read of what all rounds share. */
     boolean isFixture(Object template) {
-        return target.draft().ownersOf(Templates.variables(template)).stream()
-                .anyMatch(each -> each.isRead() && !target.isConsumer(each));
+        return target.draft().sourcesOf(template).stream().anyMatch(each -> each.isRead() && !target.isConsumer(each));
     }
 
     /** What the login captures under this name. With a user for each round, the login is a request of the draft. */
@@ -117,8 +115,8 @@ record References(Target target, Writes writes) {
         Object regex = recorded.flatMap(capture -> Trees.at(capture, List.of("regex")))
                 .orElse("\"(?:id|" + name.replaceAll("\\W", ".") + ")\": *\"?([^\",}]+)");
         return Stream.concat(recorded.stream(), Stream.of(Map.of("regex", regex), Map.of("regex", "(?s)^.*" + regex)))
-                .<Object>map(capture -> draft.capture(read, name, capture))
-                .filter(draft::isFresh)
+                .map(capture -> draft.capture(read, name, capture))
+                .<Object>flatMap(id -> draft.confirmFresh(id).stream())
                 .findFirst();
     }
 
@@ -132,9 +130,9 @@ record References(Target target, Writes writes) {
     /** The ids of the resource that a field's name suggests: those of an account for {@code from_account_id}. */
     List<Object> named(Field field, Operation consumer) {
         String stem = Ids.stem(field.name());
-        if (stem.isEmpty() && field.place().size() > 2) {
+        if (stem.isEmpty() && field.pointer().size() > 2) {
             stem = Words.singular(
-                    Trees.field(field.place().subList(1, field.place().size() - 1)));
+                    Trees.field(field.pointer().subList(1, field.pointer().size() - 1)));
         }
         if (stem.isEmpty() && looksLikeId(field)) {
             stem = consumer.procedure()
@@ -144,14 +142,11 @@ record References(Target target, Writes writes) {
         }
         // One number with a name such as seats counts them.
         boolean isCount = field.isNumber()
-                && Words.isPlural(field.place().get(field.place().size() - 1));
-        if (!field.isScalar() || field.schema().is("boolean") || Texts.isLabel(field) || isCount) {
-            return List.of();
-        }
-        if (stem.equals("email")
-                || Words.key(field.name()).equals("username")
-                        && consumer.parameters(Parameter.In.PATH).isEmpty()) {
-            // These more often name something new.
+                && Words.isPlural(field.pointer().get(field.pointer().size() - 1));
+        boolean isPlainData = !field.isScalar() || field.schema().is("boolean") || Texts.isLabel(field) || isCount;
+        boolean namesNewUser =
+                stem.equals("email") || Words.key(field.name()).equals("username") && consumer.hasFixedPath();
+        if (isPlainData || namesNewUser) {
             return List.of();
         }
         if (stem.matches("parent(-.*)?") && List.of("GET", "POST").contains(consumer.method())) {
@@ -186,7 +181,7 @@ record References(Target target, Writes writes) {
     private List<Object> attached(String noun, Field field, Operation consumer) {
         String collection = consumer.pattern().replaceFirst("/\\{}$", "");
         return target.catalog().producers(noun, consumer).stream()
-                .filter(each -> each.method().equals("POST") && each.pattern().length() < collection.length())
+                .filter(each -> each.is("POST") && each.pattern().length() < collection.length())
                 .map(writes::working)
                 .flatMap(Optional::stream)
                 .findFirst()
@@ -210,21 +205,23 @@ record References(Target target, Writes writes) {
     /** For a nested object with an id, such as the type of a pet: the fields of an item that the round has created. */
     Optional<Object> embedded(Field object, Operation consumer) {
         Set<String> names = object.schema().allProperties().keySet();
-        if (object.place().size() == 1
+        if (object.pointer().size() == 1
                 || !names.contains("id")
                 || object.schema().property("id").source().isPresent()) {
             return Optional.empty();
         }
-        return Stream.of(object.name(), object.schema().name().replaceFirst("(?i)dto$", ""))
-                .filter(noun -> !Words.key(noun).equals(Words.key(consumer.noun())))
-                .flatMap(noun -> producer(noun, consumer).stream())
-                .filter(producer -> fieldOf(producer, "id").isPresent())
-                .findFirst()
-                .map(producer -> {
-                    Map<String, Object> fields = new LinkedHashMap<>();
-                    names.forEach(name -> fieldOf(producer, name).ifPresent(value -> fields.put(name, value)));
-                    return fields;
-                });
+        for (String noun : List.of(object.name(), object.schema().name().replaceFirst("(?i)dto$", ""))) {
+            boolean isOwnKind = Words.key(noun).equals(Words.key(consumer.noun()));
+            Optional<Request> producer = isOwnKind ? Optional.empty() : producer(noun, consumer);
+            Map<String, Object> fields = new LinkedHashMap<>();
+            for (String name : names) {
+                producer.flatMap(each -> fieldOf(each, name)).ifPresent(value -> fields.put(name, value));
+            }
+            if (fields.containsKey("id")) {
+                return Optional.of(fields);
+            }
+        }
+        return Optional.empty();
     }
 
     /** The fields with this name that the round's user has sent or got, such as an address or a refresh token. */
@@ -247,15 +244,14 @@ record References(Target target, Writes writes) {
             return List.of();
         }
         Request item = resources.get(resources.size() - 1);
-        return Trees.scalars(target.draft().sample(item).body()).entrySet().stream()
-                .filter(field -> Numbers.parsed(field.getValue())
-                        .filter(number -> number > 1)
-                        .isPresent())
-                .map(Map.Entry::getKey)
-                .filter(place -> Templates.canName(place)
-                        && !target.draft().varyingPlaces(item).contains(place))
+        Map<List<String>, Object> numbers =
+                Trees.scalars(target.draft().sample(item).body());
+        numbers.values().removeIf(value -> Numbers.parsed(value).orElse(0.0) <= 1);
+        numbers.keySet().removeAll(target.draft().varyingPointers(item));
+        return numbers.keySet().stream()
+                .filter(Templates::canName)
                 .limit(2)
-                .<Object>map(place -> Templates.variable(item.name(), place))
+                .<Object>map(pointer -> Templates.variable(item.name(), pointer))
                 .toList();
     }
 
@@ -267,16 +263,17 @@ record References(Target target, Writes writes) {
                     .filter(Response::isOk)
                     .map(Response::body)
                     .orElse("");
-            List<String> place = Ids.listIn(body).orElse(List.of());
-            for (Map.Entry<String, Object> item : Trees.children(
-                            Trees.at(body, place).filter(List.class::isInstance).orElse(""))
+            List<String> pointer = Ids.listIn(body).orElse(List.of());
+            for (Map.Entry<String, Object> item : Trees.children(Trees.at(body, pointer)
+                            .filter(List.class::isInstance)
+                            .orElse(""))
                     .entrySet()) {
                 boolean isFresh = target.isConsumer(list.orElseThrow())
                         || target.account().exists();
                 List<Object> ids = new ArrayList<>();
-                for (List<String> inner : Ids.places(item.getValue(), name, noun, schema)) {
+                for (List<String> inner : Ids.pointers(item.getValue(), name, noun, schema)) {
                     Object id = Trees.at(item.getValue(), inner).orElseThrow();
-                    List<String> whole = Stream.concat(Trees.below(place, item.getKey()).stream(), inner.stream())
+                    List<String> whole = Stream.concat(Trees.below(pointer, item.getKey()).stream(), inner.stream())
                             .toList();
                     // An id with both letters and digits may be random, and differ in the next test.
                     boolean isConstant = !isFresh && id.toString().matches("\\d{1,6}|\\D+");
@@ -303,12 +300,12 @@ record References(Target target, Writes writes) {
 
     private Optional<String> fieldOf(Request producer, String name) {
         return Trees.scalars(target.draft().sample(producer).body()).keySet().stream()
-                .filter(place -> !place.isEmpty() && place.size() <= 2 && Templates.canName(place))
-                .filter(place -> Words.key(Trees.field(place))
+                .filter(pointer -> !pointer.isEmpty() && pointer.size() <= 2 && Templates.canName(pointer))
+                .filter(pointer -> Words.key(Trees.field(pointer))
                         .replaceFirst("^default", "")
                         .equals(Words.key(name)))
                 .findFirst()
-                .map(place -> Templates.variable(producer.name(), place));
+                .map(pointer -> Templates.variable(producer.name(), pointer));
     }
 
     /** What an earlier write has sent in place of the text that the user has typed again for this field of a recording. */
@@ -350,7 +347,9 @@ record References(Target target, Writes writes) {
     /** The entity tag of the item that a write is about. */
     Optional<Object> entityTag(Operation write) {
         return readOfItem(write)
-                .filter(read -> target.draft().sample(read).header("etag").isPresent())
-                .map(read -> target.draft().capture(read, "etag", "${headers.ETag}"));
+                .flatMap(read -> target.draft()
+                        .sample(read)
+                        .header("etag")
+                        .map(tag -> target.draft().capture(read, "etag", "${headers.ETag}")));
     }
 }

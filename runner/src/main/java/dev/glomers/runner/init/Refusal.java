@@ -23,32 +23,36 @@ record Refusal(int status, String message) {
     private static final List<String> ENVELOPE =
             List.of("input", "url", "id", "timestamp", "instance", "stack", "trace", "traceId", "requestId");
     /** In a list of complaints, these keys have the name of the field. */
-    private static final List<String> POINTERS = List.of("path", "param", "field", "loc", "property");
+    private static final List<String> FIELD_KEYS = List.of("path", "param", "field", "loc", "property");
 
-    private static final Pattern OFFER = Pattern.compile(
-            "(?i)(?:one of|(?:allowed|valid|possible|supported) (?:values|\\w+s(?= are|:))|(?:either|e\\.g\\.,?|such as)(?= ['\"`“‘])|(?:must|should) be(?= ['\"`“]|\\s\\w+ or ))(?: are| the following(?: values)?)?([^.;\\n]+)");
+    /** The phrases that introduce valid values. Some are common in prose, and count only before a quote or a choice. */
+    private static final List<String> OFFERING = List.of(
+            "one of",
+            "(?:allowed|valid|possible|supported) (?:values|\\w+s(?= are|:))",
+            "(?:either|e\\.g\\.,?|such as)(?= ['\"`“‘])",
+            "(?:must|should) be(?= ['\"`“]|\\s\\w+ or )");
+
+    private static final String FILLER = "(?: are| the following(?: values)?)?";
+    private static final String REST_OF_SENTENCE = "([^.;\\n]+)";
+    private static final Pattern OFFER =
+            Pattern.compile("(?i)(?:" + String.join("|", OFFERING) + ")" + FILLER + REST_OF_SENTENCE);
     /** How validators, ORMs and databases name a field that they miss. The group is its name. */
     private static final List<Pattern> MISSING = Stream.of(
                     "(?:missing|required)(?: required)?(?: \\w+ \\w+(?=:)| field| property| parameter| key)?:? ['\"`]?(\\w+)",
                     "(\\w+)['\"`\\]:]* (?:this field |field )?(?:is required|required|is missing|not present|can(?:'t|not) be|(?:must|should) (?:not )?be)",
                     "(?:null value in column|\\(reading|destructure property|value is empty:|KeyError:) ['\"]?(\\w+)",
-                    "^(?:" + String.join("|", POINTERS) + ") (\\w+)$")
+                    "^(?:" + String.join("|", FIELD_KEYS) + ") (\\w+)$")
             .map(regex -> Pattern.compile(regex, Pattern.CASE_INSENSITIVE | Pattern.MULTILINE))
             .toList();
 
     static Refusal of(Request request, Response response) {
         StringJoiner message = new StringJoiner("\n");
-        Trees.scalars(response.isPage() ? response.visibleText().replaceAll("\\s+", " ") : response.body())
-                .forEach((place, value) -> {
-                    if (value instanceof String
-                            && (Collections.disjoint(place, ENVELOPE) || isComplaintAboutField(place))) {
-                        // Django and Rails list their complaints below the names of the fields.
-                        boolean isBelowField = place.size() > 1
-                                && (!ValuePath.isIndex(place.get(place.size() - 2))
-                                        || value.toString().matches("\\w+") && POINTERS.contains(Trees.field(place)));
-                        message.add((isBelowField ? Trees.field(place) + " " : "") + value);
-                    }
-                });
+        Object body = response.isPage() ? response.visibleText().replaceAll("\\s+", " ") : response.body();
+        Trees.scalars(body).forEach((pointer, value) -> {
+            if (value instanceof String line && !isInEnvelope(pointer)) {
+                message.add(needsItsKey(pointer, line) ? Trees.field(pointer) + " " + line : line);
+            }
+        });
         // Equal complaints must be equal although they quote different values.
         String text = Cut.at(
                 message.toString(), response.isPage() && response.status() >= 500 ? MAX_LENGTH_OF_CRASH : MAX_LENGTH);
@@ -73,8 +77,18 @@ record Refusal(int status, String message) {
     }
 
     /** A field of the request can have the name of a part of the envelope, as in {@code {url: [...]}}. */
-    private static boolean isComplaintAboutField(List<String> place) {
-        return Collections.indexOfSubList(place, List.of("url", "0")) >= 0;
+    private static boolean isInEnvelope(List<String> pointer) {
+        return !Collections.disjoint(pointer, ENVELOPE) && Collections.indexOfSubList(pointer, List.of("url", "0")) < 0;
+    }
+
+    /** Django and Rails list their complaints below the names of the fields. */
+    private static boolean needsItsKey(List<String> pointer, String line) {
+        boolean isNameOfField = line.matches("\\w+") && FIELD_KEYS.contains(Trees.field(pointer));
+        return pointer.size() > 1 && (isNameOfField || !ValuePath.isIndex(pointer.get(pointer.size() - 2)));
+    }
+
+    boolean isLike(Refusal other) {
+        return kind().equals(other.kind());
     }
 
     /** Equal for refusals that differ only in the ids and numbers that they quote, or in the order of their complaints. */

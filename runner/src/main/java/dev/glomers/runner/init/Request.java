@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param path includes the base path
  * @param input a tree with {@link #QUERY}, {@link #HEADERS} and {@link #BODY}, which are all optional
  * @param after the requests that must precede it, besides those whose variables it uses
- * @param handling its other keys in the workload, such as {@code ok} and {@code result}
+ * @param handling its other keys in the workload, such as {@code pages} and {@code result}
  */
 record Request(
         String name, Operation operation, String path, Object input, List<String> after, Map<String, Object> handling) {
@@ -33,6 +33,10 @@ record Request(
 
     Request(Operation operation, String path, Object input) {
         this("", operation, path, input, List.of(), Map.of());
+    }
+
+    static List<String> namesOf(List<Request> requests) {
+        return requests.stream().map(Request::name).toList();
     }
 
     Request named(String other) {
@@ -48,8 +52,8 @@ record Request(
     }
 
     /** Sets a part of the input, or removes it if the value is null. */
-    Request with(List<String> place, @Nullable Object value) {
-        return withInput(Trees.with(input, place, value));
+    Request with(List<String> pointer, @Nullable Object value) {
+        return withInput(Trees.with(input, pointer, value));
     }
 
     Request withBody(Object body) {
@@ -62,23 +66,15 @@ record Request(
     }
 
     Request following(List<String> others) {
-        return new Request(
-                name,
-                operation,
-                path,
-                input,
-                Stream.concat(after.stream(), others.stream()).distinct().toList(),
-                handling);
+        return withAfter(Stream.concat(after.stream(), others.stream()));
     }
 
     Request notFollowing(String other) {
-        return new Request(
-                name,
-                operation,
-                path,
-                input,
-                after.stream().filter(each -> !each.equals(other)).toList(),
-                handling);
+        return withAfter(after.stream().filter(each -> !each.equals(other)));
+    }
+
+    private Request withAfter(Stream<String> names) {
+        return new Request(name, operation, path, input, names.distinct().toList(), handling);
     }
 
     Request handled(String key, Object value) {
@@ -109,7 +105,7 @@ record Request(
     }
 
     boolean is(String method) {
-        return operation.method().equals(method);
+        return operation.is(method);
     }
 
     boolean isRead() {
@@ -122,8 +118,7 @@ record Request(
     }
 
     boolean hasPassword() {
-        return Field.in(this).stream()
-                .anyMatch(field -> field.isPassword() && field.valueIn(this).isPresent());
+        return Field.in(this).stream().anyMatch(field -> field.isPassword() && field.isSentIn(this));
     }
 
     /** The keys of a workload that say what is sent, and which responses acknowledge it. */
@@ -150,8 +145,8 @@ record Request(
     String target() {
         StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
         Trees.scalars(part(QUERY))
-                .forEach((place, value) ->
-                        query.add(UrlEncoding.ofValue(Trees.field(place)) + "=" + Templates.inUrl(value)));
+                .forEach((pointer, value) ->
+                        query.add(UrlEncoding.ofValue(Trees.field(pointer)) + "=" + Templates.inUrl(value)));
         return path + query;
     }
 
@@ -176,9 +171,6 @@ record Request(
 
     /** The statuses that acknowledge it. If there are none, each 2xx status does. */
     List<Object> ok() {
-        if (handling.containsKey("ok")) {
-            return List.copyOf(Trees.scalars(handling.get("ok")).values());
-        }
         boolean redirects = operation.statuses().stream().anyMatch(status -> status == 302 || status == 303);
         return operation.isWriting() && redirects ? List.copyOf(operation.statuses()) : List.of();
     }

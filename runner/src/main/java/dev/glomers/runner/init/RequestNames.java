@@ -24,7 +24,7 @@ final class RequestNames {
         if (request.isRead() && request.is("POST")) {
             return List.of("query-" + noun);
         }
-        boolean isItem = operation.pattern().endsWith("{}");
+        boolean isItem = operation.endsWithId();
         String last = isItem || literals.isEmpty() ? noun : literals.get(0);
         String parent = literals.size() > 1 ? Words.singular(literals.get(1)) : "own";
         boolean isCreation = request.is("POST") && !isItem || Templates.isUnique(request.path());

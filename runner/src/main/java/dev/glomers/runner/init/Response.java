@@ -65,6 +65,14 @@ record Response(int status, boolean isOk, String text, Map<String, Object> varia
         return !isOk && List.of(302, 401, 403).contains(status);
     }
 
+    boolean isAbsent() {
+        return status == 404 || status == 410;
+    }
+
+    boolean hasFailed() {
+        return status == NONE || status >= 500;
+    }
+
     boolean isPage() {
         return header("content-type").orElse("").contains("html")
                 && text.strip().startsWith("<");

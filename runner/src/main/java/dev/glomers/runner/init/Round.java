@@ -2,6 +2,7 @@ package dev.glomers.runner.init;
 
 import dev.glomers.bench.input.workload.HttpProbe;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -38,6 +39,17 @@ final class Round {
         return send(request, first.unique(), CHOICE_OF_PAIR);
     }
 
+    /** Sends these guesses in turn, until the service accepts one. */
+    Optional<Request> firstAccepted(List<Request> guesses) {
+        for (Request guess : guesses) {
+            Response response = send(guess);
+            if (response.isOk()) {
+                return Optional.of(guess);
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Sends a request of the draft as a part of the set-up, unless the round has done so. */
     Response setUp(Request request) {
         Response known = responses.get(request.name());
@@ -57,7 +69,8 @@ final class Round {
         try {
             Response response =
                     probe.send(draft.asSent(request), values(Templates.variables(request.keys())), unique, choice);
-            if (draft.recordSpelling(request, response)) {
+            boolean isRespelled = draft.recordSpelling(request, response);
+            if (isRespelled) {
                 return send(request, unique, choice);
             }
             responses.putIfAbsent(request.name(), response);

@@ -112,7 +112,7 @@ record Selection(Api api, InitHints hints, List<String> resources) {
 
     /** Lower for shallow operations on items that can be created and read, and that much of the API is about. */
     private static int rank(Operation operation, Catalog catalog) {
-        String pattern = catalog.isCreation(operation) && !operation.pattern().endsWith("{}")
+        String pattern = catalog.isCreation(operation) && !operation.endsWithId()
                 ? operation.pattern() + "/{}"
                 : operation.pattern();
         String item = pattern.substring(0, pattern.lastIndexOf('}') + 1);
@@ -123,12 +123,10 @@ record Selection(Api api, InitHints hints, List<String> resources) {
                 + (item.equals(pattern) ? 0 : 1)
                 + (operation.isDeprecated() ? 2 : 0);
         String root = pattern.substring(0, pattern.indexOf('}') + 1);
-        return 2 * flaws
-                + Words.literals(pattern).size()
-                - (int) Math.log(1 + catalog.pathsBelow(root)) / 2
-                - (catalog.find("GET", pattern).isPresent() && !item.equals(root)
-                        ? (int) Math.log(1 + catalog.pathsBelow(item))
-                        : 0);
+        boolean isReadablePart = catalog.find("GET", pattern).isPresent() && !item.equals(root);
+        int weightOfRoot = (int) Math.log(1 + catalog.pathsBelow(root)) / 2;
+        int weightOfPart = isReadablePart ? (int) Math.log(1 + catalog.pathsBelow(item)) : 0;
+        return 2 * flaws + Words.literals(pattern).size() - weightOfRoot - weightOfPart;
     }
 
     private boolean isNamed(Operation operation) {
@@ -148,6 +146,12 @@ record Selection(Api api, InitHints hints, List<String> resources) {
     /** The value that the user has given for each parameter and field of this name. */
     Optional<Object> parameter(String name) {
         return Optional.ofNullable(hints.parameters().get(name)).map(entry -> Templates.of(entry.value()));
+    }
+
+    /** Whether the user has decided this field, so that no guess may change it. */
+    boolean isGiven(Operation operation, Field field) {
+        return parameter(field.name()).isPresent()
+                || field.isIn(Request.BODY) && body(operation).isPresent();
     }
 
     private boolean isBelow(String path, Operation operation) {

@@ -32,7 +32,7 @@ final class SessionSearch {
     private final Target anonymous;
     private final Draft draft;
     /** Some requests that the service denies without a user. */
-    private final List<Request> denied;
+    private final List<Request> denied = new ArrayList<>();
 
     /** Those that got 401, so that a 403 shows that the service has recognized a user. */
     private final Set<Request> unauthenticated = new LinkedHashSet<>();
@@ -45,20 +45,26 @@ final class SessionSearch {
         Stream<Operation> reads = catalog.plainReads()
                 .sorted(Comparator.comparing(each -> !each.pattern().matches(".*/(me|user|profile|current)")))
                 .limit(MAX_PROBES);
-        this.denied = Stream.concat(
-                        reads, catalog.plainPosts().filter(catalog::isCreation).limit(MAX_PROBES))
-                .map(each -> writes.inputsOf(anonymous.bare(each)).minimal())
-                .filter(each -> !each.hasPassword() && isDenied(each))
-                .limit(MAX_PRIVATE_REQUESTS)
-                .toList();
+        Stream<Operation> creations =
+                catalog.plainPosts().filter(catalog::isCreation).limit(MAX_PROBES);
+        for (Operation operation : Stream.concat(reads, creations).toList()) {
+            if (denied.size() < MAX_PRIVATE_REQUESTS) {
+                tryWithoutUser(writes.inputsOf(anonymous.bare(operation)).minimal());
+            }
+        }
     }
 
-    private boolean isDenied(Request request) {
+    private void tryWithoutUser(Request request) {
+        if (request.hasPassword()) {
+            return;
+        }
         Response response = draft.newRound().send(request);
         if (response.status() == 401) {
             unauthenticated.add(request);
         }
-        return response.isDenied();
+        if (response.isDenied()) {
+            denied.add(request);
+        }
     }
 
     boolean isAnythingDenied() {
@@ -81,12 +87,9 @@ final class SessionSearch {
                 Response response = round.send(signed);
                 if (response.isOk()) {
                     // A logout works only once.
-                    return Optional.of(new Account(
-                            requests,
-                            guess.headers(),
-                            Optional.of(signed)
-                                    .filter(each ->
-                                            each.isRead() && round.send(each).isOk())));
+                    Optional<Request> privateRead =
+                            signed.isRead() ? round.firstAccepted(List.of(signed)) : Optional.empty();
+                    return Optional.of(new Account(requests, guess.headers(), privateRead));
                 }
                 if (admitted.isEmpty() && !response.isDenied() && response.status() / 100 == 4) {
                     admitted = Optional.of(guess);
@@ -110,9 +113,9 @@ final class SessionSearch {
                         || !(field.getValue() instanceof String text && text.matches(TOKEN)));
         List<Map<String, Object>> guesses = new ArrayList<>();
         texts.keySet().stream()
-                .filter(place -> LoginNames.isTokenField(Trees.field(place)))
+                .filter(pointer -> LoginNames.isTokenField(Trees.field(pointer)))
                 .limit(MAX_TOKENS)
-                .forEach(place -> guesses.addAll(withEachScheme(Templates.variable(session.name(), place))));
+                .forEach(pointer -> guesses.addAll(withEachScheme(Templates.variable(session.name(), pointer))));
         Map<Boolean, List<String>> headersByLikelihood =
                 Trees.children(response.variables().get("headers")).entrySet().stream()
                         .filter(header -> Templates.canName(List.of(header.getKey()))

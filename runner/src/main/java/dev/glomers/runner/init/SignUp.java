@@ -166,7 +166,7 @@ final class SignUp {
                 .filter(field -> !inputs.isGiven(field))
                 .flatMap(field -> field.schema().choices().stream()
                         .filter(choice -> Words.has(choice.toString(), "admin\\w*"))
-                        .map(choice -> registration.with(field.place(), Templates.literal(choice))))
+                        .map(choice -> registration.with(field.pointer(), Templates.literal(choice))))
                 .findFirst()
                 .orElse(registration);
     }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The service that is being explored, with all that is known about it.
@@ -90,7 +91,7 @@ record Target(
             }
         }
         // A request that names no item, such as a checkout, works on what its own sender has prepared.
-        if (draft.ownersOf(Templates.variables(request.keys())).stream().noneMatch(resourcesOf(request)::contains)) {
+        if (draft.sourcesOf(request.keys()).stream().noneMatch(resourcesOf(request)::contains)) {
             resourcesOf(request).stream()
                     .filter(step -> request.after().contains(step.name())
                             && senderOf(step).equals(senderOf(request)))
@@ -110,14 +111,29 @@ record Target(
 
     /** The pages from which the input of a request takes values, such as a CSRF token. */
     List<Request> formsOf(Request request) {
-        return draft.ownersOf(Templates.variables(request.input())).stream()
-                .filter(each -> each.isRead() && draft.sample(each).isPage())
-                .toList();
+        List<Request> forms = new ArrayList<>();
+        for (Request owner : draft.sourcesOf(request.input())) {
+            if (!owner.isRead()) {
+                continue;
+            }
+            if (draft.sample(owner).isPage()) {
+                forms.add(owner);
+            }
+        }
+        return forms;
     }
 
     /** Whether a request is about a resource that its round has created. */
     boolean isConsumer(Request request) {
         return !resourcesOf(request).isEmpty();
+    }
+
+    boolean isCreation(Request request) {
+        return catalog.isCreation(request.operation());
+    }
+
+    Stream<Field> freeFields(Request request) {
+        return Field.in(request).stream().filter(field -> !selection.isGiven(request.operation(), field));
     }
 
     /** The request for an operation that needs no input. */

@@ -22,12 +22,12 @@ final class Templates {
 
     private Templates() {}
 
-    static String variable(String name, List<String> place) {
-        return "${" + name + place.stream().map(step -> "." + step).collect(Collectors.joining()) + "}";
+    static String variable(String name, List<String> pointer) {
+        return "${" + name + pointer.stream().map(step -> "." + step).collect(Collectors.joining()) + "}";
     }
 
-    static boolean canName(List<String> place) {
-        return place.stream().allMatch(step -> step.matches(WORD));
+    static boolean canName(List<String> pointer) {
+        return pointer.stream().allMatch(step -> step.matches(WORD));
     }
 
     /** The template that stands for exactly this value. */

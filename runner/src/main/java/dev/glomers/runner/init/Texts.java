@@ -158,7 +158,7 @@ final class Texts {
     static boolean isLabel(Field field) {
         return LABELS.contains(Words.of(field.name()))
                 && field.schema().is("string")
-                && field.schema().choices().isEmpty();
+                && !field.schema().isEnumeration();
     }
 
     private static List<String> formed(Field field, boolean isConsumer) {

@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** JSON values as maps, lists and scalars. A <em>place</em> is the list of keys and indices that leads to a part. */
+/** JSON values as maps, lists and scalars. A <em>pointer</em> is the list of keys and indices that leads to a part. */
 final class Trees {
     /** JSON's null. */
     static final Object NULL = JsonNodeFactory.instance.nullNode();
@@ -66,19 +66,20 @@ final class Trees {
         return children;
     }
 
-    static Optional<Object> at(Object tree, List<String> place) {
-        return place.isEmpty()
+    static Optional<Object> at(Object tree, List<String> pointer) {
+        return pointer.isEmpty()
                 ? Optional.of(tree)
-                : Optional.ofNullable(children(tree).get(place.get(0)))
-                        .flatMap(child -> at(child, place.subList(1, place.size())));
+                : Optional.ofNullable(children(tree).get(pointer.get(0)))
+                        .flatMap(child -> at(child, pointer.subList(1, pointer.size())));
     }
 
-    /** A copy with this value at a place, or without that place if the value is null. */
-    static Object with(Object tree, List<String> place, @Nullable Object value) {
+    /** A copy with this value at a pointer, or without that pointer if the value is null. */
+    static Object with(Object tree, List<String> pointer, @Nullable Object value) {
         Map<String, Object> children = children(tree);
-        List<String> rest = place.subList(1, place.size());
+        List<String> rest = pointer.subList(1, pointer.size());
         children.compute(
-                place.get(0), (name, old) -> rest.isEmpty() ? value : with(old == null ? Map.of() : old, rest, value));
+                pointer.get(0),
+                (name, old) -> rest.isEmpty() ? value : with(old == null ? Map.of() : old, rest, value));
         return tree instanceof List ? List.copyOf(children.values()) : children;
     }
 
@@ -91,7 +92,7 @@ final class Trees {
         return tree instanceof List ? List.copyOf(children.values()) : children;
     }
 
-    /** All parts by their places, the outermost first. */
+    /** All parts by their pointers, the outermost first. */
     static Map<List<String>, Object> parts(Object tree) {
         Map<List<String>, Object> parts = new LinkedHashMap<>();
         Deque<Map.Entry<List<String>, Object>> open = new ArrayDeque<>(List.of(Map.entry(List.of(), tree)));
@@ -109,12 +110,12 @@ final class Trees {
         return scalars;
     }
 
-    static List<String> below(List<String> place, String step) {
-        return Stream.concat(place.stream(), Stream.of(step)).toList();
+    static List<String> below(List<String> pointer, String step) {
+        return Stream.concat(pointer.stream(), Stream.of(step)).toList();
     }
 
-    /** The last step of a place that is no index; empty if there is none. */
-    static String field(List<String> place) {
-        return place.stream().filter(step -> !ValuePath.isIndex(step)).reduce("", (outer, inner) -> inner);
+    /** The last step of a pointer that is no index; empty if there is none. */
+    static String field(List<String> pointer) {
+        return pointer.stream().filter(step -> !ValuePath.isIndex(step)).reduce("", (outer, inner) -> inner);
     }
 }

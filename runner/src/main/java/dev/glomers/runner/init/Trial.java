@@ -1,7 +1,6 @@
 package dev.glomers.runner.init;
 
 import dev.glomers.runner.init.api.Operation;
-import dev.glomers.runner.init.api.Parameter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -47,14 +46,15 @@ final class Trial {
             return Response.notSent("no guess has had an effect");
         }
         // The token of a form may be valid only once, and a later round has replaced the cookie of this one's user.
-        if (!target.formsOf(request).isEmpty()
-                || target.account().usesCookie()
-                        && roundNumber != target.draft().rounds()) {
+        boolean hasForm = !target.formsOf(request).isEmpty();
+        boolean hasLostCookie =
+                target.account().usesCookie() && roundNumber != target.draft().rounds();
+        if (hasForm || hasLostCookie) {
             renewRound();
         }
         Response response = round.send(request);
         lockOuts.check(request, response, round);
-        if (!response.isOk() || lockOuts.reason(request.operation()).isPresent()) {
+        if (!response.isOk() || lockOuts.excludes(request.operation())) {
             return response;
         }
         renewRound();
@@ -82,13 +82,12 @@ final class Trial {
 
     /** Whether the request is about an item or a user of its round, and not about what all rounds share. */
     private boolean isAboutOwnData(Request request) {
-        List<Request> named = target.draft().ownersOf(Templates.variables(request.path()));
+        List<Request> named = target.draft().sourcesOf(request.path());
         if (target.isConsumer(request) || named.stream().anyMatch(target.draft().users()::isStep)) {
             return true;
         }
         return target.hasFreshUser(request)
-                && (!named.isEmpty()
-                        || request.operation().parameters(Parameter.In.PATH).isEmpty());
+                && (!named.isEmpty() || request.operation().hasFixedPath());
     }
 
     private void renewRound() {
@@ -140,17 +139,20 @@ final class Trial {
         Map<Request, Response> before = new LinkedHashMap<>();
         reads.forEach(read -> before.put(read, second.read(read)));
         Response response = second.send(write);
-        if (response.isOk()
-                && before.values().stream().anyMatch(Response::isOk)
-                && before.entrySet().stream()
-                        .noneMatch(
-                                old -> target.probe().differences().exist(old.getValue(), second.read(old.getKey())))) {
-            if (!write.fields().equals(Map.of())
-                    || Field.body(write.operation()).properties().isEmpty()) {
-                ineffective.add(write);
-            }
-            return response.asRefusal();
+        if (!response.isOk() || before.values().stream().noneMatch(Response::isOk)) {
+            return response;
         }
-        return response;
+        for (Map.Entry<Request, Response> old : before.entrySet()) {
+            Response now = second.read(old.getKey());
+            if (target.probe().differences().exist(old.getValue(), now)) {
+                return response;
+            }
+        }
+        boolean omitsAllFields = write.fields().equals(Map.of())
+                && !Field.body(write.operation()).properties().isEmpty();
+        if (!omitsAllFields) {
+            ineffective.add(write);
+        }
+        return response.asRefusal();
     }
 }

@@ -32,12 +32,11 @@ record UndescribedFields(Inputs inputs) {
 
     private boolean mayLackFields(InputSearch.Attempt attempt) {
         Request request = attempt.request();
-        return request.body().orElse("") instanceof Map
-                && request.operation().recorded().isEmpty()
-                && !inputs.isGiven(Field.body(request.operation()))
-                && attempt.response().status() > Response.NONE
-                && !attempt.response().isDenied()
-                && !attempt.response().isPage();
+        Response response = attempt.response();
+        boolean isGuessed =
+                request.operation().recorded().isEmpty() && !inputs.isGiven(Field.body(request.operation()));
+        boolean isAboutInput = response.status() > Response.NONE && !response.isDenied() && !response.isPage();
+        return request.body().orElse("") instanceof Map && isGuessed && isAboutInput;
     }
 
     /** As {@link Words#of} writes them. */
@@ -74,9 +73,8 @@ record UndescribedFields(Inputs inputs) {
         Request completed = request;
         for (String name : names.toList()) {
             Field field = new Field(List.of(Request.BODY, name), Schema.ANY, true);
-            if (field.valueIn(request).isEmpty()) {
-                completed =
-                        completed.with(field.place(), inputs.candidates(field).get(0));
+            if (!field.isSentIn(request)) {
+                completed = inputs.withGuess(completed, field);
             }
         }
         return completed;

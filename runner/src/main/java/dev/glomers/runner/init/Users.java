@@ -57,10 +57,7 @@ final class Users {
 
     /** Empty for a request that only has the workload's login, or none. A request follows its session, or has its token. */
     Optional<String> userOf(Request request, Draft draft) {
-        return Stream.of(
-                        List.of(request),
-                        draft.ownersOf(Templates.variables(request.headers())),
-                        draft.ownersOf(request.after()))
+        return Stream.of(List.of(request), draft.sourcesOf(request.headers()), draft.ownersOf(request.after()))
                 .flatMap(List::stream)
                 .filter(this::isStep)
                 .findFirst()

@@ -29,7 +29,7 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
         Round round = draft().newRound();
         Reads.Effect effect = reads.observe(write, round);
         lockOuts.check(write, effect.response(), round);
-        if (!effect.response().isOk() || lockOuts.reason(write.operation()).isPresent()) {
+        if (!effect.response().isOk() || lockOuts.excludes(write.operation())) {
             return effect.response();
         }
         if (!effect.isSeen() || write.is("POST") && Templates.isUnique(write.keys())) {
@@ -38,7 +38,7 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
             round.send(write);
         }
         if (draft().isTested(write) && !write.is("DELETE")) {
-            new Limits(target, writes, reads, write, effect).approach(round);
+            new Limits(target, reads, write, effect).approach(round);
         }
         addOtherRecordedCalls(write);
         if (write.is("DELETE")) {
@@ -66,7 +66,7 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
         if (!second.isLike(first)) {
             draft().test(write);
             draft().recordGuarded(write);
-        } else if (target.catalog().isCreation(write.operation())
+        } else if (target.isCreation(write)
                 && target.probe().differences().exist(first, second)
                 && target.probe().hasSeveralNodes()) {
             // Only the replies of a database can show a hunt that such a write lasts.
@@ -95,51 +95,53 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
     private Stream<Map.Entry<String, Request>> withOtherValues(Request write) {
         Inputs inputs = writes.inputsOf(write);
         return Field.in(write).stream()
-                .filter(field -> !inputs.isGiven(field) && field.valueIn(write).isPresent())
+                .filter(field -> !inputs.isGiven(field) && field.isSentIn(write))
                 .filter(field -> Numbers.sentIn(field, write).isPresent()
                         || field.schema().is("boolean")
-                        || !field.schema().choices().isEmpty())
+                        || field.schema().isEnumeration())
                 .flatMap(field -> inputs.candidates(field).stream()
-                        .map(value -> Map.entry(field.name(), write.with(field.place(), value))))
+                        .map(value -> Map.entry(field.name(), write.with(field.pointer(), value))))
                 .filter(variant -> !variant.getValue().equals(write))
                 .limit(MAX_TRIED_FIELDS);
     }
 
     /** An item with an optional reference, such as a reply, may have to change its parent when it goes. */
     private void addDeletionOfLinked(Request write) {
-        for (Request item : draft().ownersOf(Templates.variables(write.path()))) {
+        for (Request item : draft().sourcesOf(write.path())) {
+            boolean isDeleted = item.operation().noun().equals(write.operation().noun());
             keepFirst(
                     1,
                     draft().workload().stream()
-                            .filter(each -> item.operation()
-                                            .noun()
-                                            .equals(write.operation().noun())
-                                    && each.operation().equals(item.operation())
-                                    && each.after().equals(item.after()))
-                            .filter(each -> target.resourcesOf(each).size()
-                                    > target.resourcesOf(item).size())
+                            .filter(each -> isDeleted && hasFurtherReference(each, item))
                             .map(each -> Map.entry("linked", draft().redirected(write, Map.of(item.name(), each)))));
         }
+    }
+
+    private boolean hasFurtherReference(Request variant, Request item) {
+        boolean isAlike =
+                variant.operation().equals(item.operation()) && variant.after().equals(item.after());
+        return isAlike
+                && target.resourcesOf(variant).size() > target.resourcesOf(item).size();
     }
 
     /** The elements of a list, such as tags, mostly are rows of another table, which needs a transaction. */
     private void addList(Request write) {
         Inputs inputs = writes.inputsOf(write);
+        List<Field> lists =
+                absentFields(write).filter(field -> field.schema().is("array")).toList();
+        List<Field> testedAsReferences = write.isUpdate() ? List.of() : inputs.findReferring(lists);
         keepFirst(
                 1,
-                absentFields(write)
-                        .filter(field -> field.schema().is("array") && (write.isUpdate() || !inputs.refers(field)))
+                lists.stream()
+                        .filter(field -> !testedAsReferences.contains(field))
                         .limit(MAX_KEPT_FIELDS)
-                        .map(field -> Map.entry(
-                                "with-" + field.name(),
-                                write.with(
-                                        field.place(), inputs.candidates(field).get(0)))));
+                        .map(field -> Map.entry("with-" + field.name(), inputs.withGuess(write, field))));
     }
 
     private Stream<Field> absentFields(Request write) {
         return optionalFields(write).stream()
-                .filter(field -> field.valueIn(write).isEmpty()
-                        && !writes.inputsOf(write).isGiven(field));
+                .filter(field ->
+                        !field.isSentIn(write) && !writes.inputsOf(write).isGiven(field));
     }
 
     private Response addRegistration() {
@@ -147,9 +149,10 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
         Request session = target.account().session();
         // Only a user who has logged in can read that a name now exists twice.
         // The token of a form belongs to the session in which its page was fetched, though.
-        Request again = target.formsOf(user).isEmpty() ? user.following(List.of(session.name())) : user;
+        boolean hasForm = !target.formsOf(user).isEmpty();
+        Request again = hasForm ? user : user.following(List.of(session.name()));
         Request signUp = draft().addVariant(again, "sign-up");
-        if (target.formsOf(user).isEmpty()) {
+        if (!hasForm) {
             draft().users().recordStep(signUp, VISITOR);
         }
         Round round = draft().newRound();
@@ -157,7 +160,7 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
         if (!response.isOk() || Trial.redirectsElsewhere(signUp, response)) {
             return response;
         }
-        if (target.formsOf(user).isEmpty() && session.after().isEmpty()) {
+        if (!hasForm && session.after().isEmpty()) {
             draft().test(signUp);
         }
         tryDoubleClick(signUp, response, round);
@@ -174,10 +177,9 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
     /** A write whose flags all have their defaults may do nothing. */
     private Request withOppositeFlags(Request write) {
         Request opposite = write;
-        for (Field field : Field.in(write)) {
-            if (field.valueIn(write).orElse("") instanceof Boolean flag
-                    && !writes.inputsOf(write).isGiven(field)) {
-                opposite = opposite.with(field.place(), !flag);
+        for (Field field : target.freeFields(write).toList()) {
+            if (field.valueIn(write).orElse("") instanceof Boolean flag) {
+                opposite = opposite.with(field.pointer(), !flag);
             }
         }
         return opposite;
@@ -190,10 +192,7 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
         Set<String> seen = new TreeSet<>(features(write));
         for (Schema call : body.schema().alternatives()) {
             if (call.isRecorded() && !inputs.isGiven(body)) {
-                Request other = withValuesOf(
-                        write,
-                        write.withBody(inputs.candidates(new Field(body.place(), call, true))
-                                .get(0)));
+                Request other = withValuesOf(write, inputs.withGuess(write, new Field(body.pointer(), call, true)));
                 List<String> news = features(other).stream().filter(seen::add).toList();
                 for (Request variant :
                         keepFirst(1, news.stream().limit(1).map(word -> Map.entry("with-" + word, other)))) {
@@ -241,7 +240,7 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
         Inputs inputs = writes.inputsOf(write);
         Request rest = write;
         for (Field field : inputs.editable(optionalFields(write))) {
-            rest = Texts.isLabel(field) ? rest.with(field.place(), null) : rest;
+            rest = Texts.isLabel(field) ? rest.with(field.pointer(), null) : rest;
         }
         Request base = rest;
         if (Trees.children(base.body().orElse("")).values().stream().anyMatch(List.class::isInstance)
@@ -249,20 +248,19 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
             // A list of changes would show in each variant, even if the service ignored the other field.
             return;
         }
+        List<Field> others = inputs.editable(optionalFields(write)).stream()
+                .filter(field -> !field.isSentIn(write) && !field.schema().is("array"))
+                .toList();
+        List<Field> referring = inputs.findReferring(others);
         keepFirst(
                 MAX_KEPT_FIELDS,
-                inputs.editable(optionalFields(write)).stream()
-                        .filter(field -> field.valueIn(write).isEmpty()
-                                && !field.schema().is("array"))
-                        .filter(field -> inputs.refers(field) || !hadIdInSetUp(field, write))
+                others.stream()
+                        .filter(field -> referring.contains(field) || !hadIdInSetUp(field, write))
                         // A state or a quantity is subject to more rules than a second text.
-                        .sorted(Comparator.comparing(field ->
-                                !field.isNumber() && field.schema().choices().isEmpty()))
+                        .sorted(Comparator.comparing(
+                                field -> !field.isNumber() && !field.schema().isEnumeration()))
                         .limit(MAX_TRIED_FIELDS)
-                        .map(field -> Map.entry(
-                                field.name(),
-                                base.with(
-                                        field.place(), inputs.candidates(field).get(0)))));
+                        .map(field -> Map.entry(field.name(), inputs.withGuess(base, field))));
     }
 
     /** A guessed number in such a field would be the id of another round's item. */
@@ -274,16 +272,17 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
 
     /** An order with a coupon can use that coupon twice. */
     private void addOptionalReferences(Request write) {
-        Inputs inputs = writes.inputsOf(write);
-        Stream<Map.Entry<String, Request>> variants = absentFields(write)
-                .sorted(Comparator.comparing((Field field) -> !inputs.refers(field))
+        List<Field> absent = absentFields(write).toList();
+        List<Field> referring = writes.inputsOf(write).findReferring(absent);
+        Stream<Map.Entry<String, Request>> variants = absent.stream()
+                .sorted(Comparator.comparing((Field field) -> !referring.contains(field))
                         .thenComparing(field -> !Words.endsWith(field.name(), Ids.WORDS)))
                 .limit(MAX_TRIED_FIELDS)
                 .flatMap(field -> new IdProducers(target, writes)
                         .withReference(write, field).stream().map(each -> Map.entry("with-" + field.name(), each)));
         for (Request variant : keepFirst(MAX_KEPT_FIELDS, variants)) {
             Round round = draft().newRound();
-            new Limits(target, writes, reads, variant, reads.observe(variant, round)).approach(round);
+            new Limits(target, reads, variant, reads.observe(variant, round)).approach(round);
         }
     }
 
@@ -291,7 +290,10 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
     private void addSecondTab(Request write, Round used) {
         Map<String, Request> copies = new LinkedHashMap<>();
         target.formsOf(write).forEach(form -> copies.put(form.name(), draft().twin(form, 1)));
-        if (!copies.isEmpty() && !used.send(write).isOk()) {
+        if (copies.isEmpty()) {
+            return;
+        }
+        if (!used.send(write).isOk()) {
             keepFirst(1, Stream.of(Map.entry("in-other-tab", draft().redirected(write, copies))));
         }
     }

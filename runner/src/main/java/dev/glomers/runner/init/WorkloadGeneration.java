@@ -5,8 +5,6 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.runner.init.api.Api;
 import dev.glomers.runner.init.api.Login;
 import dev.glomers.runner.init.api.Operation;
-import dev.glomers.runner.init.api.Parameter;
-import dev.glomers.runner.init.api.Schema;
 import dev.glomers.runner.init.api.Values;
 import dev.glomers.runner.init.api.har.Recording;
 import dev.glomers.runner.init.api.openapi.DescriptionSearch;
@@ -159,10 +157,8 @@ public final class WorkloadGeneration {
     }
 
     private static String anyRead(Api api) {
-        return api.operations().stream()
-                .filter(each -> each.method().equals("GET")
-                        && !each.isWriting()
-                        && each.parameters(Parameter.In.PATH).isEmpty())
+        return new Catalog(api.operations())
+                .plainReads()
                 .findFirst()
                 .map(each -> api.basePaths().get(0) + each.path())
                 .orElse("/");
@@ -219,11 +215,9 @@ public final class WorkloadGeneration {
 
     private Api merged(Recording recorded) {
         Api api = recorded.api(description, (method, path) -> {
-            Operation operation = new Operation(
-                    method, path, "", List.of(), false, List.of(), Optional.empty(), List.of(), "", Schema.ANY);
             Response response = new Draft(system.probe(), new Users(Optional.empty()))
                     .newRound()
-                    .send(new Request(operation, Values.literal(path), Map.of()));
+                    .send(new Request(Operation.of(method, path), Values.literal(path), Map.of()));
             return new Recording.Answer(response.status(), response.isPage());
         });
         Login described = description.map(Api::login).orElse(Login.NONE);

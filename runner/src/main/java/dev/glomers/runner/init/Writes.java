@@ -3,6 +3,7 @@ package dev.glomers.runner.init;
 import dev.glomers.runner.init.api.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -63,7 +64,7 @@ final class Writes {
         int before = -1;
         while (isSearching && working.size() > before) {
             before = working.size();
-            List.copyOf(failures.keySet()).stream().filter(this::hasBetterGuess).forEach(failures::remove);
+            List.copyOf(failures.keySet()).forEach(this::reconsider);
             for (Operation operation : operations) {
                 working(operation);
                 done.accept(operation);
@@ -74,21 +75,23 @@ final class Writes {
         isSearching = false;
     }
 
-    /** Whether a producer that the operation needs has begun to work since it failed. */
-    private boolean hasBetterGuess(Operation operation) {
-        if (missedProducers.containsKey(operation)
-                && missedProducers.get(operation).removeIf(working::containsKey)) {
-            return true;
+    /** Forgets the failure of an operation if a producer that it needs has begun to work since. */
+    private void reconsider(Operation operation) {
+        Set<Operation> missed = missedProducers.getOrDefault(operation, new LinkedHashSet<>());
+        if (missed.removeIf(working::containsKey)) {
+            failures.remove(operation);
+            return;
         }
-        return pathOf(operation)
-                .filter(path -> !firstGuesses.contains(new Inputs(references, operation, path).minimal()))
-                .isPresent();
+        Optional<Request> guess = pathOf(operation).map(path -> new Inputs(references, operation, path).minimal());
+        if (guess.isPresent() && !firstGuesses.contains(guess.get())) {
+            failures.remove(operation);
+        }
     }
 
     /** The variants of a write need these producers, even if the user has not chosen them. */
     private void tryOptionalReferences(Request write) {
         if (write.is("POST")) {
-            Field.in(write).forEach(inputsOf(write)::refers);
+            inputsOf(write).findReferring(Field.in(write));
         }
     }
 
@@ -98,16 +101,14 @@ final class Writes {
     }
 
     Optional<Request> working(Operation operation) {
-        if (lockOuts.reason(operation).isPresent()) {
+        if (lockOuts.excludes(operation)) {
             return Optional.empty();
         }
         if (unavailable.contains(operation)) {
             throw new Cycle();
         }
-        if (isSearching
-                && !working.containsKey(operation)
-                && !failures.containsKey(operation)
-                && begun.add(operation)) {
+        boolean isUntried = !working.containsKey(operation) && !failures.containsKey(operation);
+        if (isSearching && isUntried && begun.add(operation)) {
             try {
                 discover(operation)
                         .or(() -> discoverInOtherRoles(operation))
@@ -117,8 +118,7 @@ final class Writes {
                 begun.remove(operation);
             }
         }
-        return Optional.ofNullable(working.get(operation))
-                .filter(any -> lockOuts.reason(operation).isEmpty());
+        return Optional.ofNullable(working.get(operation)).filter(any -> !lockOuts.excludes(operation));
     }
 
     /** Gets a possible producer to work, unless that needs its consumer. */
@@ -156,12 +156,16 @@ final class Writes {
 
     List<Request> allWorking() {
         return working.values().stream()
-                .filter(each -> lockOuts.reason(each.operation()).isEmpty())
+                .filter(each -> !lockOuts.excludes(each.operation()))
                 .toList();
     }
 
     Optional<Response> failure(Operation operation) {
         return Optional.ofNullable(failures.get(operation));
+    }
+
+    boolean isDenied(Operation operation) {
+        return failure(operation).filter(Response::isDenied).isPresent();
     }
 
     /** The guess that came nearest to working. */
@@ -171,7 +175,7 @@ final class Writes {
 
     /** The request of a reading operation, which may never have been sent. */
     Optional<Request> read(Operation operation) {
-        if (lockOuts.reason(operation).isPresent() || !begun.add(operation)) {
+        if (lockOuts.excludes(operation) || !begun.add(operation)) {
             return Optional.empty();
         }
         try {
@@ -194,11 +198,11 @@ final class Writes {
         }
         Round round = target.draft().newRound();
         Request shared = target.sentBy(Account.NONE, read);
-        if (round.send(read).isOk() || !round.send(shared).isOk()) {
-            return read;
+        Request permitted = round.firstAccepted(List.of(read, shared)).orElse(read);
+        if (!permitted.equals(read)) {
+            senders.put(operation, Account.NONE);
         }
-        senders.put(operation, Account.NONE);
-        return shared;
+        return permitted;
     }
 
     Optional<String> pathOf(Operation operation) {
@@ -234,14 +238,22 @@ final class Writes {
         }
         List<Request> firstRefused = refused.getOrDefault(operation, List.of());
         for (Account user : target.senders()) {
-            if (user.equals(tried.get())
-                    || !first.isDenied() && (user.exists() || refusesSharedUserAlike(operation, first))) {
+            boolean mayHelp = first.isDenied() || !user.exists();
+            if (user.equals(tried.get()) || !mayHelp) {
+                continue;
+            }
+            Optional<Response> ofSharedUser = first.isDenied() ? Optional.empty() : tryAsSharedUser(operation);
+            boolean isRefusedAlike = ofSharedUser
+                    .filter(response -> !response.isOk() && response.status() == first.status())
+                    .isPresent();
+            if (isRefusedAlike) {
                 continue;
             }
             senders.put(operation, user);
             Optional<Request> found = discover(operation);
             Response last = failures.getOrDefault(operation, first);
-            if (found.isPresent() || first.isDenied() && !last.isDenied() && last.status() != Response.NOT_SENT) {
+            boolean isAdmitted = first.isDenied() && !last.isDenied() && last.status() != Response.NOT_SENT;
+            if (found.isPresent() || isAdmitted) {
                 return found;
             }
         }
@@ -251,11 +263,9 @@ final class Writes {
         return Optional.empty();
     }
 
-    private boolean refusesSharedUserAlike(Operation operation, Response refusal) {
+    private Optional<Response> tryAsSharedUser(Operation operation) {
         return bestGuess(operation)
-                .map(guess -> new Trial(target, this, lockOuts).send(target.sentBy(Account.NONE, guess)))
-                .filter(response -> !response.isOk() && response.status() == refusal.status())
-                .isPresent();
+                .map(guess -> new Trial(target, this, lockOuts).send(target.sentBy(Account.NONE, guess)));
     }
 
     /** A service may accept the removal of a like that nobody has given. */
@@ -267,8 +277,8 @@ final class Writes {
                 .filter(addition -> addition.path().equals(request.path())
                         && !target.draft().setUpOf(request).contains(addition))
                 .map(addition -> request.following(List.of(addition.name())))
-                .filter(each -> lockOuts.reason(each.operation()).isEmpty()
-                        && target.draft().newRound().send(each).isOk())
+                .filter(each -> !lockOuts.excludes(each.operation()))
+                .flatMap(each -> target.draft().newRound().firstAccepted(List.of(each)))
                 .orElse(request);
     }
 
@@ -350,15 +360,18 @@ final class Writes {
     private void retryAfterOthers(Operation operation) {
         Prerequisites prerequisites = new Prerequisites(target, this);
         refused.getOrDefault(operation, List.of()).forEach(prerequisites::tryActionsFor);
-        refused.getOrDefault(operation, List.of()).stream()
-                .flatMap(prerequisites::all)
-                .filter(triedSequences::add)
-                .filter(each -> {
+        for (Request request : refused.getOrDefault(operation, List.of())) {
+            for (Iterator<Request> sequences = prerequisites.all(request).iterator(); sequences.hasNext(); ) {
+                Request sequence = sequences.next();
+                if (triedSequences.add(sequence) && !lockOuts.excludes(operation)) {
                     Trial trial = new Trial(target, this, lockOuts);
-                    return lockOuts.reason(operation).isEmpty()
-                            && (trial.send(each).isOk() || trial.ineffective().isPresent());
-                })
-                .findFirst()
-                .ifPresent(this::accept);
+                    Response response = trial.send(sequence);
+                    if (response.isOk() || trial.ineffective().isPresent()) {
+                        accept(sequence);
+                        return;
+                    }
+                }
+            }
+        }
     }
 }

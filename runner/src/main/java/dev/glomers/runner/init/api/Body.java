@@ -5,18 +5,10 @@ package dev.glomers.runner.init.api;
  *
  * @param mediaType the value of the header {@code Content-Type}, without wildcards
  */
-public record Body(String mediaType, boolean isRequired, Schema schema) {
+public record Body(String mediaType, Schema schema) {
     public static final String JSON = "application/json";
     public static final String FORM = "application/x-www-form-urlencoded";
     public static final String MULTIPART = "multipart/form-data";
-
-    public boolean isJson() {
-        return mediaType.contains("json");
-    }
-
-    public boolean isForm() {
-        return mediaType.startsWith(FORM);
-    }
 
     public boolean isMultipart() {
         return mediaType.startsWith(MULTIPART);

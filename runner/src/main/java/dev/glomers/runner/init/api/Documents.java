@@ -92,8 +92,8 @@ public final class Documents {
                     "at most " + MAX_DEPTH + " levels and " + Plural.of(MAX_TOKENS, "token")
                             + ", and no huge name or number");
         } catch (JacksonException e) {
-            TokenStreamLocation place = e.getLocation();
-            int index = place == null ? 0 : (int) Math.max(0, Math.min(text.length(), place.getCharOffset()));
+            TokenStreamLocation location = e.getLocation();
+            int index = location == null ? 0 : (int) Math.max(0, Math.min(text.length(), location.getCharOffset()));
             String found = e instanceof UnexpectedEndOfInputException || index == text.length()
                     ? "the file's end within a value"
                     : "an unexpected " + shown(text.codePointAt(index));

@@ -11,19 +11,16 @@ import java.util.regex.Pattern;
  * @param id the description's {@code operationId}, or what tells apart recorded operations with one name; may be empty
  * @param parameters beginning with those of the path, in its order
  * @param statuses those that are known to mean success
- * @param responseType the media type of a successful response; empty if it is unknown
  * @param response the body of a successful response
  */
 public record Operation(
         String method,
         String path,
         String id,
-        List<String> tags,
         boolean isDeprecated,
         List<Parameter> parameters,
         Optional<Body> body,
         List<Integer> statuses,
-        String responseType,
         Schema response,
         Optional<Recorded> recorded) {
     public static final Pattern PARAMETER = Pattern.compile("\\{([^{}/]+)}");
@@ -45,35 +42,26 @@ public record Operation(
         }
     }
 
-    /** An operation that no recording has. */
-    public Operation(
-            String method,
-            String path,
-            String id,
-            List<String> tags,
-            boolean isDeprecated,
-            List<Parameter> parameters,
-            Optional<Body> body,
-            List<Integer> statuses,
-            String responseType,
-            Schema response) {
-        this(
-                method,
-                path,
-                id,
-                tags,
-                isDeprecated,
-                parameters,
-                body,
-                statuses,
-                responseType,
-                response,
-                Optional.empty());
+    /** An operation of which nothing else is known. */
+    public static Operation of(String method, String path) {
+        return new Operation(
+                method, path, "", false, List.of(), Optional.empty(), List.of(), Schema.ANY, Optional.empty());
     }
 
-    /** A read of which only the path is known. */
-    public static Operation get(String path) {
-        return new Operation("GET", path, "", List.of(), false, List.of(), Optional.empty(), List.of(), "", Schema.ANY);
+    public Operation below(String base) {
+        return new Operation(method, base + path, id, isDeprecated, parameters, body, statuses, response, recorded);
+    }
+
+    public boolean is(String wanted) {
+        return method.equals(wanted);
+    }
+
+    public boolean hasFixedPath() {
+        return parameters(Parameter.In.PATH).isEmpty();
+    }
+
+    public boolean endsWithId() {
+        return pattern().endsWith("{}");
     }
 
     public String name() {
@@ -111,13 +99,8 @@ public record Operation(
 
     /** Also true of a recorded link that may act, such as /notes/7/delete. */
     public boolean isWriting() {
-        if (recorded.isPresent()) {
-            return recorded.get().isWrite;
-        }
-        if (method.equals("GET")) {
-            return statuses.stream().anyMatch(status -> status >= 300);
-        }
-        return !List.of("HEAD", "OPTIONS").contains(method);
+        return recorded.map(Recorded::isWrite)
+                .orElse(!List.of("GET", "HEAD", "OPTIONS").contains(method));
     }
 
     public List<Parameter> parameters(Parameter.In in) {

@@ -265,6 +265,10 @@ public final class Schema {
                 .orElse(List.of());
     }
 
+    public boolean isEnumeration() {
+        return !choices().isEmpty();
+    }
+
     /** Whether a recorded request has had a value here, even if that has to stay out of the experiment. */
     public boolean isRecorded() {
         return all(RECORDED).findAny().isPresent();
@@ -353,13 +357,6 @@ public final class Schema {
 
     public boolean isReadOnly() {
         return !isRecorded() && all("readOnly").anyMatch(Values::isTrue);
-    }
-
-    public boolean isNullable() {
-        Stream<JsonNode> options = Stream.concat(all("oneOf"), all("anyOf")).flatMap(JsonNode::valueStream);
-        return Stream.concat(all("nullable"), all("x-nullable")).anyMatch(Values::isTrue)
-                || Stream.concat(parts.stream(), options)
-                        .anyMatch(schema -> types(schema).contains("null"));
     }
 
     public Optional<Source> source() {

@@ -48,39 +48,48 @@ record Account(Optional<Exchange> registration, Optional<Exchange> login, Sessio
     /** The first request with the user's name and password, unless that is a login, or only other users send such requests. */
     private static Optional<Exchange> registration(Exchange start, List<Exchange> writes, Sessions sessions) {
         return writes.stream()
-                .filter(each -> each.index() <= start.index()
-                        && Sessions.password(each).isPresent()
-                        && Sessions.password(each).equals(Sessions.password(start))
-                        && Sessions.areOfOneUser(each, start))
-                .filter(each -> LoginNames.isRegistrationPath(each.action())
-                        || !each.action().equals(start.action())
-                        || !isNamedLogin(each) && writes.stream().anyMatch(Account::isNamedLogin))
-                .filter(each -> LoginNames.isRegistrationPath(each.action())
-                                && each.request().header("Authorization").isEmpty()
-                        || writes.stream()
-                                .anyMatch(any -> any.kind().equals(each.kind())
-                                        && sessions.startOf(any).isEmpty()))
+                .filter(each -> each.index() <= start.index() && hasCredentialsOf(start, each))
+                .filter(each -> differsFromLogin(each, start, writes) && isOpenToVisitors(each, writes, sessions))
                 .findFirst();
+    }
+
+    private static boolean hasCredentialsOf(Exchange start, Exchange write) {
+        Optional<String> password = Sessions.password(write);
+        return password.isPresent() && password.equals(Sessions.password(start)) && Sessions.areOfOneUser(write, start);
+    }
+
+    private static boolean differsFromLogin(Exchange write, Exchange start, List<Exchange> writes) {
+        boolean startsSessions = write.action().equals(start.action());
+        boolean isLoginElsewhere = !isNamedLogin(write) && writes.stream().anyMatch(Account::isNamedLogin);
+        return LoginNames.isRegistrationPath(write.action()) || !startsSessions || isLoginElsewhere;
+    }
+
+    private static boolean isOpenToVisitors(Exchange write, List<Exchange> writes, Sessions sessions) {
+        boolean hasToken = !write.request().header("Authorization").isEmpty();
+        boolean occursWithoutSession = writes.stream()
+                .anyMatch(any ->
+                        any.kind().equals(write.kind()) && sessions.startOf(any).isEmpty());
+        return occursWithoutSession || LoginNames.isRegistrationPath(write.action()) && !hasToken;
     }
 
     /** Without a password, a path such as /sessions or /token may as well create ordinary data. */
     private static boolean isNamedLogin(Exchange write) {
-        boolean hasCredential = write.fields().stream().anyMatch(field -> Names.isCredential(field.name()));
-        return LoginNames.isLoginPath(write.action())
-                && (Sessions.password(write).isPresent()
-                        || write.action().matches("(?i).*(log|sign)[_-]?in/?")
-                        || token(write).isPresent()
-                                && (hasCredential
-                                        || write.request()
-                                                .header("Authorization")
-                                                .startsWith("Basic ")));
+        if (!LoginNames.isLoginPath(write.action())) {
+            return false;
+        }
+        boolean isUnambiguous = write.action().matches("(?i).*(log|sign)[_-]?in/?");
+        boolean hasCredential = write.fields().stream().anyMatch(field -> Names.isCredential(field.name()))
+                || write.request().header("Authorization").startsWith("Basic ");
+        return isUnambiguous
+                || Sessions.password(write).isPresent()
+                || hasCredential && token(write).isPresent();
     }
 
     private static boolean startsSession(Exchange write, List<Exchange> writes) {
-        return token(write).isPresent()
-                || write.index() == writes.get(0).index()
-                        && (!write.response().cookies().isEmpty()
-                                || write.action().matches("(?i).*(auth|log.?in|sign|regist).*"));
+        boolean isFirst = write.index() == writes.get(0).index();
+        boolean setsCookie = !write.response().cookies().isEmpty();
+        boolean hasWordOfLogin = write.action().matches("(?i).*(auth|log.?in|sign|regist).*");
+        return token(write).isPresent() || isFirst && (setsCookie || hasWordOfLogin);
     }
 
     /** A form answers a wrong password with status 200, and the user tries again. */
@@ -120,10 +129,12 @@ record Account(Optional<Exchange> registration, Optional<Exchange> login, Sessio
     /** Whether the request belongs to the sign-up or the login of any user. */
     boolean manages(Exchange exchange) {
         return requests()
-                .anyMatch(own -> own.action().equals(exchange.action())
-                        && (own.method().equals(exchange.method())
-                                || exchange.isPage()
-                                        && (exchange.index() < own.index() || LoginNames.isLoginPath(own.path()))));
+                .filter(own -> own.action().equals(exchange.action()))
+                .anyMatch(own -> own.method().equals(exchange.method()) || isFormOf(own, exchange));
+    }
+
+    private static boolean isFormOf(Exchange entry, Exchange page) {
+        return page.isPage() && (page.index() < entry.index() || LoginNames.isLoginPath(entry.path()));
     }
 
     boolean isLogin(Exchange exchange) {

@@ -24,19 +24,7 @@ final class Description {
     record Match(Operation operation, List<Call.Argument> arguments) {}
 
     Description(List<Operation> described, String base) {
-        for (Operation each : described) {
-            operations.add(new Operation(
-                    each.method(),
-                    base + each.path(),
-                    each.id(),
-                    each.tags(),
-                    each.isDeprecated(),
-                    each.parameters(),
-                    each.body(),
-                    each.statuses(),
-                    each.responseType(),
-                    each.response()));
-        }
+        described.forEach(each -> operations.add(each.below(base)));
         // A brace sorts after all letters.
         operations.stream()
                 .sorted(Comparator.comparing(Operation::pattern))

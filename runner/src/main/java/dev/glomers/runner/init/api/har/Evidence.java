@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * of another's response. In an empty database all ids begin with 1, so one call proves little.
  */
 final class Evidence {
-    private static final int MAX_PLACES_OF_A_VALUE = 200;
+    private static final int MAX_SLOTS_OF_A_VALUE = 200;
     /** So many different small numbers do not follow the newest items by chance. */
     private static final int CONVINCING_VALUES = 3;
     /** A request is usually about the newest item, or about the newest two, as a transfer is. */
@@ -41,30 +41,30 @@ final class Evidence {
         }
     }
 
-    /** @param place as {@link Output#place} */
-    private record Binding(Field field, List<Object> place) {}
+    /** @param slot as {@link Output#slot} */
+    private record Binding(Field field, List<Object> slot) {}
 
     Evidence(List<Call> recorded, Description description) {
         Map<List<Object>, Integer> responses = new LinkedHashMap<>();
-        // For each value, the places that have had it, and the number of the last such response.
-        Map<String, Map<List<Object>, Integer>> places = new LinkedHashMap<>();
+        // For each value, the slots that have had it, and the number of the last such response.
+        Map<String, Map<List<Object>, Integer>> slots = new LinkedHashMap<>();
         for (Call call : recorded) {
             for (Leaf value : call.values()) {
                 Field field = new Field(call, value);
                 calls.merge(field, 1, Integer::sum);
-                places.getOrDefault(value.text(), Map.of()).forEach((place, number) -> {
-                    Binding binding = new Binding(field, place);
+                slots.getOrDefault(value.text(), Map.of()).forEach((slot, number) -> {
+                    Binding binding = new Binding(field, slot);
                     explained.merge(binding, 1, Integer::sum);
-                    if (responses.getOrDefault(place, 0) - number < NEWEST_ITEMS) {
+                    if (responses.getOrDefault(slot, 0) - number < NEWEST_ITEMS) {
                         newest.computeIfAbsent(binding, key -> new TreeSet<>()).add(value.text());
                     }
                 });
             }
             for (Output output : call.exchange().isRead() ? List.<Output>of() : Output.all(call, call.noun())) {
                 Map<List<Object>, Integer> same =
-                        places.computeIfAbsent(output.field().text(), text -> new LinkedHashMap<>());
-                if (same.size() < MAX_PLACES_OF_A_VALUE) {
-                    same.put(output.place(), responses.merge(output.place(), 1, Integer::sum));
+                        slots.computeIfAbsent(output.field().text(), text -> new LinkedHashMap<>());
+                if (same.size() < MAX_SLOTS_OF_A_VALUE) {
+                    same.put(output.slot(), responses.merge(output.slot(), 1, Integer::sum));
                 }
             }
         }
@@ -87,9 +87,9 @@ final class Evidence {
                 .forEach(id -> collections.add(Names.noun(path.substring(0, id.start()))));
     }
 
-    /** For how many calls of the operation an earlier write has returned the field's value in the place of this output. */
+    /** For how many calls of the operation an earlier write has returned the field's value in the slot of this output. */
     int support(Call call, Leaf value, Output output) {
-        return explained.getOrDefault(new Binding(new Field(call, value), output.place()), 0);
+        return explained.getOrDefault(new Binding(new Field(call, value), output.slot()), 0);
     }
 
     private boolean explainsAll(Call call, Leaf value, Output output) {
@@ -98,7 +98,7 @@ final class Evidence {
 
     /** Whether the values alone show the binding, whatever the names are. */
     boolean proves(Call call, Leaf value, Output output) {
-        Set<String> values = newest.getOrDefault(new Binding(new Field(call, value), output.place()), Set.of());
+        Set<String> values = newest.getOrDefault(new Binding(new Field(call, value), output.slot()), Set.of());
         return (values.size() >= CONVINCING_VALUES || values.stream().anyMatch(RARE.asMatchPredicate()))
                 && explainsAll(call, value, output)
                 && output.isGenerated();
@@ -110,9 +110,7 @@ final class Evidence {
      */
     boolean allows(Call call, Leaf value, String noun, Output output) {
         String created = output.call().noun();
-        return created.equals(noun)
-                || explainsAll(call, value, output)
-                        && !creatable.contains(noun)
-                        && !(resources.contains(noun) && collections.contains(created));
+        boolean isOtherKind = creatable.contains(noun) || resources.contains(noun) && collections.contains(created);
+        return created.equals(noun) || !isOtherKind && explainsAll(call, value, output);
     }
 }

@@ -93,14 +93,14 @@ record Exchange(
 
     /** Some applications change data with a link that leads back to a page. Trying it will show whether it has an effect. */
     private boolean mayBeActingLink() {
-        if (!isRedirect()
-                || redirectPath().startsWith(path) && query.isEmpty()
-                || ABOUT_SESSION
-                        .matcher(path + " " + response.header("Location"))
-                        .find()) {
+        if (!isRedirect()) {
             return false;
         }
-        return leadsBack() && segments().size() + query.size() > 1 || hasId();
+        boolean onlyCompletesPath = redirectPath().startsWith(path) && query.isEmpty();
+        boolean isAboutSession =
+                ABOUT_SESSION.matcher(path + " " + response.header("Location")).find();
+        boolean namesAction = leadsBack() && segments().size() + query.size() > 1;
+        return !onlyCompletesPath && !isAboutSession && (namesAction || hasId());
     }
 
     boolean hasId() {

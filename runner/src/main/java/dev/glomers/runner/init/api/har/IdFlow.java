@@ -68,7 +68,7 @@ final class IdFlow {
             if (!used.contains(List.of(output.noun(), output.field().text()))
                     && (same.size() < MAX_OUTPUTS_OF_A_VALUE || output.isCreated())) {
                 // Tests that empty their database get the same id again.
-                same.removeIf(old -> output.isCreated() && old.place().equals(output.place()));
+                same.removeIf(old -> output.isCreated() && old.slot().equals(output.slot()));
                 same.add(output);
             }
         }
@@ -150,11 +150,13 @@ final class IdFlow {
         Predicate<Output> isSameThing =
                 output -> output.isId() && (isDistinct || output.noun().equals(noun));
         Predicate<Output> isProven = output -> evidence.proves(call, field, output);
-        Predicate<Output> isPlausible = output -> output.isCreated()
-                && !account.isLogin(output.call().exchange())
-                && (output.isId() || isCertain && output.call().noun().equals(noun))
-                && (isCertain || !output.field().name().endsWith("name") && !value.matches("[\\d.-]+"))
-                && evidence.allows(call, field, noun, output);
+        Predicate<Output> mayIdentify = isCertain
+                ? output -> output.isId() || output.call().noun().equals(noun)
+                : output -> output.isId() && !output.field().name().endsWith("name") && !value.matches("[\\d.-]+");
+        Predicate<Output> isOfNewItem =
+                output -> output.isCreated() && !account.isLogin(output.call().exchange());
+        Predicate<Output> isPlausible =
+                isOfNewItem.and(mayIdentify).and(output -> evidence.allows(call, field, noun, output));
         return best(
                 call,
                 value,

@@ -54,7 +54,7 @@ record Leaf(List<String> steps, String text) {
         return keys().size() < steps.size();
     }
 
-    /** The variable for this place of a response; empty if a workload cannot name it. */
+    /** The variable for this part of a response; empty if a workload cannot name it. */
     Optional<String> variable() {
         return steps.stream().allMatch(PLAIN_STEP.asMatchPredicate())
                 ? Optional.of("$reply" + steps.stream().map(step -> "." + step).collect(Collectors.joining()))

@@ -105,7 +105,7 @@ record Output(Call call, Leaf field, String noun, boolean isOwn, Object capture)
     }
 
     /** The same for this part of each response to its operation. */
-    List<Object> place() {
+    List<Object> slot() {
         return List.of(call.operation(), capture);
     }
 

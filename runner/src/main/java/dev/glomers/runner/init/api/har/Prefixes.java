@@ -68,16 +68,21 @@ final class Prefixes {
                 .filter(each -> each.segments().stream().noneMatch(Names::looksGenerated))
                 .toList();
         List<Exchange> reads = firstPaths(samples, "GET");
-        if (reads.stream().anyMatch(this::exists)) {
-            return Change.NONE;
+        for (Exchange read : reads) {
+            if (askFor(read).isPresent()) {
+                return Change.NONE;
+            }
         }
         List<Change> changes = changes(own, exchanges);
         for (Exchange sample : Stream.concat(reads.stream(), firstPaths(samples, "POST").stream())
                 .toList()) {
             for (Change change : changes) {
+                if (change.equals(Change.NONE) || !change.covers(sample)) {
+                    continue;
+                }
                 // A POST without a body goes to the recorded path only if another path is in question.
-                if (!change.equals(Change.NONE) && change.covers(sample) && exists(change.apply(sample))) {
-                    return exists(sample) ? Change.NONE : change;
+                if (askFor(change.apply(sample)).isPresent()) {
+                    return askFor(sample).isPresent() ? Change.NONE : change;
                 }
             }
         }
@@ -135,10 +140,14 @@ final class Prefixes {
                 .toList();
     }
 
-    /** A service may answer an unknown path with a refusal, or with the page of its front end. */
-    private boolean exists(Exchange exchange) {
+    /** Empty if the service lacks the path. It may then also answer with a refusal, or with the page of its front end. */
+    private Optional<Recording.Answer> askFor(Exchange exchange) {
         Recording.Answer answer = answer(exchange.method(), exchange.path());
-        return answer.status() > 0 && answer.status() != 404 && !answer.equals(answer(exchange.method(), UNKNOWN_PATH));
+        if (answer.status() <= 0 || answer.status() == 404) {
+            return Optional.empty();
+        }
+        Recording.Answer toUnknown = answer(exchange.method(), UNKNOWN_PATH);
+        return answer.equals(toUnknown) ? Optional.empty() : Optional.of(answer);
     }
 
     private Recording.Answer answer(String method, String path) {

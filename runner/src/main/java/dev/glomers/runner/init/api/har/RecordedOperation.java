@@ -80,14 +80,12 @@ record RecordedOperation(List<CallSchemas> calls, Optional<Operation> described)
                 exchange.method(),
                 best().path(),
                 best().variant().isEmpty() ? described.map(Operation::id).orElse("") : best().variant(),
-                described.map(Operation::tags).orElse(List.of()),
                 false,
                 Stream.of(Parameter.In.values())
                         .flatMap(in -> parameters(in).stream())
                         .toList(),
                 body(),
                 alike.stream().map(Exchange::status).distinct().sorted().toList(),
-                exchange.response().type(),
                 described
                         .map(Operation::response)
                         .orElse(Schema.ANY)
@@ -149,7 +147,6 @@ record RecordedOperation(List<CallSchemas> calls, Optional<Operation> described)
         declared.ifPresent(any -> others.addObject());
         return Optional.of(new Body(
                 type.isEmpty() ? Body.JSON : type,
-                true,
                 declared.map(Body::schema).orElse(Schema.ANY).refinedBy(schema)));
     }
 

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -175,12 +176,13 @@ public final class Recording {
                                 || Sessions.password(each).isPresent()))
                 .map(Exchange::kind)
                 .collect(Collectors.toCollection(TreeSet::new));
+        Predicate<Exchange> showsFormAgain = each -> !each.isRead()
+                && !each.isRedirect()
+                && each.response().type().contains("html")
+                && redirecting.contains(each.kind());
         return data.stream()
                 .filter(Exchange::hasSucceeded)
-                .filter(each -> each.isRead()
-                        || each.isRedirect()
-                        || !each.response().type().contains("html")
-                        || !redirecting.contains(each.kind()))
+                .filter(showsFormAgain.negate())
                 .toList();
     }
 

@@ -28,15 +28,20 @@ final class Tokens {
         this.notes = notes;
         repeatable = exchanges.stream()
                 .filter(each -> each.status() >= 200 && each.status() < 400)
-                .filter(each -> each.index() == account.loginIndex()
-                        || (each.isRead()
-                                        || each.method().equals("POST")
-                                                && each.action()
-                                                        .matches("(?i).*(csrf|token|refresh|session|guest)s?/?"))
-                                && each.segments().stream()
-                                        .map(UrlText::decoded)
-                                        .noneMatch(word -> Names.looksGenerated(word) || credentials.areIn(word)))
+                .filter(each ->
+                        each.index() == account.loginIndex() || mayIssueToken(each) && !namesItem(each, credentials))
                 .toList();
+    }
+
+    private static boolean mayIssueToken(Exchange exchange) {
+        boolean isAboutToken = exchange.action().matches("(?i).*(csrf|token|refresh|session|guest)s?/?");
+        return exchange.isRead() || exchange.method().equals("POST") && isAboutToken;
+    }
+
+    private static boolean namesItem(Exchange exchange, Credentials credentials) {
+        return exchange.segments().stream()
+                .map(UrlText::decoded)
+                .anyMatch(word -> Names.looksGenerated(word) || credentials.areIn(word));
     }
 
     /** The earlier responses: first those from the login on, since a login may replace a token, and then the latest others. */
@@ -72,8 +77,8 @@ final class Tokens {
                 .or(() -> candidates.stream().findFirst());
         return giver.map(page -> {
             Object capture = Captures.inCookies(user.request().cookies(), token.text())
-                    .orElseGet(
-                            () -> isHeader ? usualPlace(token.name(), page) : Captures.variable("html", token.name()));
+                    .orElseGet(() ->
+                            isHeader ? usualCapture(token.name(), page) : Captures.variable("html", token.name()));
             notes.add("The recording does not show where " + Documents.quoted(token.name())
                     + " comes from, so the login assumes " + Documents.quoted(capture.toString()) + ".");
             // A login may replace the cookie, so a client reads it afterwards.
@@ -91,7 +96,7 @@ final class Tokens {
                 && page.response().text().isEmpty();
     }
 
-    private static String usualPlace(String header, Exchange page) {
+    private static String usualCapture(String header, Exchange page) {
         if (isInMetaTag(header, page)) {
             return "$html.csrf-token";
         }

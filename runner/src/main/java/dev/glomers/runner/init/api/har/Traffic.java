@@ -58,15 +58,18 @@ final class Traffic {
                         .thenComparing(Traffic::kindsOfWrites)
                         .thenComparing(List::size))
                 .orElse(List.of());
-        // Tests start their server on a new port each time. A port with only pages is that of a front end.
-        byHost.values()
-                .removeIf(host -> main.isEmpty()
-                        || !machine(host.get(0).host())
-                                .equals(machine(main.get(0).host()))
-                        || !host.equals(main)
-                                && kindsOfWrites(host) == 0
-                                && host.stream().anyMatch(Exchange::isPage));
+        if (main.isEmpty()) {
+            return main;
+        }
+        // Tests start their server on a new port each time.
+        String machine = machine(main.get(0).host());
+        byHost.keySet().removeIf(host -> !machine(host).equals(machine));
+        byHost.values().removeIf(host -> !host.equals(main) && isFrontEnd(host));
         return all.stream().filter(each -> byHost.containsKey(each.host())).toList();
+    }
+
+    private static boolean isFrontEnd(List<Exchange> host) {
+        return kindsOfWrites(host) == 0 && host.stream().anyMatch(Exchange::isPage);
     }
 
     /** The site that most requests come from; empty if the recording does not show it. */

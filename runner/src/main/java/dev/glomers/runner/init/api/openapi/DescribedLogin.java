@@ -4,7 +4,6 @@ import dev.glomers.runner.init.api.Body;
 import dev.glomers.runner.init.api.Login;
 import dev.glomers.runner.init.api.LoginNames;
 import dev.glomers.runner.init.api.Operation;
-import dev.glomers.runner.init.api.Parameter;
 import dev.glomers.runner.init.api.Placeholder;
 import dev.glomers.runner.init.api.Schema;
 import dev.glomers.runner.init.api.Values;
@@ -68,7 +67,7 @@ final class DescribedLogin {
                 .toList();
         Map<String, Object> request = request(login.get(), false);
         Schema response = login.get().response();
-        Optional<String> token = tokenPlace(response, LEVELS);
+        Optional<String> token = tokenPointer(response, LEVELS);
         boolean isCookie =
                 !response.allProperties().isEmpty() || schemes.stream().allMatch(scheme -> has(scheme, "in", "cookie"));
         if (token.isEmpty() && isCookie) {
@@ -85,9 +84,7 @@ final class DescribedLogin {
 
     private Optional<Operation> withPassword(Predicate<String> isWantedPath) {
         return operations.stream()
-                .filter(each -> each.method().equals("POST")
-                        && each.parameters(Parameter.In.PATH).isEmpty()
-                        && isWantedPath.test(each.path()))
+                .filter(each -> each.method().equals("POST") && each.hasFixedPath() && isWantedPath.test(each.path()))
                 .filter(each -> each.body()
                         .filter(body -> hasPassword(body.schema(), LEVELS))
                         .isPresent())
@@ -146,7 +143,7 @@ final class DescribedLogin {
                 });
     }
 
-    private static Optional<String> tokenPlace(Schema response, int levels) {
+    private static Optional<String> tokenPointer(Schema response, int levels) {
         Map<String, Schema> fields = levels == 0 ? Map.of() : response.allProperties();
         return fields.entrySet().stream()
                 .filter(field -> LoginNames.isTokenField(field.getKey())
@@ -156,7 +153,7 @@ final class DescribedLogin {
                 .or(() -> fields.entrySet().stream()
                         .filter(field -> field.getKey().matches("\\w+"))
                         .flatMap(field ->
-                                tokenPlace(field.getValue(), levels - 1)
+                                tokenPointer(field.getValue(), levels - 1)
                                         .map(inner -> field.getKey() + "." + inner)
                                         .stream())
                         .findFirst());

@@ -69,13 +69,11 @@ final class OperationReader {
         List<JsonNode> parameters = declaredParameters(declared);
         JsonNode response = success(declared);
         JsonNode content = response.path("content");
-        Optional<String> responseType =
-                MediaTypes.best(response.has("schema") ? inherited(node, "produces") : content.propertyNames());
+        Optional<String> responseType = MediaTypes.best(content.propertyNames());
         return new Operation(
                 declared.method(),
                 path,
                 declared.id(),
-                Values.texts(node.path("tags")),
                 Values.isTrue(node.path("deprecated")),
                 parameters(declared, parameters),
                 body(references.resolve(node.path("requestBody"))).or(() -> swaggerBody(node, parameters)),
@@ -85,8 +83,8 @@ final class OperationReader {
                         .map(Integer::valueOf)
                         .sorted()
                         .toList(),
-                responseType.map(MediaTypes::concrete).orElse(""),
-                schema(responseType.filter(content::has).map(content::get).orElse(response), Json.object()));
+                schema(responseType.map(content::get).orElse(response), Json.object()),
+                Optional.empty());
     }
 
     private JsonNode responses(DeclaredOperation declared) {
@@ -107,7 +105,7 @@ final class OperationReader {
                 .orElse(MissingNode.getInstance());
     }
 
-    /** A parameter of the operation replaces that of the path item with the same name and place. */
+    /** A parameter of the operation replaces that of the path item with the same name and location. */
     private List<JsonNode> declaredParameters(DeclaredOperation declared) {
         Map<List<String>, JsonNode> parameters = new LinkedHashMap<>();
         for (JsonNode owner : List.of(declared.item(), declared.node())) {
@@ -133,9 +131,9 @@ final class OperationReader {
         return Values.isTrue(node.path("required"));
     }
 
-    private static List<JsonNode> in(String place, List<JsonNode> parameters) {
+    private static List<JsonNode> in(String location, List<JsonNode> parameters) {
         return parameters.stream()
-                .filter(parameter -> Values.text(parameter.path("in")).equals(place))
+                .filter(parameter -> Values.text(parameter.path("in")).equals(location))
                 .toList();
     }
 
@@ -223,16 +221,16 @@ final class OperationReader {
     private Optional<Body> body(JsonNode body) {
         JsonNode content = references.resolve(body.path("content"));
         return MediaTypes.best(content.propertyNames())
-                .map(type -> new Body(
-                        MediaTypes.concrete(type), isRequired(body), schema(content.path(type), Json.object())));
+                .map(type -> new Body(MediaTypes.concrete(type), schema(content.path(type), Json.object())));
     }
 
     private Optional<Body> swaggerBody(JsonNode operation, List<JsonNode> parameters) {
-        List<String> types = inherited(operation, "consumes");
+        JsonNode declaring = operation.has("consumes") ? operation : references.root();
+        List<String> types = Values.texts(declaring.path("consumes"));
         String type = MediaTypes.best(types).map(MediaTypes::concrete).orElse(Body.JSON);
         return in("body", parameters).stream()
                 .reduce((first, last) -> last)
-                .map(body -> new Body(type, isRequired(body), schema(body, Json.object())))
+                .map(body -> new Body(type, schema(body, Json.object())))
                 .or(() -> swaggerForm(in("formData", parameters), types));
     }
 
@@ -251,12 +249,6 @@ final class OperationReader {
                 isMultipart |= Values.text(field.path("type")).equals("file");
             }
         }
-        return Optional.of(
-                new Body(isMultipart ? Body.MULTIPART : Body.FORM, !required.isEmpty(), references.schema(form)));
-    }
-
-    /** The media types of Swagger 2, which an operation inherits from the description. */
-    private List<String> inherited(JsonNode operation, String key) {
-        return Values.texts((operation.has(key) ? operation : references.root()).path(key));
+        return Optional.of(new Body(isMultipart ? Body.MULTIPART : Body.FORM, references.schema(form)));
     }
 }
