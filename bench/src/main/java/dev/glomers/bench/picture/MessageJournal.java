@@ -42,6 +42,14 @@ public final class MessageJournal implements NetworkLog {
             return number;
         }
 
+        public String src() {
+            return packet.src();
+        }
+
+        public String dest() {
+            return packet.dest();
+        }
+
         /** Parses the body, which is empty if this is not a Maelstrom message. */
         public JsonNode body() {
             return EventText.body(packet);
@@ -49,6 +57,10 @@ public final class MessageJournal implements NetworkLog {
 
         public boolean isReceived() {
             return !arrivals.isEmpty();
+        }
+
+        public boolean hasReached(String node) {
+            return isReceived() && dest().equals(node);
         }
 
         /** When the message arrived for the first time. */

@@ -13,13 +13,18 @@ record AnsweredRequest(Message request, JsonNode asked, Message response, JsonNo
         return answer.path("type").asString("").equals(type() + "_ok");
     }
 
+    /** Negative if the response has none. */
+    long errorCode() {
+        return answer.path("code").asLong(-1);
+    }
+
     String caller() {
-        return request.packet().src();
+        return request.src();
     }
 
     /** The node or the service that has answered. */
     String node() {
-        return request.packet().dest();
+        return request.dest();
     }
 
     /** The field {@code key} of the request, without quotes. */

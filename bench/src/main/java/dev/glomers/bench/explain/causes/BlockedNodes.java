@@ -45,9 +45,9 @@ record BlockedNodes(Scene scene, MessageJournal journal) {
         Map<String, Message> lastSent = new TreeMap<>();
         Map<String, Long> lastClientRequestNanos = new TreeMap<>();
         for (Message message : journal.messages()) {
-            lastSent.put(message.packet().src(), message);
-            if (message.isReceived() && Packet.isClient(message.packet().src())) {
-                lastClientRequestNanos.put(message.packet().dest(), message.receivedNanos());
+            lastSent.put(message.src(), message);
+            if (message.isReceived() && Packet.isClient(message.src())) {
+                lastClientRequestNanos.put(message.dest(), message.receivedNanos());
             }
         }
         SortedMap<String, String> waitsFor = new TreeMap<>();
@@ -55,7 +55,7 @@ record BlockedNodes(Scene scene, MessageJournal journal) {
             if (!request.packet().involvesClient()
                     && lastClientRequestNanos.getOrDefault(node, 0L) - request.sentNanos() > SILENCE_NANOS
                     && request.body().has("msg_id")) {
-                waitsFor.put(node, request.packet().dest());
+                waitsFor.put(node, request.dest());
             }
         });
         // A node that was killed or paused is silent for that reason.

@@ -20,14 +20,14 @@ final class CounterInService {
 
     private final KeyValueLog services;
     private final AnsweredRequest wrong;
-    private final List<AnsweredRequest> adds;
+    private final Additions adds;
     /** The last change of each key that holds a part of the sum. */
     private final Map<String, KeyAccess> sums = new LinkedHashMap<>();
 
     CounterInService(TestTraffic traffic, AnsweredRequest wrong) {
         this.services = traffic.services();
         this.wrong = wrong;
-        this.adds = traffic.acknowledged("add");
+        this.adds = new Additions(traffic.acknowledged("add"));
         // Nodes also write keys only to get a current read, and never read those.
         Set<String> read = new TreeSet<>();
         services.all().stream()
@@ -39,12 +39,8 @@ final class CounterInService {
                 .forEach(access -> sums.put(access.register(), access));
     }
 
-    static long delta(AnsweredRequest add) {
-        return add.asked().path("delta").asLong(0);
-    }
-
     Optional<Sentences> find() {
-        long acknowledged = adds.stream().mapToLong(CounterInService::delta).sum();
+        long acknowledged = adds.sum();
         long stored = sums.values().stream()
                 .mapToLong(last -> NestedNumbers.sum(last.value()))
                 .sum();
@@ -53,7 +49,7 @@ final class CounterInService {
             return wrongRead();
         }
         return adds.stream()
-                .filter(add -> delta(add) != 0 && isMiscounted(add.node()))
+                .filter(add -> Additions.delta(add) != 0 && isMiscounted(add.node()))
                 .flatMap(add -> wrongAddition(add).stream())
                 .findFirst()
                 .or(this::overwrite)
@@ -72,13 +68,6 @@ final class CounterInService {
         return accesses.stream().filter(access -> !access.isRead() && sums.containsKey(access.register()));
     }
 
-    private long acknowledgedBy(String node) {
-        return adds.stream()
-                .filter(add -> add.node().equals(node))
-                .mapToLong(CounterInService::delta)
-                .sum();
-    }
-
     private long storedBy(String node) {
         return writes(services.all())
                 .filter(access -> access.node().equals(node) && access.isChange())
@@ -88,7 +77,7 @@ final class CounterInService {
 
     /** A node may make up for a failed attempt after its response. */
     private boolean isMiscounted(String node) {
-        return storedBy(node) != acknowledgedBy(node);
+        return storedBy(node) != adds.of(node).sum();
     }
 
     private Optional<Sentences> wrongAddition(AnsweredRequest add) {
@@ -99,54 +88,50 @@ final class CounterInService {
                 .filter(KeyAccess::isChange)
                 .mapToLong(KeyAccess::increase)
                 .sum();
-        boolean isAlone = adds.stream()
-                        .filter(other ->
-                                other.node().equals(add.node()) && other.span().overlaps(add.span()))
-                        .count()
-                <= 1;
-        if (added == delta(add) || attempts.isEmpty() || !isAlone) {
+        long concurrent = adds.of(add.node()).stream()
+                .filter(other -> other.span().overlaps(add.span()))
+                .count();
+        if (added == Additions.delta(add) || attempts.isEmpty() || concurrent > 1) {
             return Optional.empty();
         }
-        String addition = "an addition of " + delta(add);
+        String addition = "an addition of " + Additions.delta(add);
         if (changes.isEmpty()) {
             KeyAccess cas = attempts.get(attempts.size() - 1);
             return Optional.of(cas)
-                    .filter(any -> cas.timeNanos() <= add.answeredNanos() && cas.intendedIncrease() == delta(add))
-                    .map(any -> KeyValueLog.ignoredRefusal("acknowledged " + addition, cas));
+                    .filter(any ->
+                            cas.timeNanos() <= add.answeredNanos() && cas.intendedIncrease() == Additions.delta(add))
+                    .flatMap(any -> KeyValueLog.ignoredRefusal(addition, List.of(cas)));
         }
         KeyAccess last = changes.get(changes.size() - 1);
         if (changes.size() > 1
                 && changes.stream()
-                        .allMatch(change ->
-                                change.register().equals(last.register()) && change.increase() == delta(add))) {
+                        .allMatch(change -> change.register().equals(last.register())
+                                && change.increase() == Additions.delta(add))) {
             return Optional.of(Sentences.withHint(
                     "%s applied %s to %s %s times: it tried again after a %s that had succeeded"
                             .formatted(add.node(), addition, last.location(), changes.size(), last.call.type()),
                     "a request that timed out may have succeeded, so retry only after an error"));
         }
-        return KeyValueLog.outdatedRetry(last, attempts)
-                .or(() -> KeyValueLog.lostUpdate(last).filter(any -> changes.size() == 1))
-                .or(() -> Optional.of(Sentences.withHint(
-                                "For %s, %s changed %s from %s to %s"
-                                        .formatted(
-                                                addition,
-                                                add.node(),
-                                                last.location(),
-                                                KeyValueLog.shown(last.current()),
-                                                KeyValueLog.shown(last.value())),
-                                "the new value must be the key's current value plus the request's delta"))
-                        .filter(any -> changes.size() == 1 && writesOnlyForRequests(add.node())));
+        Optional<Sentences> retry = KeyValueLog.outdatedRetry(last, attempts);
+        if (retry.isPresent() || changes.size() > 1) {
+            return retry;
+        }
+        String values = KeyValueLog.shown(last.current()) + " to " + KeyValueLog.shown(last.value());
+        Sentences wrongValue = Sentences.withHint(
+                "For %s, %s changed %s from %s".formatted(addition, add.node(), last.place(), values),
+                "the new value must be the key's current value plus the request's delta");
+        return KeyValueLog.lostUpdate(last)
+                .or(() -> Optional.of(wrongValue).filter(any -> writesOnlyForRequests(add.node())));
     }
 
     /** A write of a timer may fall into a request by chance. */
     private boolean writesOnlyForRequests(String node) {
-        return adds.stream()
-                .filter(add -> add.node().equals(node) && delta(add) != 0)
+        return adds.of(node).withoutZeros().stream()
                 .allMatch(add -> writes(services.during(add.span())).findAny().isPresent());
     }
 
     private Optional<Sentences> overwrite() {
-        boolean onlyGrows = adds.stream().allMatch(add -> delta(add) >= 0);
+        boolean onlyGrows = adds.onlyGrow();
         return writes(services.all())
                 .filter(change -> change.isChange() && isMiscounted(change.node()))
                 .filter(change -> (onlyGrows && change.increase() < 0)
@@ -164,12 +149,10 @@ final class CounterInService {
                 .collect(Collectors.groupingBy(KeyAccess::node, TreeMap::new, Collectors.toList()));
         for (List<KeyAccess> ofNode : refused.values()) {
             KeyAccess cas = ofNode.get(0);
-            long missing = acknowledgedBy(cas.node()) - storedBy(cas.node());
-            if (missing != 0
-                    && missing
-                            == ofNode.stream()
-                                    .mapToLong(KeyAccess::intendedIncrease)
-                                    .sum()) {
+            long missing = adds.of(cas.node()).sum() - storedBy(cas.node());
+            long dropped =
+                    ofNode.stream().mapToLong(KeyAccess::intendedIncrease).sum();
+            if (missing != 0 && missing == dropped) {
                 return Optional.of(Sentences.withHint(
                         "%s never stored additions of %s after its cas of %s with them had failed"
                                 .formatted(cas.node(), cas.intendedIncrease(), cas.location()),
@@ -201,8 +184,8 @@ final class CounterInService {
                 .findFirst()
                 .map(node -> Sentences.withHint(
                         "%s acknowledged additions of %s in all, but added %s to the sum in %s"
-                                .formatted(node, acknowledgedBy(node), storedBy(node), service),
-                        storedBy(node) < acknowledgedBy(node)
+                                .formatted(node, adds.of(node).sum(), storedBy(node), service),
+                        storedBy(node) < adds.of(node).sum()
                                 ? KEEP_PENDING
                                 : "check that an addition is not stored again after a cas with it has succeeded"));
     }

@@ -2,7 +2,6 @@ package dev.glomers.bench.explain.causes;
 
 import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.bench.picture.MessageJournal.Message;
-import dev.glomers.bench.sim.Packet;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -36,7 +35,7 @@ final class CounterReplay {
         }
 
         String src() {
-            return message.packet().src();
+            return message.src();
         }
 
         BigInteger amount(String field) {
@@ -54,22 +53,18 @@ final class CounterReplay {
 
     /** @param last the read at which the replay ends */
     CounterReplay(TestTraffic traffic, AnsweredRequest last) {
-
         for (AnsweredRequest call : traffic.ofClients()) {
             if (call.node().equals(last.node()) && call.isOk() && call.answeredNanos() <= last.answeredNanos()) {
-
                 answers.put(call.request(), call.answer());
             }
         }
         // Only the journal has the order of messages that arrive at the same time.
         for (MessageJournal.Event event : traffic.journal().events()) {
-            Packet packet = event.message().packet();
-            boolean isInput = !packet.involvesClient() || answers.containsKey(event.message());
-            if (isInput
-                    && !event.isSend()
-                    && packet.dest().equals(last.node())
-                    && event.timeNanos() <= last.answeredNanos()) {
-                inputs.add(Input.of(event.message(), event.timeNanos()));
+            Message message = event.message();
+            boolean isInput = message.dest().equals(last.node())
+                    && (!message.packet().involvesClient() || answers.containsKey(message));
+            if (isInput && !event.isSend() && event.timeNanos() <= last.answeredNanos()) {
+                inputs.add(Input.of(message, event.timeNanos()));
             }
         }
     }

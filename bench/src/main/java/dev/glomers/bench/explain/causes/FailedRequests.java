@@ -31,8 +31,12 @@ record FailedRequests(TestTraffic traffic) {
         return failed.stream().flatMap(op -> explain(op).stream()).findFirst();
     }
 
-    /** The error with which a node answered an op. */
-    static Optional<AnsweredRequest> errorOf(TestTraffic traffic, Op op) {
+    /** Names the error with which a node answered an op. */
+    String errorOf(Op op) {
+        return refusalOf(op).map(FailedRequests::error).orElse("an error");
+    }
+
+    private Optional<AnsweredRequest> refusalOf(Op op) {
         Span span = Span.of(op, traffic.scene());
         return traffic.ofClients().stream()
                 .filter(call -> call.answer().has("code")
@@ -42,14 +46,14 @@ record FailedRequests(TestTraffic traffic) {
                 .findFirst();
     }
 
-    static String error(AnsweredRequest call) {
-        long code = call.answer().path("code").asLong(-1);
+    private static String error(AnsweredRequest call) {
+        long code = call.errorCode();
         return "error " + code
                 + ErrorCode.of(code).map(known -> " (" + known.label() + ")").orElse("");
     }
 
     private Optional<Sentences> explain(Op op) {
-        Optional<AnsweredRequest> refusal = errorOf(traffic, op);
+        Optional<AnsweredRequest> refusal = refusalOf(op);
         Span span = refusal.map(AnsweredRequest::span).orElse(Span.of(op, traffic.scene()));
         boolean wasDown = Outage.of(traffic.scene()).stream()
                 .anyMatch(outage -> outage.node().equals(span.node())
@@ -79,11 +83,7 @@ record FailedRequests(TestTraffic traffic) {
                 .findFirst()
                 .filter(lost -> isAwaited(lost.packet(), function))
                 .map(lost -> Sentences.withHint(
-                        "%s, after its %s to %s was lost"
-                                .formatted(
-                                        failure,
-                                        TestTraffic.typeOf(lost),
-                                        lost.packet().dest()),
+                        "%s, after its %s to %s was lost".formatted(failure, TestTraffic.typeOf(lost), lost.dest()),
                         "to stay available in a partition, answer without waiting for another node"));
     }
 
@@ -93,22 +93,17 @@ record FailedRequests(TestTraffic traffic) {
                 .filter(message -> message.packet().type().equals(like.type()))
                 .map(Message::sentNanos)
                 .collect(Collectors.toCollection(TreeSet::new));
-        List<Span> successes = traffic.acknowledged(function).stream()
+        List<Span> successes = traffic.acknowledged(function, like.src()).stream()
                 .map(AnsweredRequest::span)
-                .filter(span -> span.node().equals(like.src()))
                 .toList();
         List<Span> alike = successes.stream()
                 .filter(span -> !times.subSet(span.fromNanos(), true, span.toNanos(), true)
                         .isEmpty())
                 .limit(MAX_COMPARED)
                 .toList();
+        long awaited = alike.stream().filter(traffic::hasHeard).count();
         // Messages of a timer coincide with no request.
-        return alike.isEmpty()
-                ? successes.size() < MAX_COMPARED
-                : alike.stream()
-                                .filter(span -> traffic.arrivals(span).findAny().isPresent())
-                                .count()
-                        >= MIN_SHARE * alike.size();
+        return alike.isEmpty() ? successes.size() < MAX_COMPARED : awaited >= MIN_SHARE * alike.size();
     }
 
     private Optional<Sentences> endlessRetries(Span span, String function) {
@@ -137,22 +132,19 @@ record FailedRequests(TestTraffic traffic) {
                         && span.contains(access.call.response().receivedNanos()))
                 .max(Comparator.comparingLong(access -> access.call.response().receivedNanos()))
                 .filter(access -> !access.call.isOk())
-                .map(access -> Sentences.withHint(
-                        "%s, after its %s of %s had failed with %s"
-                                .formatted(
-                                        failure,
-                                        TestTraffic.shown(access.call.type()),
-                                        access.location(),
-                                        error(access.call)),
-                        has(access.call, ErrorCode.KEY_DOES_NOT_EXIST)
-                                ? "treat a key that does not exist as empty, and give a cas create_if_not_exists"
-                                : access.isCas()
-                                        ? "when a cas fails, read again and retry, instead of failing the request"
-                                        : ""));
+                .map(access -> afterError(failure, access));
+    }
+
+    private static Sentences afterError(String failure, KeyAccess access) {
+        String cause = "%s, after its %s of %s had failed with %s"
+                .formatted(failure, TestTraffic.shown(access.call.type()), access.place(), error(access.call));
+        String create = "treat a key that does not exist as empty, and give a cas create_if_not_exists";
+        String retry = access.isCas() ? "when a cas fails, read again and retry, instead of failing the request" : "";
+        return Sentences.withHint(cause, has(access.call, ErrorCode.KEY_DOES_NOT_EXIST) ? create : retry);
     }
 
     private static boolean has(AnsweredRequest call, ErrorCode code) {
-        return call.answer().path("code").asLong(-1) == code.code();
+        return call.errorCode() == code.code();
     }
 
     private Optional<Sentences> ofTransaction(String failure, AnsweredRequest call) {

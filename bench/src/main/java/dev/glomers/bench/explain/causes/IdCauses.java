@@ -36,12 +36,6 @@ record IdCauses(TestTraffic traffic, AnsweredRequest first, AnsweredRequest seco
         return call.answer().path("id");
     }
 
-    private List<AnsweredRequest> callsOf(String node) {
-        return traffic.acknowledged("generate").stream()
-                .filter(call -> call.node().equals(node))
-                .toList();
-    }
-
     private boolean isOneNode() {
         return first.node().equals(second.node());
     }
@@ -55,7 +49,7 @@ record IdCauses(TestTraffic traffic, AnsweredRequest first, AnsweredRequest seco
     }
 
     private Optional<Sentences> explain() {
-        if (!traffic.services().all().isEmpty()) {
+        if (traffic.usesServices()) {
             return fromService();
         }
         if (isOneNode() && traffic.hasRestarted(first.node(), first.answeredNanos(), second.answeredNanos())) {
@@ -63,7 +57,7 @@ record IdCauses(TestTraffic traffic, AnsweredRequest first, AnsweredRequest seco
                     ", before and after a restart",
                     "store the counter durably, or add something to each id that differs at each start");
         }
-        List<AnsweredRequest> calls = callsOf(second.node());
+        List<AnsweredRequest> calls = traffic.acknowledged("generate", second.node());
         if (calls.size() < MIN_IDS || !traffic.betweenNodes().isEmpty()) {
             return Optional.empty();
         }
@@ -133,8 +127,10 @@ record IdCauses(TestTraffic traffic, AnsweredRequest first, AnsweredRequest seco
 
     private Optional<Sentences> betweenNodes(List<AnsweredRequest> calls) {
         List<JsonNode> own = calls.stream().limit(MIN_IDS).map(IdCauses::id).toList();
-        List<JsonNode> others =
-                callsOf(first.node()).stream().limit(MIN_IDS).map(IdCauses::id).toList();
+        List<JsonNode> others = traffic.acknowledged("generate", first.node()).stream()
+                .limit(MIN_IDS)
+                .map(IdCauses::id)
+                .toList();
         boolean counts = shareOfRises(calls) == 1;
         if (!own.equals(others)) {
             return counts

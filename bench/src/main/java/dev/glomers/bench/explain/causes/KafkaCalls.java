@@ -44,9 +44,7 @@ final class KafkaCalls {
         }
 
         Optional<Trail> trail(TestTraffic traffic) {
-            return traffic.scene()
-                    .history()
-                    .clientOps()
+            return traffic.clientOps()
                     .filter(op -> op.isOk("send") && key.equals(Edn.at(op.value(), 0, 1)))
                     .filter(op -> Objects.equals(message, Edn.at(op.value(), 0, 2, 1)))
                     .findFirst()
@@ -62,6 +60,14 @@ final class KafkaCalls {
 
         String name() {
             return "%s answered a poll of key %s from offset %s".formatted(node(), key, from);
+        }
+
+        String without(Send send) {
+            return name() + " without offset " + send.offset;
+        }
+
+        boolean has(Send send) {
+            return key.equals(send.key) && offsets.contains(send.offset);
         }
 
         boolean lacks(Send send) {

@@ -101,16 +101,11 @@ final class KeyValueLog {
             return Optional.empty();
         }
         if (change.isCas()) {
+            String cause = "%s's cas of %s succeeded on an old value, %s instead of %s, which that service allows"
+                    .formatted(change.node(), change.place(), shown(change.expected()), shown(change.current()));
             return change.expected().equals(change.current())
                     ? Optional.empty()
-                    : Optional.of(Sentences.withHint(
-                            "%s's cas of %s succeeded on an old value, %s instead of %s, which that service allows"
-                                    .formatted(
-                                            change.node(),
-                                            change.location(),
-                                            shown(change.expected()),
-                                            shown(change.current())),
-                            "use lin-kv, whose cas sees every earlier write"));
+                    : Optional.of(Sentences.withHint(cause, "use lin-kv, whose cas sees every earlier write"));
         }
         KeyAccess replaced = change.lastChange.get();
         String other = replaced.node().equals(change.node()) ? "another of its requests" : replaced.node();
@@ -125,25 +120,22 @@ final class KeyValueLog {
         if (read.value().equals(replaced.value())) {
             return Optional.empty();
         }
+        String when =
+                read.timeNanos() < replaced.timeNanos() ? " since %s read it" : ", after %s had read an older value";
         return Optional.of(Sentences.withHint(
-                cause
-                        + (read.timeNanos() < replaced.timeNanos()
-                                        ? " since %s read it"
-                                        : ", after %s had read an older value")
-                                .formatted(change.node()),
+                cause + when.formatted(change.node()),
                 "if the new value depends on that read, use cas instead of write, and read again if it fails"));
     }
 
-    /** @param action such as {@code acknowledged an addition of 3} */
-    static Sentences ignoredRefusal(String action, KeyAccess cas) {
-        return Sentences.withHint(
-                "%s %s although its cas of %s had failed with error %s"
-                        .formatted(
-                                cas.node(),
-                                action,
-                                cas.location(),
-                                cas.call.answer().path("code")),
-                "when a cas fails, read again and retry, and answer only after one has succeeded");
+    /** Explains a value that a node acknowledged, although none of these attempts had stored it. */
+    static Optional<Sentences> ignoredRefusal(String value, List<KeyAccess> attempts) {
+        return attempts.stream()
+                .filter(KeyAccess::isRefusedCas)
+                .findFirst()
+                .map(cas -> Sentences.withHint(
+                        "%s acknowledged %s although its cas of %s had failed with error %s"
+                                .formatted(cas.node(), value, cas.place(), cas.call.errorCode()),
+                        "when a cas fails, read again and retry, and answer only after one has succeeded"));
     }
 
     /** Explains a cas that succeeded with the same new value as one that the node had tried before. */

@@ -122,7 +122,7 @@ public final class MessageCauses {
 
     /** Follows a write that a later transaction had to see, unless it may have travelled in another form. */
     private Optional<Sentences> ofMissedWrite() {
-        if (!traffic.isComplete() || !traffic.services().all().isEmpty()) {
+        if (!traffic.isComplete() || traffic.usesServices()) {
             return Optional.empty();
         }
         return missing().findFirst().flatMap(write -> {

@@ -59,7 +59,7 @@ record OffsetCauses(TestTraffic traffic, KafkaCalls log) {
             }
             return Sentences.withHint(
                     cause,
-                    traffic.services().all().isEmpty()
+                    !traffic.usesServices()
                             ? "let one node assign the offsets of a key, and check that all nodes choose the same one"
                             : ONE_SOURCE);
         }
@@ -135,9 +135,8 @@ record OffsetCauses(TestTraffic traffic, KafkaCalls log) {
         }
         if (send.node().equals(poll.node()) || traffic.betweenNodes().isEmpty()) {
             boolean wasRight = filled.stream()
-                    .anyMatch(each -> each.key().equals(send.key())
+                    .anyMatch(each -> each.has(send)
                             && each.from() == poll.from()
-                            && each.offsets().contains(send.offset())
                             && each.offsets().indexOf(send.offset())
                                     == each.messages().indexOf(send.message()));
             return Sentences.withHint(
@@ -155,9 +154,8 @@ record OffsetCauses(TestTraffic traffic, KafkaCalls log) {
             return Optional.empty();
         }
         return send.trail(traffic)
-                .flatMap(trail -> trail.carriers().stream()
-                        .findFirst()
-                        .flatMap(first -> trail.repeatedAt(first.packet().dest())));
+                .flatMap(trail ->
+                        trail.carriers().stream().findFirst().flatMap(first -> trail.repeatedAt(first.dest())));
     }
 
     private static Optional<Sentences> wrongOrder(Poll poll) {

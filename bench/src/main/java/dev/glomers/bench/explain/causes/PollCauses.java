@@ -64,15 +64,9 @@ record PollCauses(TestTraffic traffic, KafkaCalls log) {
 
     private Optional<Sentences> explain(Send send, Poll poll) {
         if (send.call().span().fromNanos() > poll.call().answeredNanos()) {
-            return Optional.of(Sentences.withHint(
-                    "%s gave %s the offset %s, after %s's poll had already returned offset %s"
-                            .formatted(
-                                    send.node(),
-                                    send.name(),
-                                    send.offset(),
-                                    poll.node(),
-                                    Collections.max(poll.offsets())),
-                    OffsetCauses.ONE_SOURCE));
+            String cause = "%s gave %s the offset %s, after %s's poll had already returned offset %s"
+                    .formatted(send.node(), send.name(), send.offset(), poll.node(), Collections.max(poll.offsets()));
+            return Optional.of(Sentences.withHint(cause, OffsetCauses.ONE_SOURCE));
         }
         if (neverReturnRequestedOffset() && poll.from() == send.offset() && poll.skips(send)) {
             return Optional.of(Sentences.withHint(
@@ -121,10 +115,7 @@ record PollCauses(TestTraffic traffic, KafkaCalls log) {
         KeyAccess stored =
                 attempts.stream().filter(KeyAccess::isChange).findFirst().orElse(null);
         if (stored == null) {
-            return attempts.stream()
-                    .filter(KeyAccess::isRefusedCas)
-                    .findFirst()
-                    .map(cas -> KeyValueLog.ignoredRefusal("acknowledged " + send.name(), cas));
+            return KeyValueLog.ignoredRefusal(send.name(), attempts);
         }
         Span reader = poll.call().span();
         Optional<KeyAccess> overwrite = traffic.services().all().stream()
@@ -163,8 +154,7 @@ record PollCauses(TestTraffic traffic, KafkaCalls log) {
         return log.polls.stream()
                 .filter(other -> other.node().equals(poll.node())
                         && other.call().answeredNanos() < poll.call().answeredNanos())
-                .anyMatch(other ->
-                        other.key().equals(send.key()) && other.offsets().contains(send.offset()));
+                .anyMatch(other -> other.has(send));
     }
 
     private Optional<Sentences> betweenNodes(Send send, Poll poll, Trail trail) {
@@ -177,9 +167,7 @@ record PollCauses(TestTraffic traffic, KafkaCalls log) {
         if (!trail.hasReached(poll.node())
                 && trail.carriers().isEmpty()
                 && log.polls.stream().anyMatch(this::hasMessageOfOtherNode)) {
-            return Optional.of(new Sentences(
-                    "%s without offset %s, which %s acknowledged".formatted(poll.name(), send.offset(), send.node()),
-                    ""));
+            return Optional.of(new Sentences(poll.without(send) + ", which " + send.node() + " acknowledged", ""));
         }
         boolean isLate = poll.skips(send)
                 && trail.arrival(poll.node())
@@ -190,21 +178,16 @@ record PollCauses(TestTraffic traffic, KafkaCalls log) {
     }
 
     private boolean hasMessageOfOtherNode(Poll poll) {
-        return log.sendsTo(poll.key()).stream()
-                .anyMatch(send ->
-                        !send.node().equals(poll.node()) && poll.offsets().contains(send.offset()));
+        return log.sendsTo(poll.key()).stream().anyMatch(send -> !send.node().equals(poll.node()) && poll.has(send));
     }
 
     /** Describes a poll of a node that has had the message. */
     private Optional<Sentences> leftOut(Send send, Poll poll) {
         if (!isAfter(poll, send)) {
             return Optional.of(Sentences.withHint(
-                    "%s without offset %s, whose send %s had not yet finished"
-                            .formatted(poll.name(), send.offset(), send.node()),
-                    STOP_AT_GAP));
+                    poll.without(send) + ", whose send " + send.node() + " had not yet finished", STOP_AT_GAP));
         }
-        String without =
-                "%s without offset %s, which %s had acknowledged".formatted(poll.name(), send.offset(), send.node());
+        String without = poll.without(send) + ", which " + send.node() + " had acknowledged";
         if (poll.offsets().isEmpty() || poll.offsets().get(0) < send.offset()) {
             return Optional.of(Sentences.withHint(
                     without, "check that a poll returns each message from the requested offset up to the last one"));
@@ -215,15 +198,12 @@ record PollCauses(TestTraffic traffic, KafkaCalls log) {
                 .filter(each -> log.sendsTo(each.key()).stream().anyMatch(each::skips))
                 .limit(MAX_COMPARED)
                 .toList();
+        int size = poll.offsets().size();
         if (late.size() > 2
-                && poll.offsets().size() > 1
-                && late.stream()
-                        .allMatch(
-                                each -> each.offsets().size() == poll.offsets().size())) {
+                && size > 1
+                && late.stream().allMatch(each -> each.offsets().size() == size)) {
             return Optional.of(Sentences.withHint(
-                    cause,
-                    "if a poll is limited to " + poll.offsets().size()
-                            + " messages, return the oldest, and not the newest"));
+                    cause, "if a poll is limited to " + size + " messages, return the oldest, and not the newest"));
         }
         if (late.stream().allMatch(this::beginsAtCommit)) {
             return Optional.of(Sentences.withHint(

@@ -29,7 +29,7 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
 
     /** Needs the reads of Maelstrom's workloads. A node that drops a value also stops sending it, so that comes first. */
     Optional<Sentences> find() {
-        if (!traffic.services().all().isEmpty()) {
+        if (traffic.usesServices()) {
             return first(this::inService).or(this::abandoned);
         }
         return first(this::forgotten)
@@ -51,11 +51,7 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
     }
 
     private List<Op> reads() {
-        return traffic.scene()
-                .history()
-                .clientOps()
-                .filter(op -> op.isOk("read"))
-                .toList();
+        return traffic.clientOps().filter(op -> op.isOk("read")).toList();
     }
 
     private static boolean shows(Op read, MissingValue element) {
@@ -84,10 +80,7 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
         Optional<KeyAccess> stored =
                 attempts.stream().filter(KeyAccess::isChange).findFirst();
         if (stored.isEmpty()) {
-            return attempts.stream()
-                    .filter(KeyAccess::isRefusedCas)
-                    .findFirst()
-                    .map(cas -> KeyValueLog.ignoredRefusal("acknowledged " + number, cas));
+            return KeyValueLog.ignoredRefusal(number.toString(), attempts);
         }
         return traffic.services().all().stream()
                 .filter(access -> access.dropsItems()
@@ -136,19 +129,14 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
                 .findFirst();
         if (copied.isPresent() && !shown.isEmpty()) {
             return Optional.of(Sentences.withHint(
-                    "%s, and lost it: after %s's %s, its read returned exactly the values of that message"
-                            .formatted(had, copied.get().packet().src(), TestTraffic.typeOf(copied.get())),
+                    "%s, and lost it: after %s, its read returned exactly the values of that message"
+                            .formatted(had, TestTraffic.nameOf(copied.get())),
                     "merge the values that arrive into the node's set, instead of replacing the set"));
         }
-        return sign.isOk("read")
-                ? Optional.of(Sentences.withHint(
-                        "%s in its read at %s, but no longer in that at %s"
-                                .formatted(
-                                        had,
-                                        Seconds.hundredths(sign.timeNanos()),
-                                        Seconds.hundredths(read.timeNanos())),
-                        "look for code that clears, replaces or shortens the set that reads return"))
-                : Optional.empty();
+        String cause = "%s in its read at %s, but no longer in that at %s"
+                .formatted(had, Seconds.hundredths(sign.timeNanos()), Seconds.hundredths(read.timeNanos()));
+        String hint = "look for code that clears, replaces or shortens the set that reads return";
+        return sign.isOk("read") ? Optional.of(Sentences.withHint(cause, hint)) : Optional.empty();
     }
 
     private Optional<Sentences> missed(MissingValue missing, boolean hasArrived) {
@@ -174,9 +162,7 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
                 .filter(read -> span(read).equals(reader))
                 .forEach(read -> shown.addAll(ResultMap.items(read.value())));
         String origin = span(missing.added()).node();
-        return traffic.scene()
-                .history()
-                .clientOps()
+        return traffic.clientOps()
                 .anyMatch(op -> op.isOk(missing.added().f())
                         && shown.contains(op.value())
                         && span(op).node().equals(origin));
@@ -196,9 +182,7 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
 
     private Stream<MissingValue> near(MissingValue missing) {
         Op added = missing.added();
-        return traffic.scene()
-                .history()
-                .clientOps()
+        return traffic.clientOps()
                 .filter(op -> op.isOk(added.f()) && op.value() != null)
                 .sorted(Comparator.comparingLong(op -> Math.abs(op.timeNanos() - added.timeNanos())))
                 .limit(MAX_SAMPLED_VALUES)
@@ -226,13 +210,10 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
             if (response.isEmpty()) {
                 return Optional.of(loss);
             }
+            String type = TestTraffic.shown(response.get().packet().type());
+            String end = "%s did not send it again after a %s from %s".formatted(last.src(), type, last.dest());
             afterResponse = afterResponse.or(() -> Optional.of(Sentences.withHint(
-                    "%s. %s did not send it again after a %s from %s"
-                            .formatted(
-                                    loss.cause(),
-                                    last.packet().src(),
-                                    TestTraffic.shown(response.get().packet().type()),
-                                    last.packet().dest()),
+                    loss.cause() + ". " + end,
                     "if that response ended the retries, let it acknowledge only the values in its request")));
         }
         return afterResponse;

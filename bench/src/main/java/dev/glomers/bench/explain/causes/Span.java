@@ -21,6 +21,6 @@ record Span(String node, long fromNanos, long toNanos) {
 
     /** Whether the node sent the message in this time. It may have done so for another request. */
     boolean hasSent(Message message) {
-        return contains(message.sentNanos()) && message.packet().src().equals(node);
+        return contains(message.sentNanos()) && message.src().equals(node);
     }
 }

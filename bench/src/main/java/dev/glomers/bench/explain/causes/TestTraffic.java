@@ -5,6 +5,7 @@ import dev.glomers.bench.picture.MessageJournal.Message;
 import dev.glomers.bench.picture.Outage;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.checkers.Lazy;
+import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.picture.Scene;
 import dev.glomers.checkers.text.Cut;
 import java.util.ArrayList;
@@ -31,8 +32,8 @@ final class TestTraffic {
         this.scene = scene;
         this.journal = journal;
         this.betweenNodes = journal.messages().stream()
-                .filter(message -> scene.nodes().contains(message.packet().src()))
-                .filter(message -> scene.nodes().contains(message.packet().dest()))
+                .filter(message -> scene.nodes().contains(message.src()))
+                .filter(message -> scene.nodes().contains(message.dest()))
                 .toList();
         this.ofClients = new Lazy<>(() -> withReplies(journal.messages(), (caller, node) -> Packet.isClient(caller)));
         this.services = new Lazy<>(
@@ -45,8 +46,8 @@ final class TestTraffic {
         Map<String, Pending> pending = new LinkedHashMap<>();
         List<AnsweredRequest> all = new ArrayList<>();
         for (Message message : messages) {
-            String src = message.packet().src();
-            String dest = message.packet().dest();
+            String src = message.src();
+            String dest = message.dest();
             if (isWanted.test(src, dest) && message.isReceived()) {
                 JsonNode body = message.body();
                 pending.put(src + " " + dest + " " + body.path("msg_id").asLong(-1), new Pending(message, body));
@@ -76,12 +77,19 @@ final class TestTraffic {
 
     Stream<Message> between(String src, String dest) {
         return betweenNodes.stream()
-                .filter(message -> message.packet().src().equals(src)
-                        && message.packet().dest().equals(dest));
+                .filter(message -> message.src().equals(src) && message.dest().equals(dest));
     }
 
     KeyValueLog services() {
         return services.get();
+    }
+
+    boolean usesServices() {
+        return !services().all().isEmpty();
+    }
+
+    Stream<Op> clientOps() {
+        return scene.history().clientOps();
     }
 
     List<AnsweredRequest> ofClients() {
@@ -95,18 +103,25 @@ final class TestTraffic {
                 .toList();
     }
 
+    List<AnsweredRequest> acknowledged(String type, String node) {
+        return acknowledged(type).stream()
+                .filter(call -> call.node().equals(node))
+                .toList();
+    }
+
     /** Whether the node neither heard from another node nor asked a service in this time. */
     boolean wasAlone(Span span) {
-        return span.fromNanos() == span.toNanos()
-                || (services().during(span).isEmpty()
-                        && arrivals(span).findAny().isEmpty());
+        return span.fromNanos() == span.toNanos() || (services().during(span).isEmpty() && !hasHeard(span));
+    }
+
+    boolean hasHeard(Span span) {
+        return arrivals(span).findAny().isPresent();
     }
 
     /** What the node received from other nodes in this time. */
     Stream<Message> arrivals(Span span) {
         return betweenNodes.stream()
-                .filter(message -> message.isReceived() && span.contains(message.receivedNanos()))
-                .filter(message -> message.packet().dest().equals(span.node()));
+                .filter(message -> message.hasReached(span.node()) && span.contains(message.receivedNanos()));
     }
 
     boolean isComplete() {
@@ -130,6 +145,11 @@ final class TestTraffic {
     /** The beginning of something that a node has chosen, such as a key or the type of a message. */
     static String shown(Object text) {
         return Cut.at(text.toString().replaceAll("\\p{Cntrl}", " "), MAX_SHOWN, "...");
+    }
+
+    /** {@code n1's "gossip"}. */
+    static String nameOf(Message message) {
+        return message.src() + "'s " + typeOf(message);
     }
 
     static String typeOf(Message message) {

@@ -31,8 +31,7 @@ record Trail(TestTraffic traffic, String value, Span origin, List<Message> carri
     /** The message that first brought the value to a node. */
     Optional<Message> arrival(String node) {
         return carriers.stream()
-                .filter(message ->
-                        message.isReceived() && message.packet().dest().equals(node))
+                .filter(message -> message.hasReached(node))
                 .min(Comparator.comparingLong(Message::receivedNanos));
     }
 
@@ -49,19 +48,13 @@ record Trail(TestTraffic traffic, String value, Span origin, List<Message> carri
         Optional<Message> arrival = arrival(node).filter(any -> !node.equals(origin.node()));
         long sinceNanos = arrival.map(Message::receivedNanos).orElse(origin.toNanos());
         if (sinceNanos > reader.fromNanos()) {
-            return arrival.map(late -> Sentences.withHint(
-                    "%s answered a %s without %s, which %s's %s brought only %s after that request"
-                            .formatted(
-                                    node,
-                                    request,
-                                    value,
-                                    late.packet().src(),
-                                    TestTraffic.typeOf(late),
-                                    Seconds.gap(sinceNanos - reader.fromNanos())),
-                    ""));
+            String without = "%s answered a %s without %s, which ".formatted(node, request, value);
+            String delay = Seconds.gap(sinceNanos - reader.fromNanos());
+            return arrival.map(TestTraffic::nameOf)
+                    .map(late ->
+                            Sentences.withHint(without + late + " brought only " + delay + " after that request", ""));
         }
-        String got = arrival.map(message -> "%s received %s in %s's %s"
-                        .formatted(node, value, message.packet().src(), TestTraffic.typeOf(message)))
+        String got = arrival.map(message -> node + " received " + value + " in " + TestTraffic.nameOf(message))
                 .orElse(node + " acknowledged " + value);
         if (traffic.hasRestarted(node, sinceNanos, reader.toNanos())) {
             return Optional.of(Sentences.withHint(
@@ -82,19 +75,17 @@ record Trail(TestTraffic traffic, String value, Span origin, List<Message> carri
                 .toList();
         // TCP retransmits by itself, and a server has its own rules for replication.
         return carriers.stream()
-                .filter(message -> !message.packet().isSegment()
-                        && unreached.contains(message.packet().dest()))
+                .filter(message -> !message.packet().isSegment() && unreached.contains(message.dest()))
                 .reduce((earlier, later) -> later)
                 .filter(last -> traffic.recordedNanos() - last.sentNanos() > GIVE_UP_NANOS)
-                .filter(last -> !wasDownAfter(last.packet().src(), last.sentNanos()));
+                .filter(last -> !wasDownAfter(last.src(), last.sentNanos()));
     }
 
     Sentences neverArrived(Message last) {
-        String src = last.packet().src();
-        String dest = last.packet().dest();
+        String src = last.src();
+        String dest = last.dest();
         long attempts = carriers.stream()
-                .filter(each ->
-                        each.packet().src().equals(src) && each.packet().dest().equals(dest))
+                .filter(each -> each.src().equals(src) && each.dest().equals(dest))
                 .count();
         String sent = "%s sent %s to %s %s".formatted(src, value, dest, attempts == 1 ? "once" : attempts + " times");
         String fix = "send it again until " + dest + " has acknowledged it";
@@ -108,7 +99,7 @@ record Trail(TestTraffic traffic, String value, Span origin, List<Message> carri
     }
 
     private Optional<Sentences> neverSent(String node, String request) {
-        if (carriers.stream().anyMatch(message -> !hasReached(message.packet().dest()))
+        if (carriers.stream().anyMatch(message -> !hasReached(message.dest()))
                 || traffic.scene().nodes().stream()
                         .anyMatch(holder -> hasReached(holder) && wasDownAfter(holder, origin.fromNanos()))) {
             return Optional.empty();
@@ -125,8 +116,8 @@ record Trail(TestTraffic traffic, String value, Span origin, List<Message> carri
                             : "check that every value is sent, also one that waits in a batch"));
         }
         boolean isRelayed = carriers.stream()
-                .anyMatch(message -> !message.packet().src().equals(origin.node())
-                        && !message.packet().dest().equals(origin.node()));
+                .anyMatch(message ->
+                        !message.src().equals(origin.node()) && !message.dest().equals(origin.node()));
         return Optional.of(Sentences.withHint(
                 "%s acknowledged %s, and it reached %s, but no node passed it on to %s%s"
                         .formatted(origin.node(), value, Enumeration.some(receivers, 3), node, recordedPart()),
@@ -144,24 +135,22 @@ record Trail(TestTraffic traffic, String value, Span origin, List<Message> carri
 
     /** Explains a value that a node has applied twice, if a message with it came to that node more than once. */
     Optional<Sentences> repeatedAt(String node) {
-        List<Message> arrived = carriers.stream()
-                .filter(message ->
-                        message.isReceived() && message.packet().dest().equals(node))
-                .toList();
+        List<Message> arrived =
+                carriers.stream().filter(message -> message.hasReached(node)).toList();
         int times =
                 arrived.stream().mapToInt(message -> message.arrivals().size()).sum();
         if (times < (node.equals(origin.node()) ? 1 : 2)) {
             return Optional.empty();
         }
         Message last = arrived.get(arrived.size() - 1);
-        String src = last.packet().src();
+        String src = last.src();
         String how = "%s sent its %s again, and both copies arrived";
         if (node.equals(origin.node())) {
             how = "%s sent it back in a %s";
         } else if (arrived.size() == 1) {
             how = "the network duplicated %s's %s";
-        } else if (!arrived.get(0).packet().src().equals(src)) {
-            how = "it came from " + arrived.get(0).packet().src() + ", and again in %s's %s";
+        } else if (!arrived.get(0).src().equals(src)) {
+            how = "it came from " + arrived.get(0).src() + ", and again in %s's %s";
         }
         return Optional.of(Sentences.withHint(
                 "%s applied %s more than once: %s".formatted(node, value, how.formatted(src, TestTraffic.typeOf(last))),

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Explains an anomaly of transactions by the way on which a value came to the transaction that read it. */
@@ -47,11 +46,10 @@ final class TxnCauses {
                 .or(() -> first(ElleKinds.INTERNAL, this::contradictsOwnWrite))
                 .or(() -> first(ElleKinds.INTERMEDIATE_READ, this::intermediateRead))
                 .or(() -> first(ElleKinds.INTERNAL, this::changedBetweenReads))
-                .or(() -> blamed().flatMap(txns -> sawEachOther(txns).stream()).findFirst());
-    }
-
-    private Stream<List<Op>> blamed() {
-        return anomalies.stream().limit(MAX_ANOMALIES).map(Anomaly::ops);
+                .or(() -> anomalies.stream()
+                        .limit(MAX_ANOMALIES)
+                        .flatMap(anomaly -> sawEachOther(anomaly.ops()).stream())
+                        .findFirst());
     }
 
     private Optional<Sentences> first(AnomalyKind kind, Function<ObservedStep, Optional<Sentences>> explain) {
@@ -75,17 +73,12 @@ final class TxnCauses {
     }
 
     private Optional<Sentences> abortedRead(ObservedStep read) {
+        FailedRequests failures = new FailedRequests(traffic);
         return source(read)
                 .filter(write -> write.txn().type() == OpType.FAIL)
                 .map(write -> Sentences.withHint(
                         "%s answered a transaction with %s, but kept its write of %s, which a transaction on %s read"
-                                .formatted(
-                                        node(write),
-                                        FailedRequests.errorOf(traffic, write.txn())
-                                                .map(FailedRequests::error)
-                                                .orElse("an error"),
-                                        write.name(),
-                                        node(read)),
+                                .formatted(node(write), failures.errorOf(write.txn()), write.name(), node(read)),
                         "apply and send a transaction's writes only when it can no longer fail"));
     }
 
@@ -151,14 +144,10 @@ final class TxnCauses {
             return Sentences.withHint(cause + ", from a transaction that ran there at the same time", ISOLATE);
         }
         return write.trail(traffic).carriers().stream()
-                .filter(message -> message.packet().dest().equals(node(read))
-                        && message.isReceived()
-                        && span(read).contains(message.receivedNanos()))
+                .filter(message -> message.hasReached(node(read)) && span(read).contains(message.receivedNanos()))
                 .findFirst()
                 .map(message -> Sentences.withHint(
-                        "%s, which %s's %s brought during the transaction"
-                                .formatted(cause, message.packet().src(), TestTraffic.typeOf(message)),
-                        ISOLATE))
+                        cause + ", which " + TestTraffic.nameOf(message) + " brought during the transaction", ISOLATE))
                 .orElse(Sentences.withHint(
                         cause + ", from a transaction on " + node(write),
                         span(write).overlaps(span(read)) ? "" : ignored));
@@ -204,7 +193,7 @@ final class TxnCauses {
                         cause + ". One " + TestTraffic.typeOf(carrier) + " brought both writes",
                         "send only the last write to each key, or apply all at once and let the last one win")
                 : Sentences.withHint(
-                        cause + ". " + carrier.packet().src() + " sent the first write without the second, in a "
+                        cause + ". " + carrier.src() + " sent the first write without the second, in a "
                                 + TestTraffic.typeOf(carrier),
                         COMMIT_AT_ONCE);
     }
@@ -221,13 +210,11 @@ final class TxnCauses {
         if (txns.size() != 2 || seen.size() != 2) {
             return Optional.empty();
         }
+        ObservedStep one = seen.get(0);
+        ObservedStep other = seen.get(1);
         return Optional.of(Sentences.withHint(
                 "Transactions on %s and %s read each other's writes, %s and %s, so one was visible before its transaction had ended"
-                        .formatted(
-                                node(seen.get(0)),
-                                node(seen.get(1)),
-                                seen.get(0).name(),
-                                seen.get(1).name()),
+                        .formatted(node(one), node(other), one.name(), other.name()),
                 COMMIT_AT_ONCE));
     }
 }

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Warns of nodes that pass Maelstrom's checkers without doing what their challenge asks for. */
@@ -137,12 +138,8 @@ public final class UndoneTasks {
                 if (call.answer().path("offsets").valueStream().anyMatch(offset -> offset.asLong(0) > 0)) {
                     return Optional.empty();
                 }
-                chances += call.asked()
-                                .path("keys")
-                                .valueStream()
-                                .anyMatch(key -> committed.contains(call.node() + " " + key.asString("")))
-                        ? 1
-                        : 0;
+                Stream<String> keys = call.asked().path("keys").valueStream().map(key -> key.asString(""));
+                chances += keys.anyMatch(key -> committed.contains(call.node() + " " + key)) ? 1 : 0;
             }
         }
         return chances < MIN_LISTINGS
