@@ -21,18 +21,17 @@ public final class LoggedErrors {
      *
      * @param panics the last error of each node
      * @param crashed the nodes whose error is already quoted by the text about their crash
-     * @param areServers servers get no fix, since they usually catch the errors whose stacks they log
+     * @param areServers servers get no fix and a short quote, since they usually catch the errors whose stacks they log
      */
     public static List<Warning> of(SortedMap<String, Panic> panics, Set<String> crashed, boolean areServers) {
         List<String> quoted = new ArrayList<>();
         Map<String, List<String>> nodesByError = new LinkedHashMap<>();
         panics.forEach((node, panic) -> {
+            String error = areServers && panic.thread().isEmpty() ? panic.describeBriefly() : panic.describe();
             if (crashed.contains(node)) {
-                quoted.add(panic.describe());
+                quoted.add(error);
             } else {
-                nodesByError
-                        .computeIfAbsent(panic.describe(), first -> new ArrayList<>())
-                        .add(node);
+                nodesByError.computeIfAbsent(error, first -> new ArrayList<>()).add(node);
             }
         });
         List<Warning> warnings = new ArrayList<>();

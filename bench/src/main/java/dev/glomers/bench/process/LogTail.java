@@ -58,7 +58,7 @@ public final class LogTail {
 
     /** The message of the panic, or else the last line that is not blank; may be empty. */
     public String inShort() {
-        return panic().map(Panic::describe)
+        return panic().map(Panic::describeBriefly)
                 .or(() -> recent.all().stream()
                         .filter(line -> !line.isBlank())
                         .reduce((before, last) -> last)

@@ -21,7 +21,6 @@ import java.util.stream.Collectors;
 /** Remembers what a node's process printed last, and explains how it ended, or why it is silent. Thread-safe. */
 public final class ProcessReport {
     private static final int STDOUT_LENGTH = 300;
-    private static final int ORIGIN_LENGTH = 400;
 
     private final NodeCommand command;
     private final RecentLines stdout = new RecentLines(5, STDOUT_LENGTH);
@@ -99,7 +98,7 @@ public final class ProcessReport {
         CrashPlace place = new CrashPlace(status, faultPlace, stderr, stdoutLog, lines);
         Optional<String> origin = place.origin().map(CrashOrigin::quote);
         if (origin.isPresent() && !why.cause().contains(origin.get())) {
-            why = withSentence(why, "It had logged: " + QuotedOutput.of(origin.get(), ORIGIN_LENGTH));
+            why = withSentence(why, "It had logged: " + QuotedOutput.of(origin.get(), Panic.MAX_QUOTE));
         }
         return new Crash(why, output, place.describe());
     }

@@ -2,6 +2,7 @@ package dev.glomers.bench.session;
 
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.Signature;
+import dev.glomers.bench.process.nodelog.Panic;
 import dev.glomers.bench.result.FailureKind;
 import dev.glomers.bench.result.ObservedKinds;
 import dev.glomers.bench.sim.QuotedOutput;
@@ -35,7 +36,6 @@ public final class UncaughtExceptions {
     private static final int MAX_EXCEPTIONS = 8;
     private static final int MAX_FRAMES = 8;
     private static final int MAX_CAUSES = 2;
-    private static final int MAX_MESSAGE = 300;
 
     /** The first exception with each signature. */
     private final Map<Signature, Explanation> thrown = new LinkedHashMap<>();
@@ -57,7 +57,7 @@ public final class UncaughtExceptions {
     }
 
     private static String describe(Throwable exception) {
-        return QuotedOutput.of(Sentences.onOneLine(exception.toString()), MAX_MESSAGE);
+        return QuotedOutput.of(Sentences.onOneLine(exception.toString()), Panic.MAX_QUOTE);
     }
 
     private static String stackOf(Throwable exception) {

@@ -61,7 +61,15 @@ final class LateStartTest {
     @Test
     void anErrorOrAWrongAnswerIsNamedBeforeABusyMachine() {
         Panic panic = new Panic(
-                "Python", "KeyError: 'port'", "node.py:4", "node.py:4", Panic.Origin.PROGRAM, List.of(), true, "");
+                "Python",
+                "KeyError: 'port'",
+                "KeyError: 'port'",
+                "node.py:4",
+                "node.py:4",
+                Panic.Origin.PROGRAM,
+                List.of(),
+                true,
+                "");
         assertTrue(said(false, BUSY, Optional.of(panic))
                 .startsWith("CRASH: Node n0 did not answer init within 10 s, Maelstrom's limit: it printed nothing to"
                         + " stdout after an error: KeyError: 'port' (node.py:4).\n"));

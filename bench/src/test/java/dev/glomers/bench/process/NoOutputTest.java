@@ -53,7 +53,15 @@ final class NoOutputTest {
     @Test
     void anErrorInTheLogIsTheMostLikelyReason() {
         Panic panic = new Panic(
-                "Python", "KeyError: 'port'", "node.py:4", "node.py:4", Panic.Origin.PROGRAM, List.of(), true, "");
+                "Python",
+                "KeyError: 'port'",
+                "KeyError: 'port'",
+                "node.py:4",
+                "node.py:4",
+                Panic.Origin.PROGRAM,
+                List.of(),
+                true,
+                "");
         assertEquals(
                 "it printed nothing to stdout after an error: KeyError: 'port' (node.py:4).\nFix: in line 4 of node.py, correct the key 'port',"
                         + " which the dict does not have, or read it with .get.",

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
  * An error that ended a program or a thread, as the runtime of its language reported it on stderr.
  *
  * @param message one line: {@code KeyError: 'msg_id'}, {@code panic: runtime error: ...}
+ * @param quote like the message, but with all of its length and of its lines, which are joined
  * @param place {@code node.py:12}: the innermost frame of the program's own code, or else of a library; may be empty. If
  *     the stack does not show which code is the program's, it names a line of each candidate
  * @param site like the place, but always one line, and never one in a function such as {@code must} or {@code assert}
@@ -21,6 +22,7 @@ import java.util.regex.Pattern;
 public record Panic(
         String language,
         String message,
+        String quote,
         String place,
         String site,
         Origin origin,
@@ -37,7 +39,10 @@ public record Panic(
         PACKAGE
     }
 
-    /** Longer messages are cut. */
+    /** An exception can contain all of a node's data, so even its quote has a limit. */
+    public static final int MAX_QUOTE = 4000;
+
+    /** Longer messages are cut. Stored signatures depend on this length. */
     public static final int MAX_MESSAGE = 300;
 
     public static final int MAX_FRAMES = 20;
@@ -82,9 +87,17 @@ public record Panic(
         return "";
     }
 
-    /** The message with the place: {@code KeyError: 'msg_id' (node.py:12)}. */
+    /** The whole error with its place: {@code KeyError: 'msg_id' (node.py:12)}. */
     public String describe() {
-        return place.isEmpty() ? message : message + " (" + place + ")";
+        return withPlace(quote);
+    }
+
+    public String describeBriefly() {
+        return withPlace(message);
+    }
+
+    private String withPlace(String text) {
+        return place.isEmpty() ? text : text + " (" + place + ")";
     }
 
     /** What stays the same when this error recurs with other data: {@code OSError at node.py:12, saying: disk full}. */

@@ -37,20 +37,24 @@ final class PanicReader {
     private String cause = "";
     private @Nullable String message;
     private boolean hasPassedGate;
-    private int unrecognizedLines;
+    private String wholeMessage;
+    private String wholeCause = "";
+    /** Only a frame after these lines shows that they were a part of the message. */
+    private final List<String> unrecognized = new ArrayList<>();
 
-    PanicReader(PanicForm form, String head, String before, String thread) {
+    PanicReader(PanicForm form, String head, String raw, String before, String thread) {
         this.thread = thread;
         this.form = form;
         this.message = form.isBehindMessage()
                 ? PanicForm.group(form.message().matcher(before), "message")
                 : PanicForm.group(form.head().matcher(head), "message");
+        this.wholeMessage = message == null ? "" : Panics.whole(message, raw);
         this.hasPassedGate = form.gate() == PanicForm.NOTHING;
         form.frameInHead(head).ifPresent(stack::add);
     }
 
     /** Reads a line if it belongs to the panic, and returns whether it does. */
-    boolean takes(String line) {
+    boolean takes(String line, String raw) {
         if (!hasPassedGate) {
             hasPassedGate = form.gate().matcher(line).matches();
             return hasPassedGate;
@@ -62,28 +66,37 @@ final class PanicReader {
         if (message == null) {
             message = PanicForm.group(form.message().matcher(line), "message");
             if (message != null) {
+                wholeMessage = Panics.whole(message, raw);
                 return true;
             }
         }
         boolean belongs = form.filler().matcher(line).matches();
-        if (belongs && line.startsWith(CAUSE)) {
-            cause = Panic.CAUSED_BY + line.substring(CAUSE.length());
+        if (belongs && line.strip().startsWith("^")) {
+            // The line above a caret is source code.
+            unrecognized.clear();
+        } else if (belongs && line.startsWith(CAUSE)) {
+            setCause(Panic.CAUSED_BY, line.substring(CAUSE.length()), raw);
             // A wrapper such as an ExecutionException may have no frame of the program, while its cause has.
             isStackComplete = stack.stream().anyMatch(frame -> frame.owner() == StackFrame.Owner.PROGRAM);
             if (!isStackComplete) {
                 stack.clear();
             }
         } else if (belongs && WHAT.matcher(line).lookingAt()) {
-            cause = ": " + WHAT.matcher(line).replaceFirst("");
+            setCause(": ", WHAT.matcher(line).replaceFirst(""), raw);
         } else if (belongs
                 && cause.isEmpty()
                 && form.language().equals("Python")
                 && GROUP_MEMBER.matcher(line).matches()) {
-            cause = Panic.CAUSED_BY + GROUP_MEMBER.matcher(line).replaceFirst("$1");
+            setCause(Panic.CAUSED_BY, GROUP_MEMBER.matcher(line).replaceFirst("$1"), raw);
             // The frames that follow are those of other members.
             isStackComplete = true;
         }
         return belongs;
+    }
+
+    private void setCause(String link, String text, String raw) {
+        cause = link + text;
+        wholeCause = link + Panics.whole(text, raw);
     }
 
     private void frame(String line) {
@@ -112,8 +125,12 @@ final class PanicReader {
     }
 
     /** Whether the panic may continue after a line that does not belong to it. */
-    boolean mayContinue() {
-        return frames.isEmpty() && unrecognizedLines++ < MAX_UNRECOGNIZED_LINES;
+    boolean mayContinue(String line, String raw) {
+        if (!frames.isEmpty() || unrecognized.size() == MAX_UNRECOGNIZED_LINES) {
+            return false;
+        }
+        unrecognized.add(message == null || line.isBlank() ? "" : " " + Panics.whole(line.strip(), raw));
+        return true;
     }
 
     Optional<Panic> panic() {
@@ -121,10 +138,12 @@ final class PanicReader {
             return Optional.empty();
         }
         String text = message + cause;
+        String quote = wholeMessage + (frames.isEmpty() ? "" : String.join("", unrecognized)) + wholeCause;
         PanicPlace place = PanicPlace.of(List.copyOf(stack));
         return Optional.of(new Panic(
                 form.language(frames),
                 text.length() <= Panic.MAX_MESSAGE ? text : Cut.at(text, Panic.MAX_MESSAGE - 3, "..."),
+                Cut.at(quote, Panic.MAX_QUOTE, "..."),
                 place.text(),
                 PanicPlace.site(List.copyOf(stack)),
                 // The message ends with that of the cause, which was raised elsewhere.

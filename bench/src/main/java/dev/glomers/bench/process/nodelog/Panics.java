@@ -1,6 +1,7 @@
 package dev.glomers.bench.process.nodelog;
 
 import dev.glomers.checkers.text.ControlCharacters;
+import dev.glomers.checkers.text.Cut;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,26 +40,26 @@ public final class Panics {
 
     public void line(String raw) {
         String line = clean(raw);
-        read(line);
+        read(line, raw);
         before = line.isEmpty() ? before : line;
     }
 
-    private void read(String line) {
+    private void read(String line, String raw) {
         linesAfterLast++;
         linesAfterOpen++;
-        if (open != null && open.takes(line)) {
+        if (open != null && open.takes(line, raw)) {
             linesAfterOpen = 0;
             return;
         }
         for (PanicForm form : PanicForm.thatMayBegin(line)) {
             if (form.begins(line, before)) {
                 close();
-                open = new PanicReader(form, line, before, thread(line));
+                open = new PanicReader(form, line, raw, before, thread(line));
                 linesAfterOpen = 0;
                 return;
             }
         }
-        if (open != null && !open.mayContinue()) {
+        if (open != null && !open.mayContinue(line, raw)) {
             close();
         }
     }
@@ -105,6 +106,13 @@ public final class Panics {
     private boolean counts(Panic found) {
         return !CONNECTION.matcher(found.message()).lookingAt()
                 && (last == null || !CONSEQUENCE.matcher(found.message()).find());
+    }
+
+    /** Patterns see only the beginning of a long line. This continues what they have found there to the line's end. */
+    static String whole(String found, String raw) {
+        String line = ControlCharacters.withoutColours(Cut.at(raw, Panic.MAX_QUOTE, "..."));
+        int start = raw.length() > MAX_LINE ? line.indexOf(found) : -1;
+        return start < 0 ? found : line.substring(start).stripTrailing();
     }
 
     /** The beginning of a line of a log, without its colours. */

@@ -32,7 +32,7 @@ class PanicTest {
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
             go-index            | Go      | panic: runtime error: index out of range [5] with length 3 (index.go:12)
             go-nil              | Go      | panic: runtime error: invalid memory address or nil pointer dereference (index.go:22)
-            go-error            | Go      | panic: cannot parse: (index.go:24)
+            go-error            | Go      | panic: cannot parse: line two (index.go:24)
             go-goroutine        | Go      | panic: in a goroutine (index.go:40)
             go-deadlock         | Go      | fatal error: all goroutines are asleep - deadlock! (index.go:28)
             go-map              | Go      | fatal error: concurrent map writes (index.go:34)
@@ -63,10 +63,10 @@ class PanicTest {
             java-jar            | Java    | Error: Unable to access jarfile nope.jar
             node-type           | Node.js | TypeError: Cannot read properties of undefined (reading 'length') (n.js:3)
             node-string         | Node.js | no such node (n.js:6)
-            node-assert         | Node.js | AssertionError [ERR_ASSERTION]: Expected values to be strictly equal: (n.js:7)
+            node-assert         | Node.js | AssertionError [ERR_ASSERTION]: Expected values to be strictly equal: 1 !== 2 (n.js:7)
             node-promise        | Node.js | Error: late (n.js:8)
             node-json           | Node.js | SyntaxError: Unexpected end of JSON input (n.js:10)
-            node-module         | Node.js | Error: Cannot find module './nope' (n.js:11)
+            node-module         | Node.js | Error: Cannot find module './nope' Require stack: - /srv/node/n.js (n.js:11)
             node-syntax         | Node.js | SyntaxError: Unexpected end of input (syntax.js:2)
             ruby-2.4            | Ruby    | divided by 0 (ZeroDivisionError) (division_service.rb:9)
             ruby-3.4            | Ruby    | undefined local variable or method 'time' for main (NameError) (-e:1)
@@ -184,6 +184,28 @@ class PanicTest {
     }
 
     @Test
+    void aLongExceptionIsQuotedWholeWithItsCause() {
+        String outer = "java.lang.IllegalStateException: " + "outer ".repeat(150) + "end";
+        String inner = "java.io.IOException: " + "inner ".repeat(150) + "end";
+        List<String> lines = List.of(
+                "Exception in thread \"main\" " + outer,
+                "second line",
+                "\tat Node.main(Node.java:3)",
+                "Caused by: " + inner,
+                "an unrelated line");
+
+        assertEquals(
+                outer + " second line; caused by " + inner + " (Node.java:3)",
+                Panic.last(lines).orElseThrow().describe());
+    }
+
+    @Test
+    void furtherLinesOfAMessageDoNotChangeItsSignature() throws IOException {
+        assertEquals(
+                "panic at index.go:24, saying: cannot parse", panic("go-error").identity());
+    }
+
+    @Test
     void aStackWithoutEndIsCutAndSoIsALongMessage() {
         List<String> lines = new ArrayList<>(List.of("panic: " + "x".repeat(1000), "", "goroutine 1 [running]:"));
         for (int i = 0; i < 1000; i++) {
@@ -216,6 +238,6 @@ class PanicTest {
             Error: Unable to access jarfile /home/me/node.jar                        | correct the path /home/me/node.jar, where no jar can be read
             """)
     void theFixFitsTheMessage(String message, String fix) {
-        assertEquals(fix, new Panic("", message, "", "", Panic.Origin.RUNTIME, List.of(), true, "").fix());
+        assertEquals(fix, new Panic("", message, message, "", "", Panic.Origin.RUNTIME, List.of(), true, "").fix());
     }
 }
