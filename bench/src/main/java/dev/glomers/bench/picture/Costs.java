@@ -1,7 +1,6 @@
 package dev.glomers.bench.picture;
 
 import dev.glomers.bench.picture.MessageJournal.Message;
-import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.sim.Seconds;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.Op;
@@ -40,12 +39,14 @@ public record Costs(Scene scene, List<Message> messages) {
                         .toList());
         List<String> sentences = new ArrayList<>();
         if (!costs.messages.isEmpty()) {
-            Map.Entry<String, Integer> type = costs.most(Packet::kind);
+            Map.Entry<String, Integer> type =
+                    costs.most(message -> message.type().split(" ", 2)[0]);
             sentences.add(costs.commonest(type));
             Optional<MissingValue> slowest = costs.slowest(judged);
             // Segments of TCP and UDP don't show which values they contain.
             if (costs.messages.stream().noneMatch(message -> message.packet().isSegment())) {
-                slowest.flatMap(value -> costs.repetitions(type)).ifPresent(sentences::add);
+                slowest.flatMap(value -> costs.repetitions(type, journal.unseen() == 0))
+                        .ifPresent(sentences::add);
             }
             slowest.flatMap(value -> costs.way(journal, value)).ifPresent(sentences::add);
         }
@@ -54,14 +55,14 @@ public record Costs(Scene scene, List<Message> messages) {
 
     /** {@code 62 % of the messages between nodes are gossip, and n0 sends 48 % of all.} */
     private String commonest(Map.Entry<String, Integer> type) {
-        Map.Entry<String, Integer> sender = most(Packet::src);
+        Map.Entry<String, Integer> sender = most(Message::src);
         return "%s %% of the messages between nodes are %s, and %s sends %s %% of all."
                 .formatted(percent(type.getValue()), type.getKey(), sender.getKey(), percent(sender.getValue()));
     }
 
-    private Map.Entry<String, Integer> most(Function<Packet, String> property) {
+    private Map.Entry<String, Integer> most(Function<Message, String> property) {
         Map<String, Integer> counts = new TreeMap<>();
-        messages.forEach(message -> counts.merge(property.apply(message.packet()), 1, Integer::sum));
+        messages.forEach(message -> counts.merge(property.apply(message), 1, Integer::sum));
         return most(counts);
     }
 
@@ -86,7 +87,7 @@ public record Costs(Scene scene, List<Message> messages) {
     }
 
     /** {@code There were 9,234 gossip messages for 270 values, though 6,480 would be enough to reach all nodes: ...} */
-    private Optional<String> repetitions(Map.Entry<String, Integer> type) {
+    private Optional<String> repetitions(Map.Entry<String, Integer> type, boolean isComplete) {
         long values = scene.history()
                 .clientOps()
                 .filter(op -> op.isOk("broadcast") || op.isOk("add"))
@@ -94,8 +95,9 @@ public record Costs(Scene scene, List<Message> messages) {
         long enough = values * (scene.nodes().size() - 1);
         String known = Plural.of(values, "value") + ", though " + UnitFormat.count(enough)
                 + " would be enough to reach all nodes";
-        return Optional.of("There were " + UnitFormat.count(type.getValue()) + " " + type.getKey() + " messages for "
-                        + known + ": don't send a node values that it already has.")
+        String count = (isComplete ? "" : "at least ") + UnitFormat.count(type.getValue());
+        return Optional.of("There were " + count + " " + type.getKey() + " messages for " + known
+                        + ": don't send a node values that it already has.")
                 .filter(words -> type.getValue() - 1 > FEW_TIMES * enough);
     }
 
@@ -117,9 +119,9 @@ public record Costs(Scene scene, List<Message> messages) {
         }
         Map<String, Long> waits = new LinkedHashMap<>();
         long transit = 0;
-        for (String node = last.get().packet().dest(); !node.equals(origin); ) {
+        for (String node = last.get().dest(); !node.equals(origin); ) {
             Message arrival = arrivals.get(node);
-            node = arrival == null ? origin : arrival.packet().src();
+            node = arrival == null ? origin : arrival.src();
             if (arrival == null || waits.containsKey(node)) {
                 return Optional.empty();
             }
@@ -134,7 +136,7 @@ public record Costs(Scene scene, List<Message> messages) {
                         .formatted(
                                 Edn.excerpt(value.value(), MAX_VALUE_LENGTH),
                                 Seconds.shown(last.get().receivedNanos() - added.timeNanos()),
-                                last.get().packet().dest(),
+                                last.get().dest(),
                                 Seconds.shown(longest.getValue()),
                                 longest.getKey(),
                                 Seconds.shown(transit),

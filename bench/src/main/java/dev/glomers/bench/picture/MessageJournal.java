@@ -50,6 +50,11 @@ public final class MessageJournal implements NetworkLog {
             return packet.dest();
         }
 
+        /** The type for people. Go writes a field without a tag as {@code Type}, and nodes need no type among themselves. */
+        public String type() {
+            return packet.type().isEmpty() ? body().path("Type").asString("untyped") : packet.type();
+        }
+
         /** Parses the body, which is empty if this is not a Maelstrom message. */
         public JsonNode body() {
             return EventText.body(packet);

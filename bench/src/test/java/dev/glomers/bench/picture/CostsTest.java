@@ -61,6 +61,22 @@ class CostsTest {
     }
 
     @Test
+    void aCountOfAFullJournalIsALowerBoundAndATypeMayHaveACapital() {
+        journal.begin();
+        History history =
+                new Script().call(1000, 10, OpType.OK, 0, "broadcast", 13L).history();
+        for (int i = 0; i < 20; i++) {
+            send(1100 + 200 * i, "n0", "n1", "{\"Type\":\"sync\",\"Db\":\"" + "x".repeat(1 << 20) + "\"}");
+        }
+        Object judged = Edn.read("{:workload {:worst-stale [{:element 13}]}}");
+
+        List<String> costs =
+                Costs.of(new Scene("demo", "", List.of("n0", "n1"), 1, Fault.kinds(), history), journal, judged);
+
+        assertEquals("There were at least 16 sync messages", costs.get(1).replaceFirst(" for .*", ""));
+    }
+
+    @Test
     void aValueThatIsSentToThoseWhoKnowItIsNamed() {
         journal.begin();
         History history =

@@ -29,8 +29,7 @@ final class CounterReplay {
         static Input of(Message message, long timeNanos) {
             JsonNode body = message.body();
             Map<String, List<BigInteger>> numbers = new LinkedHashMap<>();
-            NestedNumbers.byField(body)
-                    .forEach((field, all) -> numbers.put(message.packet().type() + field, all));
+            NestedNumbers.byField(body).forEach((field, all) -> numbers.put(message.type() + field, all));
             return new Input(message, timeNanos, body, numbers);
         }
 

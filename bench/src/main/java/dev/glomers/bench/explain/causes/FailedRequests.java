@@ -2,7 +2,6 @@ package dev.glomers.bench.explain.causes;
 
 import dev.glomers.bench.picture.MessageJournal.Message;
 import dev.glomers.bench.picture.Outage;
-import dev.glomers.bench.sim.Packet;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.wire.ErrorCode;
@@ -81,16 +80,16 @@ record FailedRequests(TestTraffic traffic) {
         return traffic.betweenNodes().stream()
                 .filter(message -> span.hasSent(message) && !message.isReceived())
                 .findFirst()
-                .filter(lost -> isAwaited(lost.packet(), function))
+                .filter(lost -> isAwaited(lost, function))
                 .map(lost -> Sentences.withHint(
                         "%s, after its %s to %s was lost".formatted(failure, TestTraffic.typeOf(lost), lost.dest()),
                         "to stay available in a partition, answer without waiting for another node"));
     }
 
     /** Whether requests for which the node sent such a message succeeded only after it had heard from a node. */
-    private boolean isAwaited(Packet like, String function) {
+    private boolean isAwaited(Message like, String function) {
         NavigableSet<Long> times = traffic.between(like.src(), like.dest())
-                .filter(message -> message.packet().type().equals(like.type()))
+                .filter(message -> message.type().equals(like.type()))
                 .map(Message::sentNanos)
                 .collect(Collectors.toCollection(TreeSet::new));
         List<Span> successes = traffic.acknowledged(function, like.src()).stream()

@@ -2,7 +2,6 @@ package dev.glomers.bench.explain.causes;
 
 import dev.glomers.bench.picture.MessageJournal.Message;
 import dev.glomers.bench.picture.OpaqueRoutes;
-import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.sim.Seconds;
 import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.history.Op;
@@ -210,7 +209,7 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
             if (response.isEmpty()) {
                 return Optional.of(loss);
             }
-            String type = TestTraffic.shown(response.get().packet().type());
+            String type = TestTraffic.shown(response.get().type());
             String end = "%s did not send it again after a %s from %s".formatted(last.src(), type, last.dest());
             afterResponse = afterResponse.or(() -> Optional.of(Sentences.withHint(
                     loss.cause() + ". " + end,
@@ -221,24 +220,22 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
 
     /** Any other type of message counts as a response. It explains nothing if it came after the next retry was due. */
     private Optional<Message> responseBeforeNextRetry(Message last, MissingValue missing) {
-        Packet packet = last.packet();
-        return traffic.between(packet.dest(), packet.src())
+
+        return traffic.between(last.dest(), last.src())
                 .filter(message -> message.isReceived() && message.receivedNanos() > last.sentNanos())
-                .filter(message -> !message.packet().type().equals(packet.type()))
+                .filter(message -> !message.type().equals(last.type()))
                 .findFirst()
-                .filter(message ->
-                        message.receivedNanos() <= last.sentNanos() + 2 * retryIntervalNanos(packet, missing));
+                .filter(message -> message.receivedNanos() <= last.sentNanos() + 2 * retryIntervalNanos(last, missing));
     }
 
     /** The longest time after which the sender repeated a value in such a message. Zero if it was not seen to do so. */
-    private long retryIntervalNanos(Packet like, MissingValue missing) {
+    private long retryIntervalNanos(Message like, MissingValue missing) {
         long longestNanos = 0;
         for (MissingValue element : near(missing).toList()) {
             Map<String, Message> previous = new TreeMap<>();
             for (Message message : trail(element).carriers()) {
-                Packet packet = message.packet();
-                if (packet.src().equals(like.src()) && packet.type().equals(like.type())) {
-                    Message before = previous.put(packet.dest(), message);
+                if (message.src().equals(like.src()) && message.type().equals(like.type())) {
+                    Message before = previous.put(message.dest(), message);
                     if (before != null) {
                         longestNanos = Math.max(longestNanos, message.sentNanos() - before.sentNanos());
                     }

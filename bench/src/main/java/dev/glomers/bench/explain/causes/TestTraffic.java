@@ -153,6 +153,6 @@ final class TestTraffic {
     }
 
     static String typeOf(Message message) {
-        return '"' + shown(message.packet().type()) + '"';
+        return '"' + shown(message.type()) + '"';
     }
 }
