@@ -118,7 +118,7 @@ final class CounterInService {
         }
         String values = KeyValueLog.shown(last.current()) + " to " + KeyValueLog.shown(last.value());
         Sentences wrongValue = Sentences.withHint(
-                "For %s, %s changed %s from %s".formatted(addition, add.node(), last.place(), values),
+                "For %s, %s changed %s from %s".formatted(addition, add.node(), last.location(), values),
                 "the new value must be the key's current value plus the request's delta");
         return KeyValueLog.lostUpdate(last)
                 .or(() -> Optional.of(wrongValue).filter(any -> writesOnlyForRequests(add.node())));

@@ -136,7 +136,7 @@ record FailedRequests(TestTraffic traffic) {
 
     private static Sentences afterError(String failure, KeyAccess access) {
         String cause = "%s, after its %s of %s had failed with %s"
-                .formatted(failure, TestTraffic.shown(access.call.type()), access.place(), error(access.call));
+                .formatted(failure, TestTraffic.shown(access.call.type()), access.location(), error(access.call));
         String create = "treat a key that does not exist as empty, and give a cas create_if_not_exists";
         String retry = access.isCas() ? "when a cas fails, read again and retry, instead of failing the request" : "";
         return Sentences.withHint(cause, has(access.call, ErrorCode.KEY_DOES_NOT_EXIST) ? create : retry);

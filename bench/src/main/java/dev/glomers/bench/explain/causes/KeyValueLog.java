@@ -102,7 +102,7 @@ final class KeyValueLog {
         }
         if (change.isCas()) {
             String cause = "%s's cas of %s succeeded on an old value, %s instead of %s, which that service allows"
-                    .formatted(change.node(), change.place(), shown(change.expected()), shown(change.current()));
+                    .formatted(change.node(), change.location(), shown(change.expected()), shown(change.current()));
             return change.expected().equals(change.current())
                     ? Optional.empty()
                     : Optional.of(Sentences.withHint(cause, "use lin-kv, whose cas sees every earlier write"));
@@ -134,7 +134,7 @@ final class KeyValueLog {
                 .findFirst()
                 .map(cas -> Sentences.withHint(
                         "%s acknowledged %s although its cas of %s had failed with error %s"
-                                .formatted(cas.node(), value, cas.place(), cas.call.errorCode()),
+                                .formatted(cas.node(), value, cas.location(), cas.call.errorCode()),
                         "when a cas fails, read again and retry, and answer only after one has succeeded"));
     }
 

@@ -220,7 +220,6 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
 
     /** Any other type of message counts as a response. It explains nothing if it came after the next retry was due. */
     private Optional<Message> responseBeforeNextRetry(Message last, MissingValue missing) {
-
         return traffic.between(last.dest(), last.src())
                 .filter(message -> message.isReceived() && message.receivedNanos() > last.sentNanos())
                 .filter(message -> !message.type().equals(last.type()))
