@@ -51,6 +51,12 @@ record EffectivePom(Element pom, Project project) {
                 .orElse(0);
     }
 
+    boolean usesPreview() {
+        return !texts(COMPILER + ":is(:containsOwn(--enable-preview), enablePreview:containsOwn(true))")
+                        .isEmpty()
+                || property("maven.compiler.enablePreview").contains("true");
+    }
+
     /** It has dependencies only after the build. Its classes run, because old jars stay in the output directory. */
     JvmModule module() {
         List<Path> dependencies = Stream.of(

@@ -97,7 +97,8 @@ final class JvmProducts {
             }
             if (project.wants(name, origin)) {
                 Optional<Path> java = module.java()
-                        .or(() -> Jdk.insteadOfDefault(main.release()).map(Jdk::java));
+                        .or(() -> Jdk.insteadOfDefault(main.release(), usesPreview)
+                                .map(Jdk::java));
                 MainClass started = new MainClass(main.name(), main.release(), usesPreview);
                 new StartScript(project.file(name))
                         .write(started, module.javaOptions(), classPath(module, code), deleted, java);

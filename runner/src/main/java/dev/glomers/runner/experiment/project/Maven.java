@@ -75,14 +75,14 @@ final class Maven implements JvmTool {
         return poms.stream().map(EffectivePom::module).toList();
     }
 
-    /** Chooses another installed JDK for the build if the default one is too old for the project. */
+    /** Chooses another installed JDK for the build if the default one does not fit the project. */
     private static String javaHome(List<EffectivePom> poms, Project project) {
         if (project.environment().containsKey("JAVA_HOME")
                 || HostCommands.sharedDirectory().isPresent()) {
             return "";
         }
         int release = poms.stream().mapToInt(EffectivePom::release).max().orElse(0);
-        return Jdk.insteadOfDefault(release)
+        return Jdk.insteadOfDefault(release, poms.stream().anyMatch(EffectivePom::usesPreview))
                 .map(jdk -> "JAVA_HOME=" + ShellWords.quoted(jdk.home()) + " ")
                 .orElse("");
     }

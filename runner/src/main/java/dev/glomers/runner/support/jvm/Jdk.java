@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jsoup.Jsoup;
@@ -20,20 +21,22 @@ import org.jsoup.parser.Parser;
 public record Jdk(Path home, int release) {
     private static final Pattern VERSION = Pattern.compile("(?m)^JAVA_VERSION=\"([0-9]{1,3})");
 
-    /** The oldest JDK that is new enough, among Maven's toolchains and those beside the default. Empty if the default will do. */
-    public static Optional<Jdk> insteadOfDefault(int release) {
+    /** The oldest JDK that fits, among Maven's toolchains and those beside the default. Empty if the default will do. */
+    public static Optional<Jdk> insteadOfDefault(int release, boolean usesPreview) {
         Path toolchains = Path.of(System.getProperty("user.home"), ".m2", "toolchains.xml");
         try {
-            return insteadOf(
-                    JavaCommand.executable().toRealPath().resolve("../..").normalize(), toolchains, release);
+            Path usual = JavaCommand.executable().toRealPath().resolve("../..");
+            return insteadOf(usual.normalize(), toolchains, release, usesPreview);
         } catch (IOException e) {
             // The compiler or the JVM will say that it is too old.
             return Optional.empty();
         }
     }
 
-    static Optional<Jdk> insteadOf(Path usual, Path toolchains, int release) throws IOException {
-        if (at(usual).filter(jdk -> jdk.release() < release).isEmpty()) {
+    static Optional<Jdk> insteadOf(Path usual, Path toolchains, int release, boolean usesPreview) throws IOException {
+        // The previews of a release exist only in that release.
+        Predicate<Jdk> fits = jdk -> usesPreview ? jdk.release() == release : jdk.release() >= release;
+        if (at(usual).filter(fits.negate()).isEmpty()) {
             return Optional.empty();
         }
         List<Path> homes = new ArrayList<>();
@@ -47,8 +50,7 @@ public record Jdk(Path home, int release) {
         }
         return homes.stream()
                 .flatMap(home -> at(home).stream())
-                .filter(jdk ->
-                        jdk.release() >= release && Files.exists(jdk.java().resolveSibling("javac")))
+                .filter(jdk -> fits.test(jdk) && Files.exists(jdk.java().resolveSibling("javac")))
                 .min(Comparator.comparingInt(Jdk::release));
     }
 

@@ -20,8 +20,16 @@ final class JdkTest {
         Path toolchains = samples.write("toolchains.xml", "<jdkHome>" + folder.resolve("own/21") + "</jdkHome>");
         Path usual = folder.resolve("jvm/17");
 
-        assertEquals(Optional.empty(), Jdk.insteadOf(usual, toolchains, 17));
-        assertEquals(Optional.of(21), Jdk.insteadOf(usual, toolchains, 20).map(Jdk::release));
-        assertEquals(Optional.of(25), Jdk.insteadOf(usual, toolchains, 22).map(Jdk::release));
+        assertEquals(Optional.empty(), Jdk.insteadOf(usual, toolchains, 17, false));
+        assertEquals(
+                Optional.of(21), Jdk.insteadOf(usual, toolchains, 20, false).map(Jdk::release));
+        assertEquals(
+                Optional.of(25), Jdk.insteadOf(usual, toolchains, 22, false).map(Jdk::release));
+
+        Path newest = folder.resolve("jvm/25");
+        assertEquals(Optional.empty(), Jdk.insteadOf(newest, toolchains, 21, false));
+        assertEquals(
+                Optional.of(21), Jdk.insteadOf(newest, toolchains, 21, true).map(Jdk::release));
+        assertEquals(Optional.empty(), Jdk.insteadOf(usual, toolchains, 20, true));
     }
 }
