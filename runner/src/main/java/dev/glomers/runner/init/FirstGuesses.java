@@ -35,10 +35,6 @@ record FirstGuesses(Target target, Inputs inputs) {
                 .forEach(guesses::add);
         bodyOfCreation(minimal)
                 .ifPresent(each -> guesses.add(isUndescribed ? 0 : guesses.size(), minimal.withBody(each)));
-        if (isUndescribed && isCreation) {
-            guesses.add(inputs.withGuess(
-                    minimal, new Field(body.pointer(), minimal.operation().response(), true)));
-        }
         return Stream.concat(guesses.stream(), extents);
     }
 

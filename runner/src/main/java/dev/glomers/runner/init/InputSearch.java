@@ -229,10 +229,6 @@ final class InputSearch {
         }
         List<Object> values = new ArrayList<>(Refusal.offeredValues(complaint.message()));
         values.addAll(Texts.demandedBy(complaint.message(), field));
-        if (field.schema().is("") && Words.has(complaint.message(), "number|integer|numeric")) {
-            values.add(2L);
-            values.addAll(bounds);
-        }
         bounds.forEach(length -> values.add(Texts.ofLength(length)));
         return values;
     }

@@ -35,8 +35,6 @@ final class Inputs {
     private final Request bare;
 
     private Extent extent = Extent.MINIMAL;
-    /** The latest guess, which shows the resources that the fields refer to. */
-    private Request latest;
 
     private boolean isConsumer;
     private int values;
@@ -58,7 +56,6 @@ final class Inputs {
         this.references = references;
         this.operation = operation;
         this.bare = new Request(operation, path, Map.of());
-        this.latest = bare;
     }
 
     Request minimal() {
@@ -68,8 +65,7 @@ final class Inputs {
     Request request(Extent wanted) {
         extent = wanted;
         // Numbers and dates depend on whether any field refers to a resource, which only a first pass shows.
-        latest = build();
-        isConsumer = target.isConsumer(latest);
+        isConsumer = target.isConsumer(build());
         Account sender = references.writes().senderOf(bare);
         Request request = target.sentBy(sender, sender.signed(afterProducersOfGivenIds(withoutRepetitions(build()))));
         extent = Extent.MINIMAL;
@@ -340,7 +336,7 @@ final class Inputs {
     }
 
     private List<Object> echoed(Field field) {
-        return references.echoed(Words.endsWith(field.name(), "expected-version") ? "version" : field.name(), bare);
+        return references.echoed(field.name(), bare);
     }
 
     private static boolean isIfMatch(Field field) {
@@ -388,12 +384,6 @@ final class Inputs {
         List<Object> invented = invented(field, isConsumer);
         guesses.add(invented.get(0));
         guesses.addAll(echoed(field));
-        if (field.isNumber()) {
-            guesses.addAll(invented);
-            guesses.addAll(references.computedNumbers(latest));
-        } else if (!field.isPassword()) {
-            guesses.addAll(references.ofAccount(field.name()));
-        }
         guesses.addAll(invented);
         return guesses;
     }
@@ -433,8 +423,7 @@ final class Inputs {
         }
         // An update with the fixed time of the creation would change nothing.
         List<Object> texts = new ArrayList<>(Texts.of(field, bare.isRead() || ofConsumer && !bare.isUpdate()));
-        if (schema.format().equals("decimal")
-                || Words.endsWith(field.name(), "amount|price|balance|quantity|qty|stock|capacity")) {
+        if (schema.format().equals("decimal")) {
             texts.add(0, schema.is("string") ? numbers.get(0).toString() : numbers.get(0));
         }
         if (schema.is("")) {

@@ -4,15 +4,11 @@ import dev.glomers.runner.init.api.Operation;
 import dev.glomers.runner.init.api.Parameter;
 import dev.glomers.runner.init.api.Source;
 import dev.glomers.runner.init.api.Words;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -26,15 +22,12 @@ final class Paths {
 
     private static final int MAX_GUESSES = 16;
     private static final int MAX_UNCONFIRMED = 3;
-    private static final int MAX_UNRELATED_PRODUCERS = 5;
 
     private final Target target;
     private final Writes writes;
     private final References references;
     /** The templates for the beginnings of paths, once a read has confirmed them or no read can. */
     private final Map<String, List<String>> known = new TreeMap<>();
-    /** The beginnings of paths, each with the name of an unrelated write whose id has been tried there. */
-    private final Set<List<String>> triedProducers = new LinkedHashSet<>();
 
     /**
      * The beginning of an operation's path, up to the end of a group of parameters.
@@ -161,13 +154,6 @@ final class Paths {
                 if (producer == null) {
                     continue;
                 }
-                // POST /orders/{product} does not have the path of /orders/{id}.
-                boolean hasSamePath = operation.pattern().equals(item.pattern())
-                        && (producer.is("PUT") || operation.path().startsWith(item.path));
-                if (hasSamePath && !Templates.isUnique(producer.path())) {
-                    // This write does not choose a name, and so its own path leads to the item.
-                    return List.of(producer.path().replaceFirst("/$", ""));
-                }
                 List<String> guesses =
                         filled(item, each -> Ids.of(producer, each.name(), each.schema(), target.draft()));
                 List<String> found = confirmed(item, guesses);
@@ -181,7 +167,7 @@ final class Paths {
                 }
             }
         }
-        return producedElsewhere(item);
+        return List.of();
     }
 
     /** Users can edit only themselves, and follow only others. */
@@ -196,44 +182,6 @@ final class Paths {
                                 .toString(),
                         path))
                 .toList();
-    }
-
-    /** A write with an unrelated path creates the item if a read finds it by an id in the response. */
-    private List<String> producedElsewhere(Item item) {
-        Optional<Operation> read = target.catalog().find("GET", item.pattern());
-        if (read.isEmpty() || isProducible(item)) {
-            return List.of();
-        }
-        List<Request> producers = writes.allWorking().stream()
-                .filter(each -> each.is("POST")
-                        && target.catalog()
-                                .find("GET", each.operation().pattern() + "/{}")
-                                .isEmpty())
-                .sorted(Comparator.comparing(Request::operation, Words.nearestTo(item.operation)))
-                .limit(MAX_UNRELATED_PRODUCERS)
-                .filter(each -> triedProducers.add(List.of(item.path, each.name())))
-                .toList();
-        Round round = target.draft().newRound();
-        for (Request producer : producers) {
-            for (String guess : filled(
-                    item,
-                    each -> Ids.of(producer, each.name(), each.schema(), target.draft()).stream()
-                            .limit(1)
-                            .toList())) {
-                Response found = round.send(writes.readAt(read.get(), guess));
-                Response created = round.setUp(producer);
-                if (found.isOk() && isSameItem(created, found)) {
-                    return List.of(guess);
-                }
-            }
-        }
-        return List.of();
-    }
-
-    /** A small id also finds an item of another kind, which shares few values with the new one. */
-    private static boolean isSameItem(Response created, Response found) {
-        Collection<Object> values = created.content().values();
-        return 2 * values.stream().filter(found.content().values()::contains).count() > values.size();
     }
 
     private List<Object> listed(Request producer, Parameter parameter) {
@@ -316,21 +264,11 @@ final class Paths {
             // The client may be allowed to write what it must not read.
             return guesses.stream().limit(MAX_UNCONFIRMED).toList();
         }
-        Optional<String> found = firstReadable(read.get(), guesses, round);
-        if (found.isEmpty()) {
-            // A background job may create the item.
-            target.connection().sleep(Duration.ofSeconds(1));
-            found = firstReadable(read.get(), guesses, round);
-        }
-        return found.stream().toList();
-    }
-
-    private Optional<String> firstReadable(Operation read, List<String> paths, Round round) {
-        for (String path : paths) {
-            if (round.send(writes.readAt(read, path)).isOk()) {
-                return Optional.of(path);
+        for (String guess : guesses) {
+            if (round.send(writes.readAt(read.get(), guess)).isOk()) {
+                return List.of(guess);
             }
         }
-        return Optional.empty();
+        return List.of();
     }
 }

@@ -104,10 +104,8 @@ record Quantities(Target target, Request write, Reads.Effect effect) {
 
     private Map<List<String>, Double> numbersIn(Response response) {
         Map<List<String>, Double> numbers = new LinkedHashMap<>();
-        // A line of a page may read "7 left".
         response.content()
-                .forEach((pointer, value) -> Numbers.parsed(
-                                response.isPage() ? value.toString().replaceAll("^\\D+|\\D+$", "") : value)
+                .forEach((pointer, value) -> Numbers.parsed(value)
                         .filter(number -> !target.probe().differences().isCurrentTime(number))
                         .ifPresent(number -> numbers.put(pointer, number)));
         return numbers;

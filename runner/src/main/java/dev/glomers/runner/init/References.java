@@ -224,37 +224,6 @@ record References(Target target, Writes writes) {
         return Optional.empty();
     }
 
-    /** The fields with this name that the round's user has sent or got, such as an address or a refresh token. */
-    List<Object> ofAccount(String name) {
-        return target.account().requests().stream()
-                .<Object>flatMap(request -> Stream.concat(
-                        fieldOf(request, name).stream(),
-                        Trees.scalars(request.fields()).entrySet().stream()
-                                .filter(sent -> Trees.field(sent.getKey()).equals(name)
-                                        && Templates.isInvented(sent.getValue()))
-                                .map(sent -> target.draft().capture(request, name, sent.getValue()))))
-                .limit(1)
-                .toList();
-    }
-
-    /** The numbers that the service has computed for a request's innermost resource. A payment may have to match its order's total. */
-    List<Object> computedNumbers(Request request) {
-        List<Request> resources = target.resourcesOf(request);
-        if (resources.isEmpty()) {
-            return List.of();
-        }
-        Request item = resources.get(resources.size() - 1);
-        Map<List<String>, Object> numbers =
-                Trees.scalars(target.draft().sample(item).body());
-        numbers.values().removeIf(value -> Numbers.parsed(value).orElse(0.0) <= 1);
-        numbers.keySet().removeAll(target.draft().varyingPointers(item));
-        return numbers.keySet().stream()
-                .filter(Templates::canName)
-                .limit(2)
-                .<Object>map(pointer -> Templates.variable(item.name(), pointer))
-                .toList();
-    }
-
     /** The ids of an item that the system has from its start. */
     List<Object> existing(String noun, String name, Schema schema, Operation consumer) {
         for (Operation operation : target.catalog().lists(noun, consumer)) {
@@ -301,9 +270,7 @@ record References(Target target, Writes writes) {
     private Optional<String> fieldOf(Request producer, String name) {
         return Trees.scalars(target.draft().sample(producer).body()).keySet().stream()
                 .filter(pointer -> !pointer.isEmpty() && pointer.size() <= 2 && Templates.canName(pointer))
-                .filter(pointer -> Words.key(Trees.field(pointer))
-                        .replaceFirst("^default", "")
-                        .equals(Words.key(name)))
+                .filter(pointer -> Words.key(Trees.field(pointer)).equals(Words.key(name)))
                 .findFirst()
                 .map(pointer -> Templates.variable(producer.name(), pointer));
     }

@@ -35,18 +35,18 @@ record Selection(Api api, InitHints hints, List<String> resources) {
                 throw UserError.badValue("--resource", name, "a path, or one of " + Cut.at(names, 400));
             }
         }
-        Map<String, Yaml.Position> places = new LinkedHashMap<>();
+        Map<String, Yaml.Position> positions = new LinkedHashMap<>();
         Stream.concat(hints.only().stream(), hints.skip().stream())
-                .forEach(each -> places.put(each.text(), each.position()));
-        hints.bodies().forEach((name, entry) -> places.put(name, entry.key()));
-        places.forEach((name, place) -> {
+                .forEach(each -> positions.put(each.text(), each.position()));
+        hints.bodies().forEach((name, entry) -> positions.put(name, entry.key()));
+        positions.forEach((name, position) -> {
             if (isUnknown(name)) {
-                place.refuse(
+                position.refuse(
                         name,
                         "an operation that the service has",
                         Nearest.hint(
                                 name, writes().stream().map(Operation::name).toList()));
-                throw new UserError(place.problems().inOrder().get(0).toString());
+                throw new UserError(position.problems().inOrder().get(0).toString());
             }
         });
     }

@@ -143,7 +143,7 @@ final class SignUp {
         if (operation.recorded().isPresent()) {
             asDescribed(described.registration(), operation).ifPresent(starts::add);
         }
-        starts.add(withHighestRole(inputs.minimal(), inputs));
+        starts.add(inputs.minimal());
         InputSearch search = new InputSearch(inputs, request -> {
             // Each round must be able to register.
             Response first = draft.newRound().send(request);
@@ -158,17 +158,6 @@ final class SignUp {
                     () -> Optional.of(operation + " " + search.furthest().response()));
         }
         return found.map(draft::add);
-    }
-
-    /** If the description offers a choice of roles, an administrator can send the most operations. */
-    private static Request withHighestRole(Request registration, Inputs inputs) {
-        return Field.in(registration).stream()
-                .filter(field -> !inputs.isGiven(field))
-                .flatMap(field -> field.schema().choices().stream()
-                        .filter(choice -> Words.has(choice.toString(), "admin\\w*"))
-                        .map(choice -> registration.with(field.pointer(), Templates.literal(choice))))
-                .findFirst()
-                .orElse(registration);
     }
 
     private Optional<Request> asDescribed(List<Map<String, Object>> requests, Operation operation) {

@@ -31,6 +31,8 @@
  *
  * <p>All along, {@code LockOuts} removes the requests after which the session or the system stops working. At the end, {@code
  * WorkloadText} writes the draft, and {@code Coverage} lists each write of the API, with its {@code Omission} if it has one.
+ *
+ * <p>No predicate sends a request. A new rule needs a row in one of the tables named {@code *RulesTest}.
  */
 @NullMarked
 package dev.glomers.runner.init;

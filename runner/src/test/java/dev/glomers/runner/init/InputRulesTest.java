@@ -47,10 +47,8 @@ class InputRulesTest {
                         .writes("{a: [x, x], b: []}"),
                 creation("A map gets one entry", "{labels: {type: object, additionalProperties: {type: string}}}")
                         .writes("{labels: {name: name$unique}}"),
-                creation(
-                                "A decimal in a string is a number",
-                                "{a: {type: string, format: decimal}, price: string, amount: any}")
-                        .writes("{a: \"2\", price: \"2\", amount: 2}"),
+                creation("A decimal in a string is a number", "{a: {type: string, format: decimal}}")
+                        .writes("{a: \"2\"}"),
                 creation(
                                 "Each branch of a schema is tried",
                                 "{type: object, oneOf: [{required: [a]}, {required: [b]}]}")
@@ -112,7 +110,6 @@ class InputRulesTest {
                 repair("string", "value must have 3 characters", "XXX"),
                 repair("integer", "value must be at least 17", "17"),
                 repair("integer", "value must be greater than 17", "18"),
-                repair("any", "value must be a number above 17", "17"),
                 repair("integer", "No", "100"),
                 creation("A refusal can name another type", "{value: integer}")
                         .refuses(

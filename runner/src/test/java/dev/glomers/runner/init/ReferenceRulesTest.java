@@ -65,12 +65,6 @@ class ReferenceRulesTest {
                         .on("POST .*", call -> call.at("POST", "/notes"))
                         .writes("DELETE /notes/$compose.id"),
                 new Rule(
-                                "An unrelated write may create the item",
-                                "POST /zork {title: string}; GET /notes/{id}",
-                                DELETE)
-                        .on("POST .*", call -> call.at("POST", "/notes"))
-                        .writes("DELETE /notes/$zork.id"),
-                new Rule(
                                 "A parent that nobody creates comes from its list, and is not deleted",
                                 "GET /hosts; DELETE /hosts/{id}; POST /hosts/{id}/zones {name: string}; GET /hosts/{id}/zones")
                         .on("GET /hosts", call -> Reply.of(200, List.of(Map.of("id", "main"))))

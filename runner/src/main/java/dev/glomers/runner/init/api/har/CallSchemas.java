@@ -19,8 +19,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The parameters and the body of one recorded request, as {@link Samples} writes them. */
 record CallSchemas(Call call, Map<Parameter.In, ObjectNode> parameters, Optional<ObjectNode> body) {
-    /** A larger body is a document that the page sends back as a whole, and in which guesses would break settings. */
-    private static final int MAX_TYPED_FIELDS = 40;
 
     static CallSchemas of(Call call, IdFlow flow, Credentials credentials) {
         Exchange exchange = call.exchange();
@@ -61,15 +59,10 @@ record CallSchemas(Call call, Map<Parameter.In, ObjectNode> parameters, Optional
                                 field -> !Names.isId(field.name()) && !Names.isVersion(field.name()))
                         .schema(headers));
 
-        boolean isDocument = exchange.fields().size() > MAX_TYPED_FIELDS;
         boolean isForm = exchange.isForm();
         Predicate<Leaf> isPreset =
                 field -> isForm && (field.text().isEmpty() || flow.pages().isPreset(call, field));
-        Samples body = new Samples(
-                credentials,
-                isForm,
-                sources,
-                isFixed.or(field -> isDocument && !Names.isId(field.name())).or(isPreset));
+        Samples body = new Samples(credentials, isForm, sources, isFixed.or(isPreset));
         return new CallSchemas(
                 call,
                 parameters,

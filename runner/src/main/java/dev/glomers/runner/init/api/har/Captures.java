@@ -8,14 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds a value in a response, and says in the syntax of a workload's {@code capture} how a client gets it from there. */
 final class Captures {
-    private static final int MAX_CONTEXT = 60;
-    /** A name and the punctuation between it and a value, as in {@code csrfToken: '}. */
-    private static final Pattern LABEL = Pattern.compile("[A-Za-z_-]{2,}[\\s\"':=(,]{1,8}$");
 
     private Captures() {}
 
@@ -31,7 +27,9 @@ final class Captures {
                         .flatMap(field -> field.variable().stream())
                         .findFirst())
                 .or(() -> input(response, name -> true, value))
-                .or(() -> inText(response.text(), value));
+                .or(() -> response.text().strip().equals(value)
+                        ? Optional.of(Map.of("regex", "\\S+"))
+                        : Optional.empty());
     }
 
     static Optional<Object> inCookies(Map<String, String> cookies, String value) {
@@ -42,18 +40,6 @@ final class Captures {
                 // Another value of the cookie may be percent-encoded even if this one is not.
                 .<Object>map(cookie -> variable("cookies", cookie.getKey() + (value.contains("%") ? "" : ".from-url")))
                 .findFirst();
-    }
-
-    private static Optional<Object> inText(String text, String value) {
-        int start = text.indexOf(value);
-        if (start < 0) {
-            return Optional.empty();
-        }
-        if (text.strip().equals(value)) {
-            return Optional.of(Map.of("regex", "\\S+"));
-        }
-        Matcher label = LABEL.matcher(text).region(Math.max(0, start - MAX_CONTEXT), start);
-        return label.find() ? firstOrLast(text, quoted(label.group()) + "([^\"'&<;\\s]+)", value) : Optional.empty();
     }
 
     /** For the value of an {@code input} or a {@code meta} tag, if that is the first of its name. */

@@ -1,5 +1,8 @@
 package dev.glomers.runner.init.api.har;
 
+import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import dev.glomers.bench.client.http.HtmlPage;
 import dev.glomers.runner.init.api.Body;
 import dev.glomers.runner.init.api.GraphQl;
@@ -68,17 +71,16 @@ record Exchange(
     record Upload(String type) {}
 
     Exchange withPath(String other) {
-        return new Exchange(index, method, host, other, query, request, status, response, millis, isScriptedLink);
+        return copy(this, set(Exchange::path).to(other));
     }
 
     Exchange withBody(JsonNode body) {
-        Message changed =
-                new Message(request.headers, request.cookies, request.type, request.text, body, List.of(), List.of());
-        return new Exchange(index, method, host, path, query, changed, status, response, millis, isScriptedLink);
+        Message changed = copy(request, set(Message::body).to(body));
+        return copy(this, set(Exchange::request).to(changed));
     }
 
     Exchange asScriptedLink() {
-        return new Exchange(index, method, host, path, query, request, status, response, millis, true);
+        return copy(this, set(Exchange::isScriptedLink).to(true));
     }
 
     boolean isForm() {

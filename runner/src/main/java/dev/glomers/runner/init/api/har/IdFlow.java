@@ -210,18 +210,6 @@ final class IdFlow {
         }
         // A list in the system under test has other items than the recorded one.
         String first = output.capture().toString().replaceAll("\\.\\d+(?=\\.|$)", ".0");
-        Optional<Call> creation = graph.creation(output.call(), call);
-        String regex = "\"" + output.field().name() + "\"\\s*:\\s*\"?([^\",}\\s]+)";
-        boolean isUnambiguous = Leaf.all(output.call().exchange().response().body()).stream()
-                .filter(other -> other.name().equals(output.field().name()))
-                .allMatch(other -> other.keys().equals(output.field().keys()));
-        Object capture = creation.isPresent() && isUnambiguous
-                ? Captures.firstOrLast(
-                                output.call().exchange().response().text(),
-                                regex,
-                                output.field().text())
-                        .orElse(first)
-                : first;
-        return graph.response(call, output.call(), capture, creation);
+        return graph.response(call, output.call(), first, graph.creation(output.call(), call));
     }
 }

@@ -48,12 +48,8 @@ record Output(Call call, Leaf field, String noun, boolean isOwn, Object capture)
     }
 
     private static void addLocation(Call call, List<Output> outputs) {
-        String[] url = call.exchange()
-                .response()
-                .header("Location")
-                .replaceAll("^\\w+://[^/]*|#.*", "")
-                .split("\\?", 2);
-        List<String> segments = Stream.of(url[0].split("/", -1))
+        String path = call.exchange().response().header("Location").replaceAll("^\\w+://[^/]*|[?#].*", "");
+        List<String> segments = Stream.of(path.split("/", -1))
                 .filter(segment -> !segment.isEmpty())
                 .toList();
         for (int index = 0; index < segments.size(); index++) {
@@ -66,15 +62,6 @@ record Output(Call call, Leaf field, String noun, boolean isOwn, Object capture)
                     noun,
                     true,
                     inLocation(regex)));
-        }
-        for (Map.Entry<String, String> entry : UrlText.fields(url.length > 1 ? url[1] : "")) {
-            Leaf field = new Leaf(List.of(entry.getKey()), entry.getValue());
-            outputs.add(new Output(
-                    call,
-                    field,
-                    noun(field, call.noun()),
-                    true,
-                    inLocation("[?&]" + Captures.quoted(entry.getKey()) + "=([^&#]+)")));
         }
     }
 

@@ -1,7 +1,6 @@
 package dev.glomers.runner.init.api.har;
 
 import dev.glomers.runner.init.api.Login;
-import dev.glomers.runner.init.api.LoginNames;
 import dev.glomers.runner.init.api.Placeholder;
 import dev.glomers.runner.init.api.Source;
 import java.util.ArrayList;
@@ -107,19 +106,13 @@ final class RecordedLogin {
     }
 
     private void assumeBearerToken(Exchange login, boolean maySendMore, Set<String> notes) {
-        Optional<Object> capture = Optional.empty();
-        if (maySendMore && headers.keySet().stream().allMatch(Names::isCsrf)) {
-            capture = Account.token(login).flatMap(Leaf::variable);
-            capture.ifPresent(any -> notes.add(
-                    "The recording has no header Authorization, which Chrome exports only \"with sensitive data\"."
-                            + " The login assumes a Bearer token."));
-        } else if (("Bearer " + Placeholder.TOKEN).equals(headers.get(AUTHORIZATION))
-                && login.response().text().isEmpty()) {
-            capture = Optional.of(LoginNames.ANY_TOKEN);
-            notes.add("The recording lacks the response to the login. The login assumes that it has the token.");
+        Optional<String> capture = Account.token(login).flatMap(Leaf::variable);
+        if (capture.isPresent() && maySendMore && headers.keySet().stream().allMatch(Names::isCsrf)) {
+            notes.add("The recording has no header Authorization, which Chrome exports only \"with sensitive data\"."
+                    + " The login assumes a Bearer token.");
+            headers.put(
+                    AUTHORIZATION, "Bearer ${" + steps.capture(new Tokens.Origin(login, capture.get()), "token") + "}");
         }
-        capture.ifPresent(token -> headers.put(
-                AUTHORIZATION, "Bearer ${" + steps.capture(new Tokens.Origin(login, token), "token") + "}"));
     }
 
     /** A part of the response to the login, such as the user's id. */

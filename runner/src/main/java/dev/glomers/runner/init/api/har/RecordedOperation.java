@@ -86,10 +86,7 @@ record RecordedOperation(List<CallSchemas> calls, Optional<Operation> described)
                         .toList(),
                 body(),
                 alike.stream().map(Exchange::status).distinct().sorted().toList(),
-                described
-                        .map(Operation::response)
-                        .orElse(Schema.ANY)
-                        .refinedBy(Samples.structure(exchange.response().body(), credentials)),
+                described.map(Operation::response).orElse(Schema.ANY),
                 Optional.of(new Operation.Recorded(
                         exchange.isRead() ? List.of() : flow.graph().predecessors(best()),
                         redirects,

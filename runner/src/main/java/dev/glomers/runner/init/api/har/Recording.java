@@ -160,11 +160,7 @@ public final class Recording {
     }
 
     private static List<Exchange> aboutData(List<Exchange> own) {
-        Set<String> feeds = Traffic.feeds(own);
-        return own.stream()
-                .filter(each -> Traffic.isAboutData(each)
-                        && !(each.isRead() && feeds.stream().anyMatch(each.path()::startsWith)))
-                .toList();
+        return own.stream().filter(Traffic::isAboutData).toList();
     }
 
     /** A form that redirects after a success shows its errors in a page with status 200. */

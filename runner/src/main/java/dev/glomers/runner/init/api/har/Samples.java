@@ -112,14 +112,4 @@ record Samples(
             }
         }
     }
-
-    /** Only the names of a value's fields, as for a response. */
-    static ObjectNode structure(JsonNode value, Credentials credentials) {
-        ObjectNode schema = Json.object();
-        value.propertyNames().stream()
-                .filter(name -> !credentials.areIn(name))
-                .forEach(name ->
-                        schema.withObjectProperty("properties").set(name, structure(value.get(name), credentials)));
-        return value.isArray() ? schema.set("items", structure(value.path(0), credentials)) : schema;
-    }
 }

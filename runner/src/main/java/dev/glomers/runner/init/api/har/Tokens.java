@@ -77,29 +77,16 @@ final class Tokens {
                 .or(() -> candidates.stream().findFirst());
         return giver.map(page -> {
             Object capture = Captures.inCookies(user.request().cookies(), token.text())
-                    .orElseGet(() ->
-                            isHeader ? usualCapture(token.name(), page) : Captures.variable("html", token.name()));
+                    .orElseGet(() -> isHeader ? usualCookie(token.name()) : Captures.variable("html", token.name()));
             notes.add("The recording does not show where " + Documents.quoted(token.name())
                     + " comes from, so the login assumes " + Documents.quoted(capture.toString()) + ".");
             // A login may replace the cookie, so a client reads it afterwards.
-            boolean isReplaced = isHeader
-                    && !isInMetaTag(token.name(), page)
-                    && page.index() < account.loginIndex()
-                    && account.loginIndex() < user.index();
+            boolean isReplaced = isHeader && page.index() < account.loginIndex() && account.loginIndex() < user.index();
             return new Origin(isReplaced ? account.login().orElseThrow() : page, capture);
         });
     }
 
-    private static boolean isInMetaTag(String header, Exchange page) {
-        return header.equalsIgnoreCase("X-CSRF-Token")
-                && page.isPage()
-                && page.response().text().isEmpty();
-    }
-
-    private static String usualCapture(String header, Exchange page) {
-        if (isInMetaTag(header, page)) {
-            return "$html.csrf-token";
-        }
+    private static String usualCookie(String header) {
         return switch (header.toLowerCase(Locale.ROOT)) {
             case "x-csrftoken" -> "$cookies.csrftoken";
             case "x-xsrf-token" -> "$cookies.XSRF-TOKEN.from-url";

@@ -6,7 +6,6 @@ import dev.glomers.runner.init.api.UrlText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +16,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /** Tells the application's requests from those for assets and to third parties. */
 final class Traffic {
@@ -120,10 +118,7 @@ final class Traffic {
     }
 
     private static boolean isAsset(Exchange read) {
-        boolean isTemplate =
-                read.path().endsWith(".html") && read.request().header("Accept").matches("(?!text/html).+");
-        return isTemplate
-                || isAssetType(read.response().type())
+        return isAssetType(read.response().type())
                 || ASSET_PATH.matcher(read.path()).matches();
     }
 
@@ -162,17 +157,6 @@ final class Traffic {
     /** The same for the scripts of one directory that take the same parameters. */
     private static String siblings(Exchange link) {
         return link.resolved(".") + link.query().propertyNames();
-    }
-
-    /** The paths that a page polls for news: it asks again and again, each time with a later cursor. */
-    static Set<String> feeds(List<Exchange> exchanges) {
-        Map<String, Set<JsonNode>> cursors = new LinkedHashMap<>();
-        exchanges.stream()
-                .filter(each -> each.isRead() && each.query().has("since"))
-                .forEach(each -> cursors.computeIfAbsent(each.path(), path -> new LinkedHashSet<>())
-                        .add(each.query().get("since")));
-        cursors.values().removeIf(values -> values.size() < 3);
-        return cursors.keySet();
     }
 
     /** The headers that the application's own code has set, and an {@code Accept} that may change the response. */
