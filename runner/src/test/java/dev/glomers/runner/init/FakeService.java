@@ -2,6 +2,7 @@ package dev.glomers.runner.init;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.glomers.bench.client.http.HtmlPage;
 import dev.glomers.bench.client.template.TemplateText;
 import dev.glomers.bench.input.workload.HttpProbe;
 import dev.glomers.runner.init.api.UrlText;
@@ -28,10 +29,16 @@ import tools.jackson.databind.node.ObjectNode;
  * name, and the other methods do what REST says. Handlers add what a rule of init is about.
  */
 final class FakeService implements Connection {
+    /** A reply with this header counts as one for which the client had to log in again. */
+    static final String RENEWED_LOGIN = "Renewed-Login";
+
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
     private final Map<String, ObjectNode> items = new LinkedHashMap<>();
     private final Map<String, Integer> counters = new TreeMap<>();
+    /** The one cookie of each jar. */
+    private final Map<String, String> cookies = new TreeMap<>();
+
     private final List<Handler> handlers;
     private final List<String> log = new ArrayList<>();
     private Instant now = Instant.parse("2027-06-01T12:00:00Z");
@@ -184,13 +191,28 @@ final class FakeService implements Connection {
         String body = keys.has(Request.BODY) ? " " + YamlText.flow(Trees.of(keys.get(Request.BODY))) : "";
         String line = TemplateText.shortened(keys.path("http").asString()) + body;
         log.add(line);
-        Reply reply = new Call(HttpProbe.fill(keys, known.asObject().put("unique", unique), choice)).proceed();
+        String jar = keys.path(HttpProbe.COOKIE_JAR).asString("");
+        Call call = new Call(HttpProbe.fill(keys, known.asObject().put("unique", unique), choice));
+        call.addHeader("Cookie", cookies.getOrDefault(jar, ""));
+        Reply reply = call.proceed();
         ObjectNode variables =
                 Json.object().put("unique", unique).put("status", reply.status).set("reply", reply.body);
         ObjectNode headers = variables.putObject("headers");
         reply.headers.forEach((name, value) -> headers.put(name, value).put(name.toLowerCase(Locale.ROOT), value));
         String text = reply.body.isString() ? reply.body.asString() : reply.body.toString();
-        return new HttpProbe.Answer(reply.status, reply.status / 100 == 2, line, text, variables, false);
+        if (headers.has("Set-Cookie")) {
+            cookies.put(jar, headers.get("Set-Cookie").asString());
+            variables.putObject("cookies").put("sid", cookies.get(jar));
+        }
+        if (text.startsWith("<")) {
+            headers.put("content-type", "text/html");
+            ObjectNode html = variables.putObject("html");
+            HtmlPage.of(text).controls().forEach(control -> html.put(control.name(), control.value()));
+        }
+        boolean isOk = keys.has("ok")
+                ? Values.texts(keys.get("ok")).contains(String.valueOf(reply.status))
+                : reply.status / 100 == 2;
+        return new HttpProbe.Answer(reply.status, isOk, line, text, variables, headers.has(RENEWED_LOGIN));
     }
 
     /** Whoever reorders conditions must not thereby change what the service gets. */

@@ -155,7 +155,45 @@ class InputRulesTest {
                         .writes("got status 409"),
                 new Rule("A failure is no refusal", NOTES, EDIT)
                         .refuses("POST .*", 500, "No", call -> true)
-                        .writes("may be a bug", "no working request provides the set-up"));
+                        .writes("may be a bug", "no working request provides the set-up"),
+                creation("A text may have to be a number", "{value: string}")
+                        .refuses(
+                                "POST .*",
+                                400,
+                                "value must be a number",
+                                call -> !call.body.path("value").isNumber())
+                        .writes("{value: 1}}"),
+                creation("A refusal can ask for a time", "{value: string}")
+                        .refuses(
+                                "POST .*",
+                                400,
+                                "value is no ISO 8601",
+                                call -> !call.text("value").endsWith("Z"))
+                        .writes("T10:00:00Z"),
+                creation("A password changes with its confirmation", "{password: string, password2: string}")
+                        .refuses(
+                                "POST .*",
+                                400,
+                                "Weak password",
+                                call -> !call.text("password").contains("#")
+                                        || !call.text("password2").contains("#"))
+                        .writes("tests 1 of 1"),
+                creation(
+                                "A missing field goes into the free-form object that is blamed",
+                                "{title: string, config: object}")
+                        .refuses(
+                                "POST .*",
+                                400,
+                                "In config, mood is required",
+                                call -> !call.body.path("config").has("mood"))
+                        .writes("config: {mood: mood$unique}}}"),
+                new Rule("Status 428 asks for If-Match", NOTES, EDIT)
+                        .refuses(
+                                "PATCH .*",
+                                428,
+                                "No",
+                                call -> call.text("If-Match").isEmpty())
+                        .writes("If-Match: \"*\""));
     }
 
     private static Rule creation(String claim, String body) {

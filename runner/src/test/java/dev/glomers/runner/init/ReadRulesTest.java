@@ -97,7 +97,13 @@ class ReadRulesTest {
                                         .collect(Collectors.joining("; ")))
                         .on("GET /log.*", call -> call.at("GET", "/notes"))
                         .writes("GET /notes}")
-                        .omits("/log"));
+                        .omits("/log"),
+                new Rule(
+                                "A message that a page shows once is no effect",
+                                "POST /notes {title: string}; GET /notes/{id}",
+                                EDIT)
+                        .on("GET .*", call -> Reply.of(200, "<p>" + call.item().remove("title")))
+                        .writes("tests 1 of 2"));
     }
 
     static Stream<Rule> queries() {
@@ -120,7 +126,15 @@ class ReadRulesTest {
                                 "POST /notes {title: string}; POST /notes/{id}/pay; POST /notes/{id}/show")
                         .on(".*/show", call -> Reply.of(200, call.item()))
                         .writes("query-show:", "pay-note:")
-                        .omits("query-pay"));
+                        .omits("query-pay"),
+                new Rule(
+                                "Two writes with the same flags are no queries",
+                                NOTES,
+                                "POST /notes/{id}/allow {read: boolean}; POST /notes/{id}/deny {read: boolean}")
+                        .on(
+                                "POST /notes/.*",
+                                call -> call.text("read").equals("true") ? call.proceed() : Reply.of(200, call.item()))
+                        .writes("tests 3 of 3"));
     }
 
     static Stream<Rule> pages() {

@@ -79,7 +79,31 @@ class ReferenceRulesTest {
                                 "POST /CreateNote {title: string}; GET /GetNote?{id: string}; POST /DeleteNote?{id: string}")
                         .on("POST /CreateNote", call -> call.at("POST", "/notes"))
                         .on(".*", call -> call.at(call.method.replace("POST", "DELETE"), "/notes/" + call.text("id")))
-                        .writes("tests 2 of 2", "/DeleteNote?id=$note.id"));
+                        .writes("tests 2 of 2", "/DeleteNote?id=$note.id"),
+                new Rule("The base path is the one that answers", NOTES)
+                        .withBasePaths("/v1", "/v2")
+                        .on(".*", call -> call.at(call.method, call.path.replace("/v2", "")))
+                        .writes("POST /v2/notes", "base-path: \"/v2\""),
+                new Rule(
+                                "An id that may be random is read in each round",
+                                "GET /hosts; POST /hosts/{id}/zones {name: string}")
+                        .on("GET /hosts", call -> Reply.of(200, List.of(Map.of("id", "a1"))))
+                        .on(".*/a1/zones", call -> call.at(call.method, "/zones"))
+                        .writes("/hosts/$list-hosts.0.id/zones"),
+                new Rule("A parent may be called default", "POST /hosts/{id}/zones {name: string}")
+                        .on(".*/default/zones", call -> call.at(call.method, "/zones"))
+                        .writes("http: POST /hosts/default/zones"),
+                new Rule(
+                                "A member is a user, whom only the write makes readable",
+                                NOTES,
+                                "POST /users {name: string}; PUT /notes/{id}/members/{user}; GET /notes/{id}/members/{user}")
+                        .writes("/members/$user.id"),
+                new Rule(
+                                "Without a read, the write tries the next id",
+                                "POST /notes {title: string}; GET /notes",
+                                DELETE)
+                        .on("POST .*", call -> Reply.of(201, Map.of("id", "x", "key", idOfNew(call))))
+                        .writes("DELETE /notes/$note.key"));
     }
 
     static Stream<Rule> fields() {
@@ -153,7 +177,18 @@ class ReferenceRulesTest {
                 pins(
                                 "A nested collection attaches an existing item",
                                 "{text: string}; POST /pins/{id}/notes {note_id: integer}; GET /pins/{id}/notes")
-                        .writes("/pins/$pin.id/notes, send: {note_id: $note.id}"));
+                        .writes("/pins/$pin.id/notes, send: {note_id: $note.id}"),
+                pins("A given id follows its producer", "{note_id: integer}")
+                        .hints("{parameters: {note_id: 1}}")
+                        .writes("after: note, http: POST /pins"),
+                pins("A producer may need its consumer", "{zork: string}; POST /pins/{id}/tags {name: string}")
+                        .refuses("POST /pins", 404, "No", ReferenceRulesTest::lacksNote)
+                        .writes("tests 3 of 3"),
+                pins(
+                                "A second item gets its own parent if it must",
+                                "{note_id: integer}; POST /moves {from_pin_id: integer, to_pin_id: integer}")
+                        .refuses("POST /pins", 409, "No", call -> call.countEqual("note_id") > 0)
+                        .writes("tests 3 of 3", "note_id: $other-note.id"));
     }
 
     static Stream<Rule> states() {
@@ -222,7 +257,31 @@ class ReferenceRulesTest {
                                 call -> call.number("amount", 1) > 0
                                         && !call.item().has("pay"))
                         .writes("after: pay-note")
-                        .omits("amount: 0"));
+                        .omits("amount: 0"),
+                new Rule("A deposit may have to be larger", NOTES, PAY + " {sum: integer}", REFUND)
+                        .refuses(
+                                ".*/refund",
+                                409,
+                                "No",
+                                call -> call.item().path("sum").asInt(0) < 500)
+                        .writes("sum: 1000}", "tests 3 of 3"),
+                new Rule("A period may have to have begun", "POST /notes {date: string}; GET /notes/{id}", PAY)
+                        .refuses(
+                                ".*/pay",
+                                409,
+                                "No",
+                                call -> !call.item().toString().contains("2000-01-02"))
+                        .writes("tests 2 of 2"),
+                new Rule("A zero is the last resort", NOTES, PAY + " {tip: integer}")
+                        .refuses(".*/pay", 400, "No", call -> call.number("tip", 1) != 0)
+                        .writes("tip: 0"),
+                new Rule(
+                                "A DELETE may need the body of its POST",
+                                NOTES,
+                                PAY + " {code: string}",
+                                "DELETE /notes/{id}/pay")
+                        .refuses("DELETE .*", 400, "No", call -> !call.body.has("code"))
+                        .writes("send: {code: $pay-note-name}"));
     }
 
     private static long idOfNew(Call creation) {

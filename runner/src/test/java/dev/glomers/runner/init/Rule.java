@@ -7,6 +7,8 @@ import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.runner.experiment.InitHints;
 import dev.glomers.runner.init.FakeService.Call;
 import dev.glomers.runner.init.FakeService.Reply;
+import dev.glomers.runner.init.api.Api;
+import dev.glomers.runner.init.api.har.Recording;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** A row of a table: a {@link FakeService} that needs one rule of init, and what an exploration must make of it. */
@@ -30,6 +33,7 @@ final class Rule {
     private final Map<String, Boolean> inExperiment = new LinkedHashMap<>();
     private final List<String> unsent = new ArrayList<>();
     private String hints = "{}";
+    private UnaryOperator<Api> amendment = UnaryOperator.identity();
     private Optional<Set<String>> loginHeaders = Optional.empty();
 
     /** @param operations as a {@link Sketch} */
@@ -60,6 +64,16 @@ final class Rule {
         return this;
     }
 
+    Rule withBasePaths(String... paths) {
+        amendment = api -> new Api(List.of(paths), api.operations(), api.login(), api.notes());
+        return this;
+    }
+
+    Rule withRecording(Recording recording) {
+        amendment = api -> recording.api(Optional.of(api), (method, path) -> new Recording.Answer(404, false));
+        return this;
+    }
+
     /** The experiment has a login, whose token is {@code admin}. */
     Rule withLogin() {
         loginHeaders = Optional.of(Set.of("Authorization"));
@@ -87,11 +101,15 @@ final class Rule {
         probe.connect(service);
         InitHints read = InitHints.read((Yaml.Mapping) Sketch.yaml("init: " + hints));
         Exploration exploration = new Exploration(
-                new Selection(Sketch.api(operations), read, List.of()), probe, new Users(loginHeaders), true);
+                new Selection(amendment.apply(Sketch.api(operations)), read, List.of()),
+                probe,
+                new Users(loginHeaders),
+                true);
         run(exploration, service);
         List<String> lines = new ArrayList<>(new WorkloadText(exploration.draft()).lines());
         lines.addAll(exploration.coverage().lines());
         lines.addAll(exploration.refusedBodies());
+        exploration.provenLogin().map(WorkloadText::of).ifPresent(lines::addAll);
         exploration.signUpObstacle().ifPresent(lines::add);
         String text = String.join(" ", lines).replaceAll(" +", " ");
         inExperiment.forEach(

@@ -39,7 +39,7 @@ final class Sketch {
 
     static Api api(String operations) {
         ObjectNode root = Json.object().put("openapi", "3.0.3");
-        for (String line : operations.split("; ", -1)) {
+        for (String line : operations.replace("; ", "\n").lines().toList()) {
             Matcher parts = OPERATION.matcher(line);
             assertTrue(parts.matches(), line);
             ObjectNode operation = root.withObjectProperty("paths")

@@ -73,7 +73,30 @@ class UserRulesTest {
                         .writes("Bearer $session.d"),
                 header("Authorization", "Token "),
                 header("Authorization", ""),
-                header("X-Auth-Token", ""));
+                header("X-Auth-Token", ""),
+                withUsers(new Rule("The login that has worked is advised for other users", NOTES, REGISTER, LOGIN))
+                        .writes("send: {email: EMAIL, password: PASSWORD}, result: $reply", "Bearer $login.token"),
+                withUsers(new Rule("A token may come in a header", NOTES, REGISTER, LOGIN)
+                                .on("POST /login", call -> inHeader(call, "X-Token")))
+                        .writes("Bearer $session-token", "$headers.X-Token"),
+                withUsers(new Rule("Each further user has a cookie jar", NOTES, REGISTER, LOGIN, LIKE)
+                                .on("POST /login", call -> inHeader(call, "Set-Cookie"))
+                                .before(".*", call -> call.addHeader("Authorization", "Bearer " + call.text("Cookie"))))
+                        .writes("after: session, http: POST /notes", "cookie-jar: other-user"),
+                new Rule("Basic authentication needs no login", NOTES, REGISTER)
+                        .on("POST /register", call -> call.at("POST", "/users"))
+                        .refuses(
+                                ".*",
+                                401,
+                                "No",
+                                call -> !call.text("Authorization").startsWith("Basic "))
+                        .writes("Basic $user-credentials.to-base64"),
+                header("Authorization", "JWT ").refuses(".*", 400, "mood is required", call -> !call.body.has("mood")),
+                new Rule(
+                                "A service that denies nothing gets no users",
+                                NOTES,
+                                "POST /users {email: string, password: string}")
+                        .omits("sign-up"));
     }
 
     static Stream<Rule> senders() {
@@ -134,7 +157,23 @@ class UserRulesTest {
                                 LOGIN,
                                 "GET /users/{id}; PATCH /users/{id} {bio: string}"))
                         .refuses("PATCH .*", 403, "No", call -> !call.item().equals(user(call)))
-                        .writes("PATCH /users/$user.id"));
+                        .writes("PATCH /users/$user.id"),
+                withUsers(new Rule(
+                                "A flag may be a role",
+                                NOTES,
+                                LOGIN,
+                                "POST /register {email: string, password: string, ~host: boolean}"))
+                        .refuses("POST /notes", 403, "No", call -> !user(call).has("host"))
+                        .writes("$host-session.token"),
+                withUsers(new Rule(
+                                "Each user checks out an own cart, and a street is no id",
+                                NOTES,
+                                REGISTER,
+                                LOGIN,
+                                "POST /lines {note_id: integer}; POST /orders {street: string}; GET /orders"))
+                        .before("POST /lines", call -> user(call).put("cart", true))
+                        .refuses("POST /orders", 400, "No", call -> user(call).remove("cart") == null)
+                        .writes("order-by-other-user:", "street: street$unique"));
     }
 
     static Stream<Rule> lockOuts() {
@@ -169,7 +208,36 @@ class UserRulesTest {
                 new Rule("The shared user's login is not tried", NOTES, LOGIN)
                         .withLogin()
                         .writes("it is the login")
-                        .neverSends("/login"));
+                        .neverSends("/login"),
+                withUsers(new Rule(
+                                "A change of the round's password is left out",
+                                NOTES,
+                                REGISTER,
+                                LOGIN,
+                                "PUT /me {password: string}"))
+                        .refuses(
+                                "PUT /me",
+                                400,
+                                "Same password",
+                                call -> call.body
+                                        .path("password")
+                                        .equals(user(call).get("password")))
+                        .on("PUT /me", call -> Reply.of(200, user(call).setAll(call.body)))
+                        .writes("PUT /me # changes the credentials"),
+                new Rule("A renewed login shows a logout", NOTES, "POST /leave")
+                        .before("POST /leave", call -> call.item("/notes/1").put("left", true))
+                        .on("POST /leave", call -> Reply.of(200, ""))
+                        .on(
+                                ".*",
+                                call -> call.item("/notes/1").remove("left") == null
+                                        ? call.proceed()
+                                        : call.proceed().with(FakeService.RENEWED_LOGIN, ""))
+                        .writes("the client had to log in again"),
+                new Rule("A read can lock the clients out", NOTES, "GET /halt")
+                        .refuses(".*", 503, "No", call -> !call.item("/halt").isEmpty())
+                        .before("GET /halt", call -> call.body.put("down", true))
+                        .on("GET /halt", call -> call.at("PUT", "/halt"))
+                        .writes("tests 1 of 1"));
     }
 
     /** Anybody can register and log in, and all other requests need a token. */
@@ -190,6 +258,10 @@ class UserRulesTest {
 
     private static Reply tokenOf(JsonNode user) {
         return Reply.of(200, Map.of("token", "t" + user.get("id")));
+    }
+
+    private static Reply inHeader(Call login, String name) {
+        return Reply.of(200, "").with(name, Values.text(logIn(login).body().path("token")));
     }
 
     private static ObjectNode user(Call call) {

@@ -1,8 +1,10 @@
 package dev.glomers.runner.init;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -113,5 +115,18 @@ class ValueRulesTest {
             """)
     void aSuccessHasTheFieldsOfAnEarlierOne(int status, String body, boolean expected) {
         assertEquals(expected, Sketch.response(status, body).isLike(Sketch.response(200, "{ok: true, id: 1}")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            string                                                      | name="a" text --glomers-boundary--
+            [{type: string, format: binary}]                            | .txt" Content-Type: text/plain text
+            {type: string, format: binary, contentMediaType: image/gif} | .gif" Content-Type: image/gif GIF89a
+            """)
+    void aBinaryPartIsAFileOfItsType(String schema, String expected) {
+        String body = Multipart.of(
+                Map.of("a", "text"), Sketch.field("body", "{a: " + schema + "}").schema());
+
+        assertTrue(body.replaceAll("\\s+", " ").contains(expected), body);
     }
 }

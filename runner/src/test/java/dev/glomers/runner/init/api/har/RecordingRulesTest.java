@@ -1,25 +1,18 @@
 package dev.glomers.runner.init.api.har;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.runner.init.api.Body;
-import dev.glomers.wire.Json;
+import dev.glomers.runner.init.api.Login;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Each row is a recording, with semicolons between its exchanges. An exchange has a method, a URL, a form, a status, a response
- * and headers, without spaces. A header of the request begins with {@code >}, and one of the response with {@code <}.
- */
+/** What init concludes from recordings, which the rows give as a {@link RecordingSketch}. */
 class RecordingRulesTest {
     @TempDir
     Path directory;
@@ -162,37 +155,28 @@ class RecordingRulesTest {
         assertEquals(isCredential, Names.isCredential(name));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            secret-1                 | X-Key        | {regex=
+            - <X-Issued:secret-1     | X-Key        | $headers.X-Issued
+            - <Set-Cookie:a=secret-1 | X-Key        | $cookies.a.from-url
+            -                        | X-XSRF-Token | $cookies.XSRF-TOKEN.from-url
+            -                        | X-CSRF-Token | $cookies.csrf_token
+            -                        | X-My-Csrf    | $cookies.My-Csrf
+            """)
+    void aTokenComesFromTheLoginOrFromItsUsualCookie(String response, String header, String capture)
+            throws IOException {
+        String recording =
+                "POST /login u=a&password=p 200 %s; POST /notes - 200 - >%s:secret-1".formatted(response, header);
+        Path file = RecordingSketch.write(recording, directory.resolve("table.har"));
+        Login login = Recording.read(List.of(file))
+                .api(Optional.empty(), (method, path) -> new Recording.Answer(404, false))
+                .login();
+
+        assertTrue(login.requests().toString().contains(capture), login.toString());
+    }
+
     private List<Exchange> read(String recording) throws IOException {
-        List<String> entries = Stream.of(recording.split("; ", -1))
-                .map(RecordingRulesTest::entry)
-                .toList();
-        return new HarFile().read(Files.write(directory.resolve("table.har"), entries));
-    }
-
-    private static String entry(String exchange) {
-        Deque<String> words = new ArrayDeque<>(List.of(exchange.split(" ", -1)));
-        ObjectNode entry = Json.object();
-        ObjectNode request = entry.putObject("request").put("method", words.remove());
-        String url = words.remove();
-        request.put("url", (url.startsWith("//") ? "http:" : "http://a.test") + url);
-        request.putObject("postData").put("mimeType", Body.FORM).put("text", next(words, ""));
-        ObjectNode response = entry.putObject("response").put("status", Integer.parseInt(next(words, "200")));
-        String text = next(words, "");
-        String type = text.startsWith("<") ? "text/html" : Body.JSON;
-        response.putObject("content").put("text", text).put("mimeType", text.isEmpty() ? "" : type);
-        for (String header : words) {
-            String[] parts = header.substring(1).replace('+', ' ').split(":", 2);
-            (header.startsWith(">") ? request : response)
-                    .withArrayProperty("headers")
-                    .addObject()
-                    .put("name", parts[0])
-                    .put("value", parts[1]);
-        }
-        return entry.toString();
-    }
-
-    private static String next(Deque<String> words, String otherwise) {
-        String word = words.poll();
-        return word == null || word.equals("-") ? otherwise : word;
+        return new HarFile().read(RecordingSketch.write(recording, directory.resolve("table.har")));
     }
 }
