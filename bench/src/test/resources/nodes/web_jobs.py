@@ -43,6 +43,8 @@ class Jobs(BaseHTTPRequestHandler):
         message = error(self.command, job)
         if message:
             print("ERROR:", message, file=sys.stderr)
+            for line in range(8 if "traces" in TRAITS else 0):
+                print(f"\tat web.ErrorFilter.run(ErrorFilter.java:{line})", file=sys.stderr)
             self.reply(500, {"message": message})
         return message
 

@@ -89,7 +89,8 @@ class WebVerdictsIT {
 
     @Test
     void serverErrorsAreOnlyAWarningByDefault() throws IOException {
-        assertShows(test("deadlocks", JOBS), Bench.VALID, "deadlock detected", "server-errors: fail");
+        assertShows(
+                test("deadlocks, traces", JOBS), Bench.VALID, "app: ERROR: deadlock detected", "server-errors: fail");
     }
 
     @Test

@@ -56,6 +56,9 @@ public final class ServerErrors {
     private static final Pattern TROUBLE =
             Pattern.compile("(?i)error|exception|fatal|panic|fail|deadlock|\\[E]|\\bERR\\b");
 
+    /** The frames of a stack trace have such words in their names, and would displace the message above them. */
+    private static final Pattern FRAME = Pattern.compile("\\s+at \\S");
+
     private final History history;
     private final RecentLogs logs;
     private final OnServerError meaning;
@@ -187,8 +190,10 @@ public final class ServerErrors {
     /** Quotes what the nodes logged during a request: the lines that speak of trouble, or else the last ones. */
     private String logged(Op invocation, Op completion) {
         List<RecentLogs.Line> all = logs.during(invocation, completion);
-        List<RecentLogs.Line> trouble =
-                all.stream().filter(line -> TROUBLE.matcher(line.text()).find()).toList();
+        List<RecentLogs.Line> trouble = all.stream()
+                .filter(line -> TROUBLE.matcher(line.text()).find())
+                .filter(line -> !FRAME.matcher(line.text()).lookingAt())
+                .toList();
         List<String> lines = (trouble.isEmpty() ? all : trouble)
                 .stream()
                         .map(line -> "\n  " + line.node() + ": "
