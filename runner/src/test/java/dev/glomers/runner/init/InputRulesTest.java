@@ -100,7 +100,13 @@ class InputRulesTest {
                         .neverSends("title$unique"),
                 new Rule("A given body can name other items", NOTES, "POST /pins {a: string}; GET /pins")
                         .hints("{bodies: {POST /pins: {a: $note.id, b: $other-note.id}}}")
-                        .writes("tests 2 of 2", "send: {a: $note.id, b: $other-note.id}"));
+                        .writes("tests 2 of 2", "send: {a: $note.id, b: $other-note.id}"),
+                new Rule(
+                                "An update changes no field that addresses its item",
+                                "POST /notes {name: string}; GET /notes/{name}; PUT /notes/{name} {name: string, text: string, ~x_id: string}")
+                        .on("POST .*", call -> call.at("PUT", "/notes/" + call.text("name")))
+                        .writes("send: {name: $note.name, text: text$unique}")
+                        .omits("x_id"));
     }
 
     static Stream<Rule> repairs() {

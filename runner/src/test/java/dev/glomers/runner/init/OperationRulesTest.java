@@ -1,14 +1,19 @@
 package dev.glomers.runner.init;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.runner.experiment.InitHints;
+import dev.glomers.runner.init.api.Api;
 import dev.glomers.runner.init.api.Operation;
+import dev.glomers.runner.init.api.openapi.OpenApiReader;
+import dev.glomers.runner.support.UserError;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -99,6 +104,31 @@ class OperationRulesTest {
                 .collect(Collectors.joining());
 
         assertEquals(isChosen, chosen(first + others, "{}").toString().contains("notes"));
+    }
+
+    @Test
+    void aResourceIsKnownIfAPathLiesBelowIt() {
+        Api api = Sketch.api("POST /shop/notes");
+        InitHints none = new InitHints(List.of(), List.of(), Map.of(), Map.of());
+
+        new Selection(api, none, List.of("/shop")).check();
+        assertThrows(UserError.class, new Selection(api, none, List.of("/ship"))::check);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/carts/{id}/checkout, 1", "/orders/{id}/pay, 0"})
+    void aPostThatReturnsAnOrderCreatesItUnlessItActsOnIt(String path, int producers) {
+        Api api = OpenApiReader.parse("/swagger.yaml", """
+                swagger: "2.0"
+                paths: {"%s": {post: {responses: {200: {schema: {$ref: "#/definitions/OrderOut"}}}}}}
+                definitions: {OrderOut: {}}
+                """.formatted(path)).orElseThrow();
+
+        assertEquals(
+                producers,
+                new Catalog(api.operations())
+                        .producers("order", Operation.of("GET", "/"))
+                        .size());
     }
 
     private static List<Operation> chosen(String api, String hints) {

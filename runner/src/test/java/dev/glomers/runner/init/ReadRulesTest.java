@@ -20,6 +20,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Which reads init keeps as witnesses of a write, and how it completes their lists. */
 class ReadRulesTest {
+    private static final String LOGS =
+            IntStream.range(0, 16).mapToObj(index -> "GET /log" + index).collect(Collectors.joining("; "));
     private static final String EDIT = "PATCH /notes/{id} {title: string}";
 
     @ParameterizedTest
@@ -89,12 +91,7 @@ class ReadRulesTest {
                         .hints("{only: [notes]}")
                         .on("GET /pins", call -> call.at("GET", "/notes"))
                         .omits("GET /pins"),
-                new Rule(
-                                "A large API gets only the nearest reads",
-                                NOTES,
-                                IntStream.range(0, 16)
-                                        .mapToObj(index -> "GET /log" + index)
-                                        .collect(Collectors.joining("; ")))
+                new Rule("A large API gets only the nearest reads", NOTES, LOGS)
                         .on("GET /log.*", call -> call.at("GET", "/notes"))
                         .writes("GET /notes}")
                         .omits("/log"),
@@ -103,7 +100,24 @@ class ReadRulesTest {
                                 "POST /notes {title: string}; GET /notes/{id}",
                                 EDIT)
                         .on("GET .*", call -> Reply.of(200, "<p>" + call.item().remove("title")))
-                        .writes("tests 1 of 2"));
+                        .writes("tests 1 of 2"),
+                new Rule(
+                                "There, an action may show beside it",
+                                NOTES,
+                                LOGS,
+                                "POST /notes/{id}/pay; GET /notes/{id}/invoice")
+                        .on(".*/invoice", call -> Reply.of(200, call.item()))
+                        .writes("/invoice"),
+                new Rule(
+                                "There, a write may show in an item that it names",
+                                "POST /notes {title: string}; GET /notes/{id}; POST /pins {note_id: integer}",
+                                LOGS)
+                        .hints("{only: [pins]}")
+                        .before(
+                                "POST /pins",
+                                call -> call.item("/notes/" + call.text("note_id"))
+                                        .put("pinned", true))
+                        .writes("get-note:"));
     }
 
     static Stream<Rule> queries() {

@@ -90,7 +90,24 @@ class RecordedRulesTest {
                                 "POST /login",
                                 call -> new Reply(302, Json.object(), Map.of("Location", "/", "Set-Cookie", "a")))
                         .refuses(".*", 401, "No", call -> call.text("Cookie").isEmpty())
-                        .writes("user-form:", "Cookie: \"\"", "user: $user-name", "after: session, http: POST /notes"));
+                        .writes("user-form:", "Cookie: \"\"", "user: $user-name", "after: session, http: POST /notes"),
+                recorded(
+                                "Each guess gets a new form",
+                                "GET /form - 200 " + FORM + "; POST /notes _csrf=secret-2&title=Milk 201")
+                        .on("GET /form", RecordedRulesTest::form)
+                        .refuses(
+                                "POST .*",
+                                403,
+                                "No",
+                                call -> call.at("DELETE", call.text("_csrf").replace("t", "/tokens/"))
+                                                .status()
+                                        != 200)
+                        .refuses(
+                                "POST .*",
+                                400,
+                                "No",
+                                call -> !call.text("title").equals("Milk"))
+                        .writes("tests 1 of 1"));
     }
 
     private static Rule recorded(String claim, String recording) throws IOException {

@@ -188,7 +188,10 @@ class ReferenceRulesTest {
                                 "A second item gets its own parent if it must",
                                 "{note_id: integer}; POST /moves {from_pin_id: integer, to_pin_id: integer}")
                         .refuses("POST /pins", 409, "No", call -> call.countEqual("note_id") > 0)
-                        .writes("tests 3 of 3", "note_id: $other-note.id"));
+                        .writes("tests 3 of 3", "note_id: $other-note.id"),
+                pins("The producer of an optional reference need not be chosen", "{text: string, ~note_id: integer}")
+                        .hints("{only: [pins]}")
+                        .writes("pin-with-note-id:"));
     }
 
     static Stream<Rule> states() {
@@ -281,7 +284,15 @@ class ReferenceRulesTest {
                                 PAY + " {code: string}",
                                 "DELETE /notes/{id}/pay")
                         .refuses("DELETE .*", 400, "No", call -> !call.body.has("code"))
-                        .writes("send: {code: $pay-note-name}"));
+                        .writes("send: {code: $pay-note-name}"),
+                new Rule(
+                                "The deletion of a part is not tried as a state",
+                                NOTES,
+                                PAY,
+                                "POST /notes/{id}/tags; DELETE /notes/{id}/tags/{tag}")
+                        .before("DELETE .*", call -> call.item().put("open", true))
+                        .refuses(".*/pay", 409, "No", call -> !call.item().has("open"))
+                        .writes("got status 409"));
     }
 
     private static long idOfNew(Call creation) {

@@ -96,7 +96,18 @@ class UserRulesTest {
                                 "A service that denies nothing gets no users",
                                 NOTES,
                                 "POST /users {email: string, password: string}")
-                        .omits("sign-up"));
+                        .omits("sign-up"),
+                withUsers(new Rule(
+                                        "A login of OAuth has its grant type",
+                                        NOTES,
+                                        REGISTER,
+                                        "POST /login {email: string, password: string, grant_type: string}")
+                                .refuses(
+                                        "POST /login",
+                                        400,
+                                        "No",
+                                        call -> !call.text("grant_type").equals("password")))
+                        .writes("Bearer $session.token"));
     }
 
     static Stream<Rule> senders() {
@@ -173,7 +184,19 @@ class UserRulesTest {
                                 "POST /lines {note_id: integer}; POST /orders {street: string}; GET /orders"))
                         .before("POST /lines", call -> user(call).put("cart", true))
                         .refuses("POST /orders", 400, "No", call -> user(call).remove("cart") == null)
-                        .writes("order-by-other-user:", "street: street$unique"));
+                        .writes("order-by-other-user:", "street: street$unique"),
+                withUsers(new Rule(
+                                        "An equal refusal of the administrator starts no second search",
+                                        NOTES,
+                                        REGISTER,
+                                        LOGIN)
+                                .withLogin())
+                        .refuses(
+                                "POST /notes",
+                                400,
+                                "No",
+                                call -> !isAdmin(call) || !call.text("title").contains("@"))
+                        .writes("refused each guess"));
     }
 
     static Stream<Rule> lockOuts() {

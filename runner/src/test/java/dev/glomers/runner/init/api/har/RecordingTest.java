@@ -551,6 +551,50 @@ class RecordingTest {
                 api.operations().stream().filter(Operation::isWriting).toList().toString());
     }
 
+    @Test
+    void theLinkToAFixtureGivesWayToThatOfANewItem() throws IOException {
+        record("GET /", "", 200, "<a href='/notes/1/like'>");
+        record("POST /notes/1/like", "", 302, "");
+        record("POST /notes", "text=a", 302, "");
+        record("GET /mine", "", 200, "<a href='/notes/2/pin'>");
+        record("POST /notes/2/pin", "", 302, "");
+
+        assertShows(read(), "of GET /mine after POST /notes\nPOST /notes\n");
+    }
+
+    @Test
+    void aPageWithoutItsBodyIsAssumedToHaveTheToken() throws IOException {
+        record("GET /new", "", 200, "");
+        record("POST /notes", "_csrf=first-1", 302, "");
+        Api api = read();
+
+        assertShows(api, "_csrf: $html._csrf of GET /new");
+        assertTrue(api.notes().toString().contains("lacks the bodies of all responses"));
+    }
+
+    @Test
+    void theLoginsFormIsNoOperationAndAnItemsPageIsNoStepOfTheLogin() throws IOException {
+        record("GET /login", "", 200, "<p>");
+        record("POST /login", "user=ada&password=hunter22", 302, "");
+        record("GET /notes/7", "", 200, "<meta name=csrf content=first-1>");
+        record("GET /notes", "", 200, "<meta name=csrf content=first-1>");
+        record("POST /notes", "{}", 201, "{}", ">X-CSRF-Token: first-1");
+        Api api = read();
+
+        assertEquals("POST /login", api.operations().get(0).name());
+        assertEquals("GET /notes", api.login().requests().get(1).get("http"));
+    }
+
+    @Test
+    void theHeaderIsThatOfARequestInTheLoginsSession() throws IOException {
+        record("POST /login", "user=ada&password=hunter22", 200, "{'t': 'token-1'}");
+        record("POST /notes", "{}", 201, "{}", ">Authorization: Other stale-1");
+        record("POST /notes", "{}", 201, "{}", ">Authorization: Bearer token-1");
+
+        assertEquals(
+                Map.of("Authorization", "Bearer ${login-token}"), read().login().headers());
+    }
+
     private Path zip(String... namesAndTexts) throws IOException {
         Path file = Files.createDirectories(directory.resolve("test-results/a")).resolve("trace.zip");
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
