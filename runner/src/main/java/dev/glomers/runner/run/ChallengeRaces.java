@@ -37,6 +37,8 @@ public final class ChallengeRaces {
     /** From this rate on, even a short test surveys its node three times. */
     private static final int BUSY_RATE_PER_NODE = 200;
 
+    private static final int CLIENTS_PER_NODE = 4;
+
     private ChallengeRaces() {}
 
     /**
@@ -112,7 +114,7 @@ public final class ChallengeRaces {
                         TestOption.PREEMPT, Boolean.toString(preempts),
                         TestOption.TIME_LIMIT, Integer.toString(seconds(cell)),
                         TestOption.RATE, Integer.toString(rate(cell)),
-                        TestOption.CONCURRENCY, "4n",
+                        TestOption.CONCURRENCY, CLIENTS_PER_NODE + "n",
                         TestOption.NEMESIS, "none"));
     }
 
@@ -160,6 +162,7 @@ public final class ChallengeRaces {
     }
 
     private static String load(Cell cell) {
-        return Plural.of(rate(cell), "request") + " per second for up to " + seconds(cell) + " s";
+        return Plural.of(rate(cell), "request") + " per second from " + CLIENTS_PER_NODE
+                + " clients per node for up to " + seconds(cell) + " s";
     }
 }
