@@ -102,6 +102,19 @@ final class NodeDirectoryIT {
     }
 
     @Test
+    void aScriptThatOnlyStartsAModuleOfAPackageIsFoundAndBeatsOneForASimilarWorkload() throws IOException {
+        Files.createDirectory(folder.resolve("lib"));
+        String loop = Files.readString(node("pn_counter.py", "{'add': {}, 'read': {'value': 0}}"));
+        Files.writeString(folder.resolve("lib/sums.py"), "def run():\n" + loop.indent(4));
+        Files.writeString(folder.resolve("start.py"), "from lib import sums\nNAME, main = 1, sums.run\n");
+        executable("g_counter.py", "#!/usr/bin/env python3\nfrom start import NAME, main\nmain()\n");
+
+        Said said = plan("--only", "4");
+
+        assertTrue(said.text().contains("  4  g_counter.py\n"), said.text());
+    }
+
+    @Test
     void withoutATracerTheProbesUseTheRealClock(@TempDir Path scratch) throws Exception {
         node("first", SET);
         node("second", ECHO);

@@ -128,7 +128,8 @@ public record Assignment(Path directory, NodeFiles files, List<Challenge> all, P
         Comparator<Path> order = Comparator.<Path, Fit>comparing(program -> fit(program, challenge))
                 .thenComparing(program ->
                         fit(program, challenge) == Fit.TITLE ? name(program).titleWords(challenge) : 0)
-                .thenComparing(program -> answer(program, challenge));
+                .thenComparing(program -> answer(program, challenge))
+                .thenComparing(program -> !name(program).isForSimilarWorkload(challenge));
         List<Path> able = files.nodes().stream()
                 .filter(program -> canTake(program, challenge) && !yieldsToDeclared(program, challenge))
                 .sorted(order.reversed())

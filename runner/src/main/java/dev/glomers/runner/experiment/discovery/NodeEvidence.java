@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides from a program's name and content whether it is a Maelstrom node, without running it. In doubt, it is not
@@ -67,7 +68,7 @@ record NodeEvidence(List<Path> files) {
 
     /** All that a script may do whose library has the handlers. */
     private static final Pattern STARTS_NODE = Pattern.compile(
-            "(?i)(?:node|server)[\\w()]*(?:\\.new)?\\.(?:run|main|start|loop|listen)|import (?:main|run)\\b");
+            "(?i)(?:node|server)[\\w()]*(?:\\.new)?\\.(?:run|main|start|loop|listen)|import [\\w, ]*\\b(?:main|run)\\b");
 
     private static final Pattern IMPORT =
             Pattern.compile("(?m)^.*\\b(?:import|from|require|require_relative|load|use)\\b.*");
@@ -75,6 +76,8 @@ record NodeEvidence(List<Path> files) {
     /** Stricter, so that a comment, or a name such as in {@code from collections import Counter}, makes no library. */
     private static final Pattern IMPORT_STATEMENT = Pattern.compile(
             "(?m)^[ \\t]*(?:import [\\w., ]+$|(?:from|use) \\S+)|\\b(?:require|require_relative|load|from)[ (]+['\"][^'\"\\n]+");
+
+    private static final Pattern FROM_PACKAGE = Pattern.compile("\\bfrom (?:\\S*\\.)?(\\w*) import (\\([^)]*|.*)");
 
     private static final int MAX_IMPORTS = 30;
     private static final int CHUNK_BYTES = 1 << 20;
@@ -126,12 +129,26 @@ record NodeEvidence(List<Path> files) {
     List<Path> importedBy(Path script) {
         List<Path> reached = new ArrayList<>(List.of(script));
         for (int next = 0; next < Math.min(reached.size(), MAX_IMPORTS); next++) {
-            Set<String> imported = wordsOfImports(beginning(reached.get(next)), IMPORT_STATEMENT);
+            String text = beginning(reached.get(next));
+            Set<String> imported = wordsOfImports(text, IMPORT_STATEMENT);
+            List<String> modules = modulesOfPackages(text);
             reached.addAll(files.stream()
-                    .filter(file -> isImported(file, imported) && !reached.contains(file))
+                    .filter(file ->
+                            isImported(file, imported) || modules.stream().anyMatch(file::endsWith))
+                    .filter(file -> !reached.contains(file))
                     .toList());
         }
         return reached.subList(1, reached.size());
+    }
+
+    /** Python's {@code from lib import node} may mean the file {@code lib/node.py}. */
+    private static List<String> modulesOfPackages(String script) {
+        return FROM_PACKAGE
+                .matcher(script)
+                .results()
+                .flatMap(found ->
+                        Stream.of(found.group(2).split("\\W+")).map(name -> Path.of(found.group(1), name) + ".py"))
+                .toList();
     }
 
     private static Set<String> wordsOfImports(String script, Pattern imports) {

@@ -1,5 +1,6 @@
 package dev.glomers.runner.experiment.discovery;
 
+import dev.glomers.bench.workload.Workloads;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -73,6 +74,14 @@ record ProgramName(String path) {
 
     boolean hasWorkloadWord(Challenge challenge) {
         return words(path).stream().anyMatch(challenge.workloadWords()::contains);
+    }
+
+    /** Whether the name is that of a similar workload, as {@code pn_counter} is for g-counter. */
+    boolean isForSimilarWorkload(Challenge challenge) {
+        return Workloads.names().stream()
+                .filter(other ->
+                        !other.equals(challenge.workload()) && new ProgramName(other).hasWorkloadWord(challenge))
+                .anyMatch(other -> words(path).containsAll(words(other)));
     }
 
     private boolean hasNumber(Challenge challenge) {
