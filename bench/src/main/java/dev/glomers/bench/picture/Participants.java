@@ -47,8 +47,7 @@ final class Participants {
         Set<Integer> busy = new TreeSet<>(threads.values());
         operations.forEach(each -> busy.add(thread(each)));
         Set<String> services = new TreeSet<>();
-        messages.forEach(each ->
-                services.addAll(List.of(each.packet().src(), each.packet().dest())));
+        messages.forEach(each -> services.addAll(List.of(each.src(), each.dest())));
         nodes.forEach(services::remove);
         services.removeAll(threads.keySet());
         if (nodes.isEmpty()) {

@@ -61,8 +61,7 @@ final class ServiceCalls {
     private static Stream<Message> lastBefore(Outage outage, List<Message> calls) {
         List<Message> before = calls.stream()
                 .filter(call -> call.sentNanos() < outage.fromNanos())
-                .filter(call -> call.packet().src().equals(outage.node())
-                        || call.packet().dest().equals(outage.node()))
+                .filter(call -> call.src().equals(outage.node()) || call.dest().equals(outage.node()))
                 .toList();
         return before.stream().skip(Math.max(0, before.size() - MAX_BEFORE_OUTAGE));
     }

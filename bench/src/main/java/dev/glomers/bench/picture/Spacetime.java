@@ -196,8 +196,8 @@ public final class Spacetime {
 
     /** One for each copy of the message. */
     private Stream<Arrow> arrows(Message message) {
-        int src = participants.of(message.packet().src());
-        int dest = participants.of(message.packet().dest());
+        int src = participants.of(message.src());
+        int dest = participants.of(message.dest());
         Stream<Moment> ends = message.isReceived()
                 ? message.arrivals().stream().map(time -> moment(time, Kind.RECEIVED, dest))
                 : Stream.of(Moment.NEVER);

@@ -82,7 +82,7 @@ public final class ValueMessages {
     static Map<String, Message> arrivals(List<Message> carriers, String origin, long originNanos, long endNanos) {
         Map<String, Message> arrivals = new LinkedHashMap<>();
         for (Message message : carriers) {
-            String dest = message.packet().dest();
+            String dest = message.dest();
             Message before = arrivals.get(dest);
             long known = before != null ? before.receivedNanos() : dest.equals(origin) ? originNanos : Long.MAX_VALUE;
             if (message.isReceived() && message.receivedNanos() <= endNanos && message.receivedNanos() < known) {

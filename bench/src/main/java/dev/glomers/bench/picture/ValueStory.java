@@ -116,7 +116,7 @@ final class ValueStory {
                 .timeNanos();
         this.hasPeerMessages = !ofPeers.isEmpty();
         this.sentByOrigin = ofPeers.stream()
-                .filter(message -> message.packet().src().equals(origin) && message.sentNanos() >= requestNanos)
+                .filter(message -> message.src().equals(origin) && message.sentNanos() >= requestNanos)
                 .map(Message::packet)
                 .toList();
         findGaps();
@@ -227,7 +227,7 @@ final class ValueStory {
                 .toList();
         if (!messages.isEmpty() || isRecorded) {
             List<Message> lost = lost(without);
-            String sender = lost.isEmpty() ? "" : lost.get(0).packet().src();
+            String sender = lost.isEmpty() ? "" : lost.get(0).src();
             if (sender.equals(origin)) {
                 tellLost(lost, (serverOfProgram.isPresent() ? sender + " " : "") + "sent it to ");
             }
@@ -265,20 +265,18 @@ final class ValueStory {
     /** The messages of one sender that never reached these nodes. If possible, the sender is the first node. */
     private List<Message> lost(List<String> without) {
         List<Message> all = messages.stream()
-                .filter(message -> !message.isReceived()
-                        && without.contains(message.packet().dest()))
+                .filter(message -> !message.isReceived() && without.contains(message.dest()))
                 .toList();
-        Optional<String> sender = all.stream()
-                .map(message -> message.packet().src())
-                .min(Comparator.comparing(src -> !src.equals(origin)));
+        Optional<String> sender =
+                all.stream().map(message -> message.src()).min(Comparator.comparing(src -> !src.equals(origin)));
         return all.stream()
-                .filter(message -> message.packet().src().equals(sender.orElse("")))
+                .filter(message -> message.src().equals(sender.orElse("")))
                 .toList();
     }
 
     private void tellLost(List<Message> lost, String how) {
         List<String> receivers =
-                lost.stream().map(message -> message.packet().dest()).distinct().toList();
+                lost.stream().map(message -> message.dest()).distinct().toList();
         Message last = lost.get(lost.size() - 1);
         String first = seconds(lost.get(0).sentNanos());
         String end = seconds(last.sentNanos());
@@ -296,8 +294,8 @@ final class ValueStory {
 
     /** Why a message was lost; empty if unknown. A fault can begin while it is on its way. */
     private String reason(Message message, boolean isOneOfSeveral) {
-        String src = message.packet().src();
-        String dest = message.packet().dest();
+        String src = message.src();
+        String dest = message.dest();
         long from = message.sentNanos();
         long to = from + slowestNanos;
         for (FaultInterval fault : faults) {

@@ -82,17 +82,11 @@ final class KeyValueLog {
     }
 
     static Sentences staleRead(KeyAccess read) {
-        return Sentences.withHint(
-                "%s gave %s an old value of key %s, %s instead of %s, which its consistency model allows"
-                        .formatted(
-                                read.service(),
-                                read.node(),
-                                TestTraffic.shown(read.call.key()),
-                                shown(read.value()),
-                                shown(read.current())),
-                read.service().equals("seq-kv")
-                        ? "if this read must be current, write a new value to any key before it"
-                        : "if this read must be current, use lin-kv");
+        String key = TestTraffic.shown(read.call.key());
+        String cause = "%s gave %s an old value of key %s, %s instead of %s, which its consistency model allows"
+                .formatted(read.service(), read.node(), key, shown(read.value()), shown(read.current()));
+        String remedy = read.service().equals("seq-kv") ? "write a new value to any key before it" : "use lin-kv";
+        return Sentences.withHint(cause, "if this read must be current, " + remedy);
     }
 
     /** Explains a change that has undone another one. Empty if its node knew the value that it replaced. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Explains offsets of a log that contradict each other. They also make messages seem lost, so they are looked for first. */
@@ -27,12 +28,9 @@ record OffsetCauses(TestTraffic traffic, KafkaCalls log) {
                 return Optional.of(sharedOffset(earlier, send));
             }
         }
-        return log.polls.stream()
-                .flatMap(poll -> movedMessage(poll).stream())
-                .findFirst()
-                .or(() -> log.polls.stream()
-                        .flatMap(poll -> wrongOrder(poll).stream())
-                        .findFirst());
+        Stream<Sentences> moved = log.polls.stream().flatMap(poll -> movedMessage(poll).stream());
+        Stream<Sentences> unordered = log.polls.stream().flatMap(poll -> wrongOrder(poll).stream());
+        return moved.findFirst().or(unordered::findFirst);
     }
 
     private Sentences sharedOffset(Send first, Send second) {
@@ -57,11 +55,8 @@ record OffsetCauses(TestTraffic traffic, KafkaCalls log) {
                         cause + ". Each node assigns offsets without waiting for another node or a service",
                         ONE_SOURCE);
             }
-            return Sentences.withHint(
-                    cause,
-                    !traffic.usesServices()
-                            ? "let one node assign the offsets of a key, and check that all nodes choose the same one"
-                            : ONE_SOURCE);
+            String sameNode = "let one node assign the offsets of a key, and check that all nodes choose the same one";
+            return Sentences.withHint(cause, traffic.usesServices() ? ONE_SOURCE : sameNode);
         }
         String cause = "%s gave %s to both %s".formatted(first.node(), offset, messages);
         if (traffic.hasRestarted(first.node(), one.toNanos(), other.toNanos())) {
@@ -139,11 +134,8 @@ record OffsetCauses(TestTraffic traffic, KafkaCalls log) {
                             && each.from() == poll.from()
                             && each.offsets().indexOf(send.offset())
                                     == each.messages().indexOf(send.message()));
-            return Sentences.withHint(
-                    cause,
-                    wasRight
-                            ? "a message must keep its offset, so do not remove or insert entries before it"
-                            : SAME_OFFSET);
+            String keepOffset = "a message must keep its offset, so do not remove or insert entries before it";
+            return Sentences.withHint(cause, wasRight ? keepOffset : SAME_OFFSET);
         }
         return Sentences.withHint(
                 cause, "store a copy at the offset that its send got, in whichever order the copies arrive");

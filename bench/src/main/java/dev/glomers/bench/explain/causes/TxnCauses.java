@@ -127,11 +127,8 @@ final class TxnCauses {
         String ignored = "check that a write always takes effect, also if its timestamp is not the greater one";
         ObservedStep write = source(read).orElse(null);
         if (write == null) {
-            return Sentences.withHint(
-                    cause,
-                    writes.containsKey(read.version())
-                            ? "a second write to a key must replace the first, also if both have the same timestamp"
-                            : "");
+            String replace = "a second write to a key must replace the first, also if both have the same timestamp";
+            return Sentences.withHint(cause, writes.containsKey(read.version()) ? replace : "");
         }
         Optional<KeyAccess> stored = stored(write);
         if (stored.isPresent()) {
