@@ -129,11 +129,10 @@ record PollCauses(TestTraffic traffic, KafkaCalls log) {
                     .or(() -> leftOut(send, poll));
         }
         if (stored.timeNanos() > reader.fromNanos()) {
-            return Optional.of(Sentences.withHint(
-                            "%s's poll of key %s skipped offset %s, whose message %s had not yet written to %s when the poll began"
-                                    .formatted(poll.node(), poll.key(), send.offset(), stored.node(), stored.service()),
-                            STOP_AT_GAP))
-                    .filter(any -> poll.skips(send));
+            String cause = "%s's poll of key %s skipped offset %s".formatted(poll.node(), poll.key(), send.offset())
+                    + ", whose message %s had not yet written to %s when the poll began"
+                            .formatted(stored.node(), stored.service());
+            return Optional.of(Sentences.withHint(cause, STOP_AT_GAP)).filter(any -> poll.skips(send));
         }
         List<KeyAccess> reads = traffic.services().during(reader).stream()
                 .filter(access -> access.isRead() && send.isAbout(access))

@@ -76,6 +76,7 @@ public record Assignment(Path directory, NodeFiles files, List<Challenge> all, P
         chosen.forEach((challenge, others) -> {
             boolean fitsBest = isNamedFor(program, challenge)
                     && !yieldsToDeclared(program, challenge)
+                    && (others.isEmpty() || !name(program).isForSimilarWorkload(challenge))
                     && others.stream().allMatch(other -> fit(other, challenge).compareTo(fit(program, challenge)) <= 0);
             // Another main class must not hide that the declared one is broken.
             boolean isOpen =
