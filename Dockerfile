@@ -33,11 +33,17 @@ COPY .mvn .mvn
 COPY checkers/pom.xml checkers/
 COPY node/pom.xml node/
 COPY bench/pom.xml bench/
+COPY runner/core/pom.xml runner/core/
+COPY runner/init/pom.xml runner/init/
+COPY runner/search/pom.xml runner/search/
 COPY runner/pom.xml runner/
 RUN [ "$JARS" = given ] || ./compile
 COPY checkers/src/main checkers/src/main
 COPY node/src/main node/src/main
 COPY bench/src/main bench/src/main
+COPY runner/core/src/main runner/core/src/main
+COPY runner/init/src/main runner/init/src/main
+COPY runner/search/src/main runner/search/src/main
 COPY runner/src/main runner/src/main
 COPY docker/seccomp.json docker/
 RUN [ "$JARS" = given ] || ./compile

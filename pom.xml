@@ -35,6 +35,9 @@
     <module>checkers</module>
     <module>node</module>
     <module>bench</module>
+    <module>runner/core</module>
+    <module>runner/init</module>
+    <module>runner/search</module>
     <module>runner</module>
   </modules>
 
@@ -184,6 +187,28 @@
         <version>${project.version}</version>
         <type>test-jar</type>
         <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>dev.glomers</groupId>
+        <artifactId>runner-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.glomers</groupId>
+        <artifactId>runner-core</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>dev.glomers</groupId>
+        <artifactId>runner-init</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.glomers</groupId>
+        <artifactId>runner-search</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>tools.jackson.core</groupId>

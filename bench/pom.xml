@@ -10,8 +10,8 @@
   </parent>
 
   <artifactId>bench</artifactId>
-  <name>Glomers bench</name>
-  <description>A Maelstrom-compatible test bench in virtual time: as a program, and as a library for unit tests of nodes.</description>
+  <name>Glomers simulator</name>
+  <description>The simulator, which runs the tests of Maelstrom in virtual time. It is a program, and a library for unit tests of nodes.</description>
 
   <properties>
     <main.class>dev.glomers.bench.cli.Main</main.class>

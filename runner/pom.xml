@@ -11,7 +11,7 @@
 
   <artifactId>runner</artifactId>
   <name>Glomers runner</name>
-  <description>Runs experiments on Maelstrom nodes, keeps each run, and writes reports.</description>
+  <description>The command glomers, which runs experiments, keeps each run, and writes reports.</description>
 
   <properties>
     <main.class>dev.glomers.runner.cli.Main</main.class>
@@ -22,75 +22,19 @@
   <dependencies>
     <dependency>
       <groupId>dev.glomers</groupId>
-      <artifactId>bench</artifactId>
+      <artifactId>runner-core</artifactId>
     </dependency>
     <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
+      <groupId>dev.glomers</groupId>
+      <artifactId>runner-init</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-csv</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-statistics-descriptive</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-statistics-distribution</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-statistics-interval</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>gg.jte</groupId>
-      <artifactId>jte-runtime</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.testcontainers</groupId>
-      <artifactId>testcontainers</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>commons-codec</groupId>
-      <artifactId>commons-codec</artifactId>
-      <version>1.19.0</version>
-    </dependency>
-    <dependency>
-      <groupId>commons-io</groupId>
-      <artifactId>commons-io</artifactId>
-      <version>2.20.0</version>
+      <groupId>dev.glomers</groupId>
+      <artifactId>runner-search</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jline</groupId>
-      <artifactId>jline-terminal</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-simple</artifactId>
-      <version>${slf4j.version}</version>
-    </dependency>
-    <dependency>
-      <!-- H2 would make glomers.jar 2.4 MB smaller, but took three times as long to fill, and ten times for a sum over groups. -->
-      <groupId>org.xerial</groupId>
-      <artifactId>sqlite-jdbc</artifactId>
     </dependency>
   </dependencies>
 
@@ -112,39 +56,6 @@
             <arg>-Xlint:-classfile</arg>
           </compilerArgs>
         </configuration>
-      </plugin>
-      <plugin>
-        <!-- Compiles the report's templates to classes, so that the build finds errors in them, and no run has to parse them. -->
-        <groupId>gg.jte</groupId>
-        <artifactId>jte-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- Without this instruction, VS Code and Eclipse do not run the plugin. -->
-            <?m2e execute onConfiguration?>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-            <configuration>
-              <sourceDirectory>${project.basedir}/src/main/jte</sourceDirectory>
-              <contentType>Html</contentType>
-              <trimControlStructures>true</trimControlStructures>
-            </configuration>
-          </execution>
-          <execution>
-            <?m2e execute onConfiguration?>
-            <id>markdown</id>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-            <configuration>
-              <sourceDirectory>${project.basedir}/src/main/markdown</sourceDirectory>
-              <targetDirectory>${project.build.directory}/generated-sources/jte-markdown</targetDirectory>
-              <contentType>Plain</contentType>
-              <packageName>gg.jte.generated.markdown</packageName>
-              <trimControlStructures>true</trimControlStructures>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -323,6 +234,11 @@
           <type>test-jar</type>
         </dependency>
         <dependency>
+          <groupId>dev.glomers</groupId>
+          <artifactId>runner-core</artifactId>
+          <type>test-jar</type>
+        </dependency>
+        <dependency>
           <groupId>org.seleniumhq.selenium</groupId>
           <artifactId>selenium-chrome-driver</artifactId>
         </dependency>
@@ -334,11 +250,6 @@
         <dependency>
           <groupId>com.networknt</groupId>
           <artifactId>json-schema-validator</artifactId>
-        </dependency>
-        <dependency>
-          <!-- Loads docker/maelstrom-patch. -->
-          <groupId>org.clojure</groupId>
-          <artifactId>clojure</artifactId>
         </dependency>
       </dependencies>
       <build>

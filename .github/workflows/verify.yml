@@ -74,8 +74,8 @@ jobs:
         with:
           name: test-reports-${{ matrix.name }}-java-${{ matrix.java }}-attempt-${{ github.run_attempt }}
           path: |
-            */target/surefire-reports
-            */target/failsafe-reports
+            **/target/surefire-reports
+            **/target/failsafe-reports
           if-no-files-found: ignore
           retention-days: 14
   javadoc:

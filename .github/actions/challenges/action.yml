@@ -29,7 +29,7 @@ runs:
         echo "artifact=$artifact" >> "$GITHUB_OUTPUT"
         home=$(cd -- "$GITHUB_ACTION_PATH/../../.." && pwd)
         echo "home=$home" >> "$GITHUB_OUTPUT"
-        echo "poms=$(cat "$home"/pom.xml "$home"/*/pom.xml | cksum | tr " " -)" >> "$GITHUB_OUTPUT"
+        echo "poms=$(cat "$home"/pom.xml "$home"/{,runner/}*/pom.xml | cksum | tr " " -)" >> "$GITHUB_OUTPUT"
     - name: Keep what its build downloads
       uses: actions/cache@v6
       with:

@@ -109,7 +109,7 @@ public record BuildSummary(Path project, Instant start, boolean wereLintersSkipp
     /** The reports of Surefire and Failsafe, one for each test class. */
     private List<Element> suites() throws IOException {
         List<Element> suites = new ArrayList<>();
-        for (String module : List.of("checkers", "node", "bench", "runner")) {
+        for (String module : MainSources.MODULES) {
             for (String reports : List.of("surefire-reports", "failsafe-reports")) {
                 Path directory = project.resolve(module).resolve("target").resolve(reports);
                 try (Stream<Path> files = Files.exists(directory) ? Files.list(directory) : Stream.empty()) {

@@ -225,6 +225,8 @@ final class LaunchersIT {
                 "node/bin/find-java",
                 "runner/bin/build",
                 "pom.xml",
+                "runner/pom.xml",
+                "runner/core/pom.xml",
                 "mvnw",
                 ".mvn/wrapper/setup",
                 ".mvn/wrapper/maven-wrapper.properties",
@@ -234,6 +236,7 @@ final class LaunchersIT {
         }
         for (String other : List.of(
                 "runner/src/main",
+                "runner/core/src/main",
                 "runner/src/package",
                 "docs",
                 "experiments",
@@ -243,7 +246,6 @@ final class LaunchersIT {
                 "NOTICE")) {
             Files.createDirectories(clone.resolve(other));
         }
-        Files.copy(PROJECT.resolve("runner/pom.xml"), clone.resolve("runner/pom.xml"));
         Path maven = Files.writeString(tools.resolve("mvn"), """
                 #!/bin/sh
                 [ "$1" != --version ] || { echo Apache Maven 3.9.9; exit; }

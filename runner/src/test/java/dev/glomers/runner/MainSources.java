@@ -9,8 +9,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The main Java sources of all modules, for rules about their text. */
-final class MainSources {
-    static final List<String> MODULES = List.of("checkers", "node", "bench", "runner");
+public final class MainSources {
+    public static final List<String> MODULES =
+            List.of("checkers", "node", "bench", "runner/core", "runner/init", "runner/search", "runner");
 
     private MainSources() {}
 

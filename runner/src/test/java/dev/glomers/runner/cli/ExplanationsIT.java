@@ -21,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the screen says about programs that once passed without evidence, or failed with a false explanation. */
 class ExplanationsIT {
     private static final Path CASES = Path.of("src/test/resources/verdicts").toAbsolutePath();
+    private static final Path MUTED_NODE =
+            Path.of("core/src/test/resources/nodes/mutes-itself.py").toAbsolutePath();
     private static final Path SERVERS = CASES.resolve("servers-never-start");
     private static final String MISSING = "The checkers found no error, but evidence is missing. ";
     private static final String ABSENT = MISSING + "Nodes n1 and n2 served no client: 0 of ";
@@ -72,7 +74,7 @@ class ExplanationsIT {
 
     @Test
     void mutedNodesMissTheirExpectationsAndShareOneWarning() throws IOException {
-        String screen = runChallenge("3b", node("all-nodes-muted-is-green"));
+        String screen = runChallenge("3b", MUTED_NODE.toString());
 
         assertSays(
                 screen,
@@ -86,7 +88,7 @@ class ExplanationsIT {
     @Test
     void mutedNodesAreNotSaidToWait() throws IOException {
         String options = "{node-count: 5, time-limit: 8, rate: 10, nemesis: partition}";
-        String screen = run("broadcast", node("all-nodes-muted-is-green"), options);
+        String screen = run("broadcast", MUTED_NODE.toString(), options);
 
         assertSays(screen, " were muted: ");
         assertOmits(screen, "waits for", "has sent nothing since", "send it again");
@@ -95,15 +97,14 @@ class ExplanationsIT {
     @Test
     void aHuntFindsMutedNodes() throws IOException {
         String options = "{node-count: 2, time-limit: 1, rate: 10}";
-        String screen =
-                glomers("hunt", "broadcast", node("all-nodes-muted-is-green"), options, "--seeds", "2", "--no-shrink");
+        String screen = glomers("hunt", "broadcast", MUTED_NODE.toString(), options, "--seeds", "2", "--no-shrink");
 
         assertSays(screen, "muted-nodes");
     }
 
     @Test
     void anImportedTestOfMaelstromWithAMutedNodeIsUnknown() {
-        String store = "src/test/resources/stores/broken/print-midway";
+        String store = "core/src/test/resources/stores/broken/print-midway";
         String screen = Printed.by("import", store, "--results", results()).out();
 
         assertSays(screen, "unknown", MISSING, "Node n0 was muted after 0.6 s");

@@ -197,7 +197,7 @@ final class LogsCommandIT {
 
     @Test
     void theStoreOfMaelstromHasItsOpsAndMessages() {
-        String out = glomers(0, "logs src/test/resources/stores/broken/echo-irt-string --messages --no-replay")
+        String out = glomers(0, "logs core/src/test/resources/stores/broken/echo-irt-string --messages --no-replay")
                 .out();
 
         assertTrue(out.matches("(?s).* op +index 0, process 0: invoke echo.*"), out);

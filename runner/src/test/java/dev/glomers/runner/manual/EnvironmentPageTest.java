@@ -3,6 +3,7 @@ package dev.glomers.runner.manual;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.runner.MainSources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 final class EnvironmentPageTest {
     private static final Path PROJECT = Path.of("..");
     private static final Path PAGE = PROJECT.resolve("docs/reference/machine.md");
-    private static final List<String> MODULES = List.of("node", "checkers", "bench", "runner");
+
     private static final List<String> SCRIPT_DIRECTORIES =
             List.of("node/bin", "bench/bin", "runner/bin", "docker", ".mvn/wrapper");
 
@@ -48,7 +49,7 @@ final class EnvironmentPageTest {
     @Test
     void thePageListsOurPublicVariablesAndNoneThatNothingUses() throws IOException {
         SortedMap<String, Path> used = new TreeMap<>();
-        for (String module : MODULES) {
+        for (String module : MainSources.MODULES) {
             for (Path file : filesIn(PROJECT.resolve(module).resolve("src/main/java"))) {
                 // The plans of earlier releases have variables that no process gets any more.
                 if (!file.endsWith("PlanMigration.java")) {

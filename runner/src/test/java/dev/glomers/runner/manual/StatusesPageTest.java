@@ -37,7 +37,7 @@ final class StatusesPageTest {
 
     private static String table(String heading, Class<? extends Labeled> type) throws IOException {
         String file = type.getNestHost().getName().replace('.', '/') + ".java";
-        String source = Files.readString(Path.of("src/main/java", file));
+        String source = Files.readString(Path.of("core/src/main/java", file));
         List<List<String>> rows = new ArrayList<>();
         for (Labeled constant : type.getEnumConstants()) {
             String description = described(type.getSimpleName() + "." + constant.name(), comment(source, constant));

@@ -1,0 +1,273 @@
+package dev.glomers.runner.engine;
+
+import static dev.glomers.bench.needs.Need.needs;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.glomers.bench.needs.Need;
+import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.nemesis.FaultDefinition;
+import dev.glomers.checkers.edn.Edn;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The parts of docker/maelstrom-patch that can run without Maelstrom. {@link MaelstromFaultsIT} needs the real one. */
+@Tag("long")
+final class MaelstromPatchIT {
+    /** Says what it would plot, in place of Jepsen. */
+    private static final String KAFKA = """
+            (ns jepsen.tests.kafka)
+            (defn plot-unseen! [test unseen options] (println "unseen"))
+            (defn plot-realtime-lag! [test lags options] (println (str (:subdirectory options) "/" (:filename options))))
+            """;
+
+    private static final String ANALYSIS = """
+            (require '[jepsen.tests.kafka :as kafka])
+            (kafka/plot-unseen! {} [] {})
+            (doseq [options [{:filename "realtime-lag-key.png"}
+                             {:subdirectory "realtime-lag-thread" :filename "1.png"}
+                             {:subdirectory "realtime-lag-key" :filename "7.png"}
+                             {:subdirectory "realtime-lag-thread-key" :filename "[1 7].png"}]]
+              (kafka/plot-realtime-lag! {} [] options))
+            """;
+
+    /** The library says what it was asked for. */
+    private static final String STORE = """
+            (ns byte-streams)
+            (defn transfer [source sink & more] (println "searched for" source more))
+            (ns jepsen.store.format (:require [byte-streams :as bs]))
+            (defn write-header! [file] (bs/transfer "JEPSEN" file {:close? false}))
+            (defn copy [file] (bs/transfer "closes" file) (bs/transfer 7 file {:close? false}))
+            """;
+
+    private static final String FEW = "/realtime-lag-key.png\nrealtime-lag-thread/1.png\n";
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    private void write(String directory, String file, String source) throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve(directory)).resolve(file), source);
+    }
+
+    private String run(String program, Map<String, String> environment) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(
+                        "java",
+                        "-XX:TieredStopAtLevel=1",
+                        "-Xbootclasspath/a:"
+                                + Path.of("../../docker/maelstrom-patch").toAbsolutePath(),
+                        "-cp",
+                        folder + ":" + System.getProperty("java.class.path"),
+                        "clojure.main",
+                        "-e",
+                        program)
+                .directory(folder.toFile())
+                .redirectErrorStream(true);
+        builder.environment().putAll(environment);
+        Process process = builder.start();
+        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, process.waitFor(), printed);
+        return printed;
+    }
+
+    @Test
+    void plotsOfSingleKeysAreLeftOutUnlessAskedFor() throws Exception {
+        write("jepsen/tests", "kafka.clj", KAFKA);
+
+        assertEquals(FEW, run(ANALYSIS, Map.of()));
+        assertEquals("", run(ANALYSIS, Map.of("MAELSTROM_PLOTS", "none")));
+        assertEquals(
+                "unseen\n" + FEW + "realtime-lag-key/7.png\nrealtime-lag-thread-key/[1 7].png\n",
+                run(ANALYSIS, Map.of("MAELSTROM_PLOTS", "all")));
+    }
+
+    @Test
+    void underTheTracerKnossosRacesOnlyIfOneAlgorithmFindsNoLinearization() throws Exception {
+        write("knossos", "competition.clj", """
+                (ns knossos.wgl)
+                (defn analysis [model verdict] {:valid? verdict :analyzer :wgl})
+                (ns knossos.competition)
+                (defn analysis [model verdict] :raced)
+                """);
+        String program = "(map #(knossos.competition/analysis nil %) [true false :unknown])";
+
+        String printed = run(program, Map.of("JAVA_TOOL_OPTIONS", "-Dglomers.traced=true"));
+
+        assertTrue(printed.endsWith("({:valid? true} :raced :raced)\n"), printed);
+    }
+
+    @Test
+    void partitionsFollowFromTheSeedHoweverOftenJepsenAsksForThem() throws Exception {
+        write("jepsen/nemesis", "combined.clj", """
+                (ns jepsen.generator (:refer-clojure :exclude [update]))
+                (defprotocol Generator (op [this test context]) (update [this test context event]))
+                (ns jepsen.nemesis.combined)
+                (defn grudge [] (shuffle (range 9)))
+                (defn partition-package [options]
+                  {:generator (reify jepsen.generator/Generator
+                                (op [this _ _] [[(rand 6) (rand-nth (range 1000))] this])
+                                (update [this _ _ _] this))})
+                """);
+        String program = """
+                (alias 'gen 'jepsen.generator)
+                (alias 'nemesis 'jepsen.nemesis.combined)
+                (letfn [(draw [seed questions]
+                          (loop [generator (binding [glomers.seeds/*seed* seed]
+                                             (:generator (nemesis/partition-package {})))
+                                 ops       []
+                                 sides     []]
+                            (dotimes [_ questions] (rand) (gen/op generator nil nil))
+                            (let [[op after] (gen/op (gen/update generator nil nil nil) nil nil)]
+                              (if (= 3 (count ops))
+                                (into ops sides)
+                                (recur after (conj ops op) (conj sides (nemesis/grudge)))))))]
+                  {:same (= (draw 7 0) (draw 7 50)) :distinct (count (set (into (draw 7 0) (draw 8 0))))})
+                """;
+
+        assertEquals("{:same true, :distinct 12}\n", run(program, Map.of()));
+    }
+
+    @Test
+    void theFaultsOfTheNetworkHaveValuesThatTheSimulatorCanPlay() throws Exception {
+        String program = "(require 'glomers.behaviours) (update-keys glomers.behaviours/values name)";
+
+        Map<?, ?> values = (Map<?, ?>) Objects.requireNonNull(Edn.read(run(program, Map.of())));
+
+        assertEquals(4, values.size());
+        values.forEach((name, ofPatch) -> assertEquals(
+                FaultDefinition.of(Fault.named((String) name)).forms().stream()
+                        // Only episodes and scenarios cut a single link, and only named services are all cut off.
+                        .filter(form -> !form.contains(":link") && !form.startsWith("[:all :"))
+                        .sorted()
+                        .toList(),
+                ((List<?>) ofPatch).stream().map(Edn::write).sorted().toList()));
+    }
+
+    @Test
+    void aFaultOfTheNetworkChangesMessagesAsItsParametersSay() throws Exception {
+        String program = """
+                (require '[glomers.behaviours :refer [arrivals one-way-grudge]])
+                (let [random (java.util.Random. 7)
+                      sample (fn [fault behaviour]
+                               (mapcat (fn [_] (arrivals [0] fault behaviour random (constantly 0))) (range 10000)))]
+                  [(Math/round (/ (count (sample :loss {:percent 20})) 1e3))
+                   (Math/round (/ (count (sample :duplicate {:percent 20})) 1e3))
+                   (Math/round (/ (reduce + (sample :slow {:mean-ms 200 :jitter-ms 40})) 1e11))
+                   (one-way-grudge [1 2 3] [:one :inbound])
+                   (one-way-grudge [1 2 3] [:majority :outbound])
+                   (one-way-grudge [1 2 3] [:minority-third :inbound])])
+                """;
+
+        assertEquals(Edn.read("[8 12 20 {1 #{2 3}} {2 #{1}, 3 #{1}} {}]"), Edn.read(run(program, Map.of())));
+    }
+
+    @Test
+    void aSignalReachesProcessesThatHaveLostTheirParentOrTheirEnvironment() throws Exception {
+        needs(Need.LINUX, Need.program("setsid"));
+        String program = """
+                (require '[glomers.processes :as processes])
+                (let [script "(setsid sleep 60 & echo $!); env -i sleep 60 & echo $!; echo $$; wait"
+                      start  #(processes/start! % ["/bin/sh" "-c" script] "." nil)
+                      pids   #(doall (take 3 (line-seq (clojure.java.io/reader (.getInputStream (:process %))))))
+                      state  #(try (second (re-find #"\\) (.)" (slurp (java.io.FileReader. (str "/proc/" % "/stat")))))
+                                   (catch java.io.IOException _ "Z"))
+                      await  (fn [wanted ids]
+                               (some (fn [_] (or (every? #(= wanted (state %)) ids) (Thread/sleep 20))) (range 1000)))
+                      [victim other]      (mapv start ["n1" "n10"])
+                      [victims others]    (mapv pids [victim other])]
+                  (try
+                    (vec (for [[signal wanted] [["STOP" "T"] ["CONT" "S"] ["KILL" "Z"]]]
+                           (do (processes/signal! victim signal)
+                               (and (await wanted victims) (await "S" others)))))
+                    (finally (run! #(processes/signal! % "KILL") [victim other]))))
+                """;
+
+        assertEquals("[true true true]\n", run(program, Map.of()));
+    }
+
+    @Test
+    void aReaderEndsAfterTheFirstRoundWithoutALine() throws Exception {
+        write("maelstrom", "process.clj", """
+                (ns maelstrom.process)
+                (defn stdout-thread [lines running? _ last-lines]
+                  (loop [rounds 0, [line & more] lines]
+                    (if (and @running? (< rounds 1000))
+                      (do (some->> line (swap! last-lines conj)) (recur (inc rounds) more))
+                      rounds)))
+                """);
+        String program = """
+                (require 'glomers.readers)
+                (for [running? [true false]] (maelstrom.process/stdout-thread [:a :a] (atom running?) "n0" (atom [])))
+                """;
+
+        assertEquals("(3 0)\n", run(program, Map.of()));
+    }
+
+    @Test
+    void theCheckNamesEachPartThatDoesNotApply() throws Exception {
+        write("jepsen/tests", "kafka.clj", KAFKA.replace("plot-unseen!", "renamed!"));
+        write(
+                "jepsen/generator",
+                "interpreter.clj",
+                "(ns jepsen.generator.interpreter) (def ^:const max-pending-interval 1)");
+
+        run("nil", Map.of("JAVA_TOOL_OPTIONS", "-Dglomers.traced=true -Dglomers.patch-problems=problems"));
+
+        String problems = Files.readString(folder.resolve("problems"));
+        assertTrue(problems.contains("jepsen.tests.kafka has no plot-unseen!"), problems);
+        assertTrue(problems.contains("jepsen.nemesis.combined has no grudge"), problems);
+        assertTrue(problems.contains("max-pending-interval is inlined"), problems);
+        assertFalse(problems.contains("plot-realtime-lag!"), problems);
+    }
+
+    @Test
+    void aLibraryThatTestsDoNotNeedIsLoadedOnceAtItsFirstCall() throws Exception {
+        write("META-INF/maven/maelstrom/maelstrom", "pom.properties", "version=0.2.4\n");
+        write("jepsen", "web.clj", "(ns jepsen.web) (println :loaded) (defn serve! [port] port)");
+        String program = "(require '[jepsen.web :as web]) :required (web/serve! 1) (web/serve! 2)";
+
+        assertEquals(":required\n:loaded\n1\n2\n", run(program, Map.of()));
+    }
+
+    @Test
+    void aNamespaceGetsTheSameNamesFromTheShortcutAsFromClojure() throws Exception {
+        write("META-INF/maven/maelstrom/maelstrom", "pom.properties", "version=0.2.4\n");
+        // Clojure's own functions call the original refer, so "use" shows what it would do.
+        String program = """
+                (letfn [(names [refer filters]
+                          (remove-ns 'fresh)
+                          (binding [*ns* (create-ns 'fresh), *err* (java.io.StringWriter.)]
+                            (intern *ns* 'map)
+                            (intern *ns* 'own)
+                            (.refer *ns* 'reverse (requiring-resolve 'clojure.string/reverse))
+                            (apply refer filters)
+                            (into {} (for [[name value] (ns-map *ns*)] [name (str value)]))))]
+                  (vec (for [filters '[[] [:exclude [map inc]] [:only [inc]] [:exclude [inc] :rename {dec less}]]]
+                         (= (names #(apply refer 'clojure.core %&) filters)
+                            (names #(use (into ['clojure.core] %&)) filters)))))
+                """;
+
+        assertEquals("[true true true true]\n", run(program, Map.of()));
+    }
+
+    @Test
+    void onlyTheHeaderOfTheStoreIsWrittenWithoutTheLibrary() throws Exception {
+        write("jepsen/store", "format.clj", STORE);
+        String program = """
+                (with-open [file (.getChannel (java.io.FileOutputStream. "test.jepsen"))]
+                  (jepsen.store.format/write-header! file)
+                  (jepsen.store.format/copy file))
+                """;
+
+        assertEquals("searched for closes nil\nsearched for 7 ({:close? false})\n", run(program, Map.of()));
+        assertEquals("JEPSEN", Files.readString(folder.resolve("test.jepsen")));
+    }
+}

@@ -1,0 +1,64 @@
+package dev.glomers.runner.experiment.discovery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.glomers.runner.experiment.Experiment;
+import dev.glomers.runner.experiment.ExperimentFiles;
+import dev.glomers.runner.experiment.ExperimentReader;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class ProgramNameTest {
+    private static final Path EXPERIMENTS = Path.of("../../experiments");
+    private static final List<Challenge> ALL = Challenge.of(suite().cells());
+
+    private static Experiment suite() {
+        ExperimentReader reader = new ExperimentReader(new ExperimentFiles(EXPERIMENTS));
+        return ((ExperimentReader.ReadResult.Accepted) reader.read(EXPERIMENTS.resolve("gossip-glomers.yaml")))
+                .experiment();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "challenge-3d-broadcast/bin, 3d, ID",
+        "challenge-3d-broadcast/bin, 3e, OTHER_CHALLENGE",
+        "challenge-3d-broadcast/bin, 5b, NONE",
+        "src/3e_efficient_broadcast_p2.clj, 3d, OTHER_CHALLENGE",
+        "03/d/main, 3d, ID",
+        "ch3de, 3e, ID",
+        "bin/broadcast-c, 3c, ID",
+        "bin/BroadcastC, 3c, ID",
+        "bin/broadcast-c, 5c, NONE",
+        "kafka/part_b, 5b, ID",
+        "broadcast.c, 3c, WORKLOAD",
+        "3-broadcast/a.out, 3b, WORKLOAD",
+        "3-broadcast, 3b, WORKLOAD",
+        "13b, 3b, NONE",
+        "kafka_single_node.clj, 5a, TITLE",
+        "kafka_single_node.clj, 5b, OTHER_CHALLENGE",
+        "broadcast-efficient, 3d, TITLE",
+        "broadcast-efficient-ii, 3d, OTHER_CHALLENGE",
+        "efficient-broadcast-part-1.py, 3d, TITLE",
+        "efficient-broadcast-part-1.py, 3e, OTHER_CHALLENGE",
+        "efficient-broadcast-part-2.py, 3e, TITLE",
+        "efficient-broadcast-part-2.py, 3d, OTHER_CHALLENGE",
+        "EfficientBroadcastPartTwo, 3d, OTHER_CHALLENGE",
+        "broadcast_efficient2/main, 3d, OTHER_CHALLENGE",
+        "single_key_txn.js, 3a, NONE",
+        "kafka_single_node.clj, 3a, NONE",
+        "4_grow_only_counter.py, 4, WORKLOAD",
+        "main, 1, NONE"
+    })
+    void aPathSaysWhichChallengeItsProgramIsFor(String path, String id, ProgramName.Fit expected) {
+        Challenge challenge =
+                ALL.stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
+        List<Challenge> siblings = ALL.stream()
+                .filter(each -> each.workload().equals(challenge.workload()))
+                .toList();
+        Path directory = Path.of("/3a/solutions");
+        assertEquals(
+                expected, ProgramName.of(directory, directory.resolve(path)).fit(challenge, siblings));
+    }
+}

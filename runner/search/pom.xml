@@ -1,0 +1,56 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.glomers</groupId>
+    <artifactId>glomers</artifactId>
+    <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>runner-search</artifactId>
+  <name>Glomers search</name>
+  <description>Hunts for failures over seeds, tunes parameters, and bisects commits.</description>
+
+  <properties>
+    <!-- Its classes become part of glomers.jar, so it has no runnable jar and no class-data archive to make. -->
+    <packed>true</packed>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.glomers</groupId>
+      <artifactId>runner-core</artifactId>
+    </dependency>
+  </dependencies>
+
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.glomers</groupId>
+          <artifactId>bench</artifactId>
+          <type>test-jar</type>
+        </dependency>
+        <dependency>
+          <groupId>dev.glomers</groupId>
+          <artifactId>runner-core</artifactId>
+          <type>test-jar</type>
+        </dependency>
+        <dependency>
+          <groupId>com.networknt</groupId>
+          <artifactId>json-schema-validator</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+</project>
