@@ -49,8 +49,8 @@
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
 
     <!-- libraries -->
-    <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
-    <jackson.version>3.2.4</jackson.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
+    <jackson.version>3.3.0</jackson.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-statistics.version>1.2</commons-statistics.version>
     <testcontainers.version>2.0.5</testcontainers.version>
@@ -63,7 +63,7 @@
     <fressian.version>0.6.8</fressian.version>
     <httpcore5.version>5.4.4</httpcore5.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <jte.version>3.2.3</jte.version>
+    <jte.version>3.2.5</jte.version>
     <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
 
     <!-- tests -->
