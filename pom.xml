@@ -76,9 +76,9 @@
     <jazzer.version>0.30.0</jazzer.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
 
-    <!-- The profile build-only changes these four. -->
+    <!-- The profiles build-only and untested-jdk change these. -->
     <classes>classes</classes>
-    <make-archive>[ ! -f "$1.jar" ] || ../node/bin/make-archive "$1.jar" "$2"</make-archive>
+    <archives.skip>${packed}</archives.skip>
     <compiler.warnings>-Werror</compiler.warnings>
     <!-- Only the listed checks are on, so that a new Error Prone release can't break the build. -->
     <compiler.plugin>-Xplugin:ErrorProne -XepDisableAllChecks -XepExcludedPaths:.*/target/generated-.* -XepOpt:NullAway:AnnotatedPackages=dev.glomers -Xep:NullAway:ERROR -Xep:ArrayEquals:ERROR -Xep:BadInstanceof:ERROR -Xep:BoxedPrimitiveEquality:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:ClassCanBeStatic:ERROR -Xep:CollectionIncompatibleType:ERROR -Xep:DeadException:ERROR -Xep:DefaultCharset:ERROR -Xep:EqualsHashCode:ERROR -Xep:EqualsIncompatibleType:ERROR -Xep:FallThrough:ERROR -Xep:FormatString:ERROR -Xep:FutureReturnValueIgnored:ERROR -Xep:IdentityBinaryExpression:ERROR -Xep:InconsistentCapitalization:ERROR -Xep:IntLongMath:ERROR -Xep:LoopOverCharArray:ERROR -Xep:MissingOverride:ERROR -Xep:MissingSuperCall:ERROR -Xep:NarrowingCompoundAssignment:ERROR -Xep:NonOverridingEquals:ERROR -Xep:OptionalEquality:ERROR -Xep:OptionalNotPresent:ERROR -Xep:ReferenceEquality:ERROR -Xep:ReturnValueIgnored:ERROR -Xep:SelfAssignment:ERROR -Xep:SelfComparison:ERROR -Xep:SelfEquals:ERROR -Xep:StreamResourceLeak:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:StringSplitter:ERROR -Xep:SynchronizeOnNonFinalField:ERROR -Xep:ThreadJoinLoop:ERROR -Xep:UnnecessaryParentheses:ERROR -Xep:UnusedMethod:ERROR -Xep:UnusedNestedClass:ERROR -Xep:UnusedVariable:ERROR -Xep:WaitNotInLoop:ERROR</compiler.plugin>
@@ -114,6 +114,8 @@
     <minimize>false</minimize>
     <!-- Whether the runnable jars, their class-data archives and the package are up to date. .ci/run makes them before the tests. -->
     <packed>false</packed>
+    <!-- Whether to leave out the tracer and the package. ./glomers builds them when a command needs them. -->
+    <jars.only>false</jars.only>
     <!-- How many JVMs share the integration tests of a module. Each compiles the same code again, which pays only for the long tests.
          Many of the runner's wait for another program. Those with Docker share images and a daemon, so they need a single JVM. -->
     <integration.forks>1</integration.forks>
@@ -439,11 +441,11 @@
                 <goal>exec</goal>
               </goals>
               <configuration>
-                <skip>${packed}</skip>
+                <skip>${archives.skip}</skip>
                 <executable>sh</executable>
                 <arguments>
                   <argument>-c</argument>
-                  <argument>${make-archive}</argument>
+                  <argument>[ ! -f "$1.jar" ] || ../node/bin/make-archive "$1.jar" "$2"</argument>
                   <argument>make-archive</argument>
                   <argument>target/${runnable.name}</argument>
                   <argument>${training.class}</argument>
@@ -799,8 +801,8 @@
     </profile>
     <profile>
       <!-- -Dmaven.test.skip builds changed sources fast, without any checks. The classes go to a separate folder, so that the
-           next build with tests compiles and checks them again. Class-data archives are only created for runner/bin/build, in the
-           background: nothing may still write into the folder of a library that was installed. -->
+           next build with tests compiles and checks them again. It makes no class-data archives, which runner/bin/build
+           makes in the background. -->
       <id>build-only</id>
       <activation>
         <property>
@@ -810,9 +812,7 @@
       </activation>
       <properties>
         <classes>unchecked-classes</classes>
-        <make-archive>[ -z "$GLOMERS_ARCHIVES" ] || [ "$1.jsa" -nt "$1.jar" ] || ../node/bin/make-archive --nice "$1.jar" "$2" &lt;/dev/null >/dev/null 2>&amp;1 &amp;</make-archive>
-        <compiler.warnings>-nowarn</compiler.warnings>
-        <compiler.plugin>-proc:none</compiler.plugin>
+        <archives.skip>true</archives.skip>
         <matrix.skip>true</matrix.skip>
       </properties>
       <build>
@@ -822,6 +822,12 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <annotationProcessorPaths combine.self="override"/>
+              <showWarnings>false</showWarnings>
+              <compilerArgs combine.self="override">
+                <arg>-parameters</arg>
+                <arg>-XDstringConcat=inline</arg>
+                <arg>-proc:none</arg>
+              </compilerArgs>
             </configuration>
             <executions>
               <execution>

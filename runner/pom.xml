@@ -335,6 +335,7 @@
               <execution>
                 <id>package</id>
                 <configuration>
+                  <skipAssembly>${jars.only}</skipAssembly>
                   <formats>
                     <format>dir</format>
                   </formats>

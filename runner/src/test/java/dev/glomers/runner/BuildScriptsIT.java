@@ -45,7 +45,7 @@ final class BuildScriptsIT {
                 Files.createDirectories(folder.resolve("My Projects/bench/bin")).resolve("make-tracer");
         Files.copy(Path.of("../bench/bin/make-tracer"), script, StandardCopyOption.COPY_ATTRIBUTES);
 
-        assertEquals("", output(script.toString()));
+        assertEquals("Building the tracer, once.", output(script.toString()));
 
         assertTrue(Files.exists(makefile.resolveSibling("built")));
         assertEquals(List.of("My Projects"), List.of(folder.toFile().list()));

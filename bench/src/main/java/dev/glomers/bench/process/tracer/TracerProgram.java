@@ -11,15 +11,40 @@ import java.util.Optional;
 
 /** Our program {@code virtual-time}, which runs others in virtual time. The file may not exist. */
 public record TracerProgram(Path file) {
-    private static final TracerProgram OURS = new TracerProgram(Launchers.tracer());
+    /** A clone builds its tracer when a test first needs it, since the example nodes do not. */
+    private static final class Built {
+        static final TracerProgram OURS = new TracerProgram(Launchers.tracer());
+
+        static {
+            if (!Files.exists(OURS.file) && !LinuxContainer.isNeeded()) {
+                Launchers.home()
+                        .map(home -> home.resolve("bench/bin/make-tracer"))
+                        .ifPresent(Built::run);
+            }
+        }
+
+        private static void run(Path script) {
+            try {
+                new ProcessBuilder(script.toString())
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .redirectError(ProcessBuilder.Redirect.INHERIT)
+                        .start()
+                        .waitFor();
+            } catch (IOException e) {
+                // A package has no such script, and problem() reports the missing tracer.
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
 
     /** Whether our program works here. It is only tried when somebody asks. */
     private static final class Tried {
-        static final Optional<String> PROBLEM = OURS.problem();
+        static final Optional<String> PROBLEM = ours().problem();
     }
 
     public static TracerProgram ours() {
-        return OURS;
+        return Built.OURS;
     }
 
     /** Like {@link #problem} for {@link #ours}, but tries it only once. */

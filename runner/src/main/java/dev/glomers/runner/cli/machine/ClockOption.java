@@ -58,7 +58,7 @@ public final class ClockOption {
             Engine engine,
             List<Cell> cells,
             Path nodeLauncher,
-            TracerProgram tracer,
+            Supplier<TracerProgram> tracer,
             Supplier<Optional<String>> problemOfNodes) {
         boolean isBench = !(engine instanceof EmbeddedEngine) && engine.isBench();
         if (isBench && clock != Clock.virtual) {
@@ -82,7 +82,10 @@ public final class ClockOption {
 
     /** Starts virtual time, or says why that is not possible. */
     private Optional<String> problem(
-            Engine engine, List<Cell> cells, TracerProgram tracer, Supplier<Optional<String>> problemOfNodes) {
+            Engine engine,
+            List<Cell> cells,
+            Supplier<TracerProgram> tracer,
+            Supplier<Optional<String>> problemOfNodes) {
         if (engine instanceof EmbeddedEngine bench) {
             if (clock == Clock.virtual) {
                 bench.useClock("virtual", Optional.empty());
@@ -91,12 +94,13 @@ public final class ClockOption {
             return hasProcesses ? problemOfNodes.get() : Optional.empty();
         }
 
-        Optional<String> problem =
-                engine instanceof DockerEngine docker ? docker.tracerProblem(LinuxContainer.TRACER) : tracer.problem();
+        Optional<String> problem = engine instanceof DockerEngine docker
+                ? docker.tracerProblem(LinuxContainer.TRACER)
+                : tracer.get().problem();
         if (problem.isEmpty()) {
             String program = engine instanceof DockerEngine
                     ? LinuxContainer.TRACER
-                    : tracer.file().toString();
+                    : tracer.get().file().toString();
             engine.maelstrom().orElseThrow().trace(new Tracer(program, engine.cores()));
         }
         return problem;

@@ -180,7 +180,7 @@ public final class EngineChoice {
         return new Chosen(
                 engine,
                 name == Name.auto && engine == bench ? "the default" : "asked for",
-                clock.apply(engine, experiment.cells(), home.nodeLauncher(), TracerProgram.ours(), problemOfNodes),
+                clock.apply(engine, experiment.cells(), home.nodeLauncher(), TracerProgram::ours, problemOfNodes),
                 other(experiment, engine));
     }
 

@@ -37,7 +37,7 @@ final class ClockOptionTest {
 
     private String apply(Engine engine, String... arguments) {
         return CommandLine.populateCommand(new ClockOption(), arguments)
-                .apply(engine, List.of(), Path.of("/node"), new TracerProgram(tracer()), Optional::empty)
+                .apply(engine, List.of(), Path.of("/node"), () -> new TracerProgram(tracer()), Optional::empty)
                 .text();
     }
 
