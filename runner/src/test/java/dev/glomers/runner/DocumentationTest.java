@@ -87,6 +87,7 @@ final class DocumentationTest {
     @Test
     void everyLinkLeadsSomewhere() throws IOException {
         List<Path> pages = pages();
+        MainSources.MODULES.forEach(module -> pages.add(PROJECT.resolve(module + "/README.md")));
         pages.addAll(pagesIn("tracer", 1));
         pages.addAll(pagesIn("experiments", 2));
         List<Link> dead = pages.stream()
