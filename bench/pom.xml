@@ -268,7 +268,7 @@
       </dependencies>
     </profile>
     <profile>
-      <!-- For benchmarks/checkers and benchmarks/shrink. -->
+      <!-- For measurements/checkers and measurements/shrink. -->
       <id>benchmark</id>
       <properties>
         <benchmark.main>dev.glomers.bench.benchmark.BenchmarkCheckers</benchmark.main>

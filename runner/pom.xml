@@ -382,7 +382,7 @@
       </build>
     </profile>
     <profile>
-      <!-- For benchmarks/soak. -->
+      <!-- For measurements/soak. -->
       <id>soak</id>
       <properties>
         <soak.arguments/>
@@ -411,7 +411,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Gives benchmarks/query the class path. If Maven ran the benchmark, it would add its own messages to a failure. -->
+      <!-- Gives measurements/query the class path. If Maven ran the benchmark, it would add its own messages to a failure. -->
       <id>benchmark-query</id>
       <build>
         <plugins>

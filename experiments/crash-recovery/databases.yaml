@@ -1,5 +1,5 @@
 # Needs Debian's packages python3-lmdb, redis-server, etcd-server and postgresql. Each of these databases promises that a
-# commit survives a power failure. benchmarks/power-failures runs this experiment until each has had 1,000 of them.
+# commit survives a power failure. measurements/power-failures runs this experiment until each has had 1,000 of them.
 question: Do real databases keep what they have acknowledged when their power fails?
 
 workload: ../servers/python/acknowledged.yaml

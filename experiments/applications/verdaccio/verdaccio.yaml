@@ -1,4 +1,4 @@
-# First run `glomers library javascript > glomers.cjs` in this directory, as benchmarks/applications does.
+# First run `glomers library javascript > glomers.cjs` in this directory, as measurements/applications does.
 question: Does Verdaccio keep each version that it has accepted?
 
 services:

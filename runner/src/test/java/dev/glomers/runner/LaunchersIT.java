@@ -342,7 +342,7 @@ final class LaunchersIT {
 
     @Test
     void eachScriptExplainsItself() throws IOException, InterruptedException {
-        for (String folder : List.of("bench/bin", "benchmarks", "node/bin", "runner/bin")) {
+        for (String folder : List.of("bench/bin", "measurements", "node/bin", "runner/bin")) {
             try (Stream<Path> scripts = Files.list(PROJECT.resolve(folder))) {
                 for (Path script : scripts.filter(file ->
                                 !file.endsWith("make-archive") && Files.isRegularFile(file) && Files.isExecutable(file))

@@ -1,5 +1,5 @@
 /**
- * How long the checkers take, and how it grows: {@code benchmarks/checkers} runs it, no test does. What it
+ * How long the checkers take, and how it grows: {@code measurements/checkers} runs it, no test does. What it
  * measures, the histories of {@link dev.glomers.bench.benchmark.Scenario}, is tested.
  */
 @NullMarked

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** How long each way to hunt takes to find bugs that few seeds show: what {@code benchmarks/hunt} runs. */
+/** How long each way to hunt takes to find bugs that few seeds show: what {@code measurements/hunt} runs. */
 public final class BenchmarkHunt {
     private static final String ROW = "%-58s %-10s %7s %7s %7s %9s %9s%n";
 

@@ -14,7 +14,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * How small the failing runs of all mutants become, and how long that takes: what {@code benchmarks/shrink}
+ * How small the failing runs of all mutants become, and how long that takes: what {@code measurements/shrink}
  * runs.
  */
 public final class BenchmarkShrink {

@@ -45,7 +45,7 @@ final class CommandsInDocumentsIT {
             script(launcher, note);
         }
         Files.createSymbolicLink(folder.resolve("experiments"), PROJECT.resolve("experiments"));
-        for (String scripts : List.of("bench/bin", "benchmarks", "node/bin", "runner/bin", ".ci")) {
+        for (String scripts : List.of("bench/bin", "measurements", "node/bin", "runner/bin", ".ci")) {
             try (Stream<Path> files = Files.list(PROJECT.resolve(scripts))) {
                 for (Path file : files.filter(Files::isRegularFile)
                         .filter(Files::isExecutable)

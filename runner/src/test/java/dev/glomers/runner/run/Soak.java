@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * What is left in a process by the cells that it has run, ten runs of very many small ones:
- * {@code Soak FOLDER [CELLS]}. {@code benchmarks/soak} runs it. Exit code 1 if there is more after the last run than
+ * {@code Soak FOLDER [CELLS]}. {@code measurements/soak} runs it. Exit code 1 if there is more after the last run than
  * after the first.
  */
 final class Soak {

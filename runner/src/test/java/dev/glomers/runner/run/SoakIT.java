@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The beginning of what {@code benchmarks/soak} does at length. */
+/** The beginning of what {@code measurements/soak} does at length. */
 @Tag("long")
 @Tag("release")
 final class SoakIT {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How long the index takes, on a generated archive: {@code QueryBenchmark FOLDER [RUNS [CELLS]]}. Exit code 1 if making
- * it takes 5 s or more, or a query 1 s. {@code benchmarks/query} runs it. The archive is made where FOLDER is
+ * it takes 5 s or more, or a query 1 s. {@code measurements/query} runs it. The archive is made where FOLDER is
  * not there.
  */
 final class QueryBenchmark {

@@ -20,7 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** The program of {@code benchmarks/calibrate-sentences}. It holds the sentences of small runs against one large run. */
+/** The program of {@code measurements/calibrate-sentences}. It holds the sentences of small runs against one large run. */
 public final class SentenceCalibration {
     private static final int RUN_SEEDS = 10;
     private static final int SEED_OF_LARGE_RUN = 1000;

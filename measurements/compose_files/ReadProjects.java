@@ -14,7 +14,7 @@ import java.util.Map;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * For benchmarks/compose-files: runs glomers init and a dry run for each project, and prints a line of JSON with their
+ * For measurements/compose-files: runs glomers init and a dry run for each project, and prints a line of JSON with their
  * output and the translated services. One JVM serves all projects. The first argument is a directory for the experiments.
  */
 final class ReadProjects {
