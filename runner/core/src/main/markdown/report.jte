@@ -86,15 +86,6 @@ ${picture.caption()}
 @endfor
 
 
-@if(section.listsSetups())
-| case | set-up |
-| --- | --- |
-@for(var setup : section.setups().entrySet())
-| ${setup.getKey()} | ${setup.getValue()} |
-@endfor
-
-
-@endif
 @endfor
 @if(!page.sections().isEmpty())
 A dot is one test, and lines mark the means of valid tests.

@@ -135,7 +135,7 @@ public final class ImportCommand extends ArchiveCommand {
         }
         terminal().text("Importing " + all + " ...");
         Run run;
-        try (BarLine line = BarLine.orLog(terminal())) {
+        try (BarLine line = new BarLine(terminal())) {
             Runnable step = line.counter(" of " + count + " imported");
             run = Archive.read(taken.into(archive.open(), ProcessArguments.get(), Clock.systemUTC(), step));
         }

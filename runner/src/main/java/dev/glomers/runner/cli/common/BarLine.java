@@ -24,14 +24,10 @@ public final class BarLine implements AutoCloseable {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private boolean isDrawn;
 
-    private BarLine(Terminal terminal) {
+    public BarLine(Terminal terminal) {
         this.terminal = terminal;
         this.log = nowAndThen(
                 SearchBudget.stopwatch(), line -> System.err.println(DisplayWidth.clipped(line, terminal.columns())));
-    }
-
-    public static BarLine orLog(Terminal terminal) {
-        return new BarLine(terminal);
     }
 
     /** Passes a line on only if a whole interval has gone by since the start, or since the last one. */

@@ -32,7 +32,7 @@ final class BisectScreen implements BisectProgress {
         this.terminal = terminal;
         this.revisions = revisions;
         this.realClockTest = realClockTest;
-        bar = BarLine.orLog(terminal);
+        bar = new BarLine(terminal);
     }
 
     @Override

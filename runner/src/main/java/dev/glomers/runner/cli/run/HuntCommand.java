@@ -48,6 +48,7 @@ import dev.glomers.runner.search.hunt.HuntProgress;
 import dev.glomers.runner.search.hunt.HuntRun;
 import dev.glomers.runner.search.hunt.HuntRun.HuntPart;
 import dev.glomers.runner.search.hunt.KnownFailures;
+import dev.glomers.runner.search.hunt.PowerFailureLine;
 import dev.glomers.runner.search.hunt.TestFailure;
 import dev.glomers.runner.support.UserError;
 import dev.glomers.runner.support.WriteCoverage;
@@ -363,7 +364,7 @@ public final class HuntCommand extends SearchCommand {
             this.writer = writer;
             this.known = known;
             this.terminal = terminal;
-            this.line = BarLine.orLog(terminal);
+            this.line = new BarLine(terminal);
         }
 
         @Override

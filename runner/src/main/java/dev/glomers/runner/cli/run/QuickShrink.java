@@ -41,7 +41,7 @@ final class QuickShrink implements ShrinkListener {
         if (isStopped || failed == null || !run.manifest().engine().equals("embedded")) {
             return Map.of();
         }
-        try (BarLine line = BarLine.orLog(terminal)) {
+        try (BarLine line = new BarLine(terminal)) {
             line.show("Shrinking the first failure, for at most " + SECONDS + " s");
             PreparedTest test = SavedTests.load(
                     Archive.cellFolder(run.directory(), failed.id()),

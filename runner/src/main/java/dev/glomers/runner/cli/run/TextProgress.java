@@ -37,7 +37,7 @@ final class TextProgress implements ProgressOption.Progress {
         this.terminal = terminal;
         this.left = left;
         this.isVerbose = isVerbose;
-        this.line = BarLine.orLog(terminal);
+        this.line = new BarLine(terminal);
         line.follow(this::status);
     }
 

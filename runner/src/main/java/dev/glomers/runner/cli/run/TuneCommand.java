@@ -148,7 +148,7 @@ public final class TuneCommand extends SearchCommand {
                 + (cell.name().isEmpty() ? "" : " in " + cell.name()) + "?";
         terminal().title(question);
         terminal().text("Tests run on " + chosen.describe());
-        BarLine line = BarLine.orLog(terminal());
+        BarLine line = new BarLine(terminal());
         TestPool tests = new TestPool(chosen.engine(), jobs);
         Tuning tuning = new Tuning(
                 cell, cost, new Tuning.Plan(trials, seeds, check, seed), tests, line.counter(" in the search"));

@@ -18,7 +18,7 @@ final class ShrinkProgress implements ShrinkListener, AutoCloseable {
 
     ShrinkProgress(Terminal terminal, BooleanSupplier isStopped) {
         this.summary = new ShrinkSummary(new VerdictScreen(terminal));
-        this.line = BarLine.orLog(terminal);
+        this.line = new BarLine(terminal);
         this.isStopped = isStopped;
     }
 

@@ -68,7 +68,7 @@ record SingleRun(
         } else if (test.recordsSyscalls()
                 || (first.exitCode() == ExitCode.MISSED && first.test().result().isReplayable())) {
             TestRunner runner = first.runner();
-            try (BarLine progress = BarLine.orLog(terminal)) {
+            try (BarLine progress = new BarLine(terminal)) {
                 progress.follow(status("Running again", runner));
                 comparison = Optional.of(runner.runAgain(first.test()));
             }
@@ -108,7 +108,7 @@ record SingleRun(
 
     private FirstRun runAndPrint(LoadedTest loaded, PreparedTest test, Optional<OldFailure> old)
             throws IOException, InterruptedException {
-        BarLine progress = BarLine.orLog(terminal);
+        BarLine progress = new BarLine(terminal);
         TestSummary summary = new TestSummary(terminal, progress);
         Path directory = CellDirectory.create(testsDirectory).toAbsolutePath();
         TestRunner runner = new TestRunner(directory, StoreDetail.ALL, summary);

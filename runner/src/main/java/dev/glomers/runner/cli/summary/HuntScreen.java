@@ -39,6 +39,9 @@ import java.util.stream.Stream;
 
 /** The last screen of a hunt: each failure with its cause and its scenario, or else what a pass rests on. */
 public record HuntScreen(Terminal terminal, HuntRecord hunt, boolean isVerbose) {
+    /** What the screen of a pass has left for warnings. The first sentence of one takes two or three lines. */
+    private static final int WARNING_LINES = 9;
+
     /** The arguments are what only the hunt itself knows, since the archive does not have it. */
     public void print(Map<String, List<String>> causesByName, List<String> moreWarnings) {
         ChecklistText checklist = new ChecklistText(hunt);
@@ -151,8 +154,21 @@ public record HuntScreen(Terminal terminal, HuntRecord hunt, boolean isVerbose) 
             }
             caveat.yaml().lines().forEach(terminal::println);
         }
-        Stream.concat(moreWarnings.stream(), hunt.describeWarnings().stream())
-                .forEach(text -> terminal.remark("warning", Style.DOUBTFUL, text));
+        warningLines(moreWarnings.stream()).forEach(terminal::println);
+        List<String> warnings = hunt.describeWarnings();
+        List<String> whole = warningLines(warnings.stream());
+        if (isVerbose || ExitCode.of(hunt) != ExitCode.MET || whole.size() <= WARNING_LINES) {
+            whole.forEach(terminal::println);
+        } else {
+            warningLines(warnings.stream().limit(WARNING_LINES / 3).map(text -> text.split("\n", 2)[0]))
+                    .forEach(terminal::println);
+            terminal.println("  The report has " + Plural.of(warnings.size(), "warning") + " in full.");
+        }
+    }
+
+    private List<String> warningLines(Stream<String> warnings) {
+        return warnings.flatMap(text -> terminal.remarkLines("warning", Style.DOUBTFUL, text).stream())
+                .toList();
     }
 
     private void printFiles(HuntFailure find) {

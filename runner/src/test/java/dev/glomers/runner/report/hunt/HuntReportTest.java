@@ -19,7 +19,11 @@ import dev.glomers.runner.archive.InjectionFile;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleHunts;
 import dev.glomers.runner.cli.common.ExitCode;
+import dev.glomers.runner.cli.common.Terminal;
+import dev.glomers.runner.cli.summary.HuntScreen;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -209,6 +213,26 @@ final class HuntReportTest {
         assertUndecidedEverywhere(
                 hunt(List.of(passing, observing(2, Observation.suspect(add, "it stayed down", ""))), "a"),
                 "it stayed down");
+    }
+
+    @Test
+    void longWarningsDoNotPushAPassOffTheScreen() throws IOException {
+        HuntWriter writer = HuntWriter.start(Archive.open(folder), SampleHunts.manifest(SampleCells.START, null, "a"));
+        writer.add(observing(1, Observation.passed(Obligation.VERDICT)));
+        for (String request : List.of("buy", "pay", "ship", "undo")) {
+            writer.addWarnings("a", List.of("seed 1: " + request + " failed." + "\nA line of its log.".repeat(8)));
+        }
+        writer.writeEnd(LATER, HuntRecord.read(writer.directory()).outcome(HuntStop.ALL_TRIED), List.of());
+        writer.release();
+        StringWriter text = new StringWriter();
+
+        new HuntScreen(Terminal.plain(new PrintWriter(text)), HuntRecord.read(writer.directory()), false)
+                .print(Map.of(), List.of());
+
+        String screen = text.toString();
+        assertTrue(screen.lines().count() < 25 && screen.contains("buy failed."), screen);
+        assertTrue(screen.contains("The report has 4 warnings in full."), screen);
+        assertTrue(page(writer.directory()).contains("undo failed."));
     }
 
     @Test

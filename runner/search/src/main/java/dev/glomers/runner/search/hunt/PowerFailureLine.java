@@ -1,4 +1,4 @@
-package dev.glomers.runner.cli.run;
+package dev.glomers.runner.search.hunt;
 
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultScopes;
@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes the line that adds power failures to an experiment that only kills its processes. */
-final class PowerFailureLine {
+public final class PowerFailureLine {
     private PowerFailureLine() {}
 
     /** Empty if one of these cells, which all have crashes, can already lose data that was not synced. */
-    static String of(List<Cell> crashing) {
+    public static String of(List<Cell> crashing) {
         List<TestPlan> plans =
                 crashing.stream().map(cell -> cell.test(1).plan()).toList();
         if (plans.stream().anyMatch(plan -> plan.faults().kinds().contains(Fault.POWER_FAILURE))) {
