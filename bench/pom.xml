@@ -209,7 +209,7 @@
                   <classpathScope>test</classpathScope>
                   <arguments>
                     <argument>-c</argument>
-                    <argument>[ -f "$0" ] || "${java.home}/bin/java" -XX:TieredStopAtLevel=1 -XX:+NeverActAsServerClassMachine -cp "$1" src/main/build/StackMaps.java "$0"</argument>
+                    <argument>[ -f "$0" ] || "${java.home}/bin/java" -XX:TieredStopAtLevel=1 -cp "$1" src/main/build/StackMaps.java "$0"</argument>
                     <argument>target/picocli-${picocli.version}.jar</argument>
                     <classpath>
                       <dependency>info.picocli:picocli</dependency>
