@@ -182,9 +182,11 @@ $unsafe{Chart.shapes()}
 </section>
 @endif
 
-@if(page.tradeoff().isPresent())
+@if(!page.figures().isEmpty())
 <section id="charts" class="opens">
-@template.figure(figure = page.tradeoff().get())
+@for(var figure : page.figures())
+@template.figure(figure = figure)
+@endfor
 </section>
 @endif
 

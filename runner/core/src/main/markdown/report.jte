@@ -140,7 +140,7 @@ $unsafe{page.legend()}
 
 
 @endif
-@for(Picture picture : page.tradeoff().stream().map(Figure::first).toList())
+@for(Picture picture : page.figures().stream().map(Figure::first).toList())
 ## ${picture.heading()}
 
 ![${picture.chart().title()}]($unsafe{picture.file()})

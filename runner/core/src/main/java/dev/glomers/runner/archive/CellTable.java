@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  * columns, so the header is known before the first cell ends.
  */
 public final class CellTable {
-    /** The tables of runs up to version 1.5 lack this column. */
-    static final String MAELSTROM_VERDICT = "maelstrom-verdict";
 
     private static final List<Column> FIRST = List.of(
             new Column("experiment", (run, cell) -> run.experiment()),
@@ -42,12 +40,13 @@ public final class CellTable {
                     "duration-s",
                     (run, cell) -> cell.status().isStarted() ? cell.duration().toMillis() / 1000.0 : null),
             new Column("explanation", (run, cell) -> cell.explanation()),
-            new Column("warnings", (run, cell) -> String.join("; ", CellWarning.texts(cell.warnings()))),
-            new Column(
-                    MAELSTROM_VERDICT,
-                    (run, cell) -> Optional.ofNullable(cell.maelstromVerdict())
-                            .map(CellStatus::label)
-                            .orElse(null)));
+            new Column("warnings", (run, cell) -> String.join("; ", CellWarning.texts(cell.warnings()))));
+    /** Columns that the tables of older runs lack. Add a new one here, and for SQL to {@code tables.sql} and {@code views.sql}. */
+    private static final List<Column> ADDED = List.of(new Column(
+            "maelstrom-verdict",
+            (run, cell) -> Optional.ofNullable(cell.maelstromVerdict())
+                    .map(CellStatus::label)
+                    .orElse(null)));
     /** Facts about the run, for tables of many runs. */
     private static final List<Column> OF_THE_RUN = List.of(
             new Column("git-commit", (run, cell) -> run.provenance().get("git-commit")),
@@ -77,7 +76,12 @@ public final class CellTable {
             columns.add(new Column(metric.label(), (run, cell) -> cell.metric(metric)));
         }
         columns.addAll(LAST);
+        columns.addAll(ADDED);
         columns.addAll(more);
+    }
+
+    static boolean mayBeMissing(String column) {
+        return ADDED.stream().map(Column::name).anyMatch(column::equals);
     }
 
     /** Converts the values of a parameter for a table, in which a time is a number in its option's unit. */

@@ -153,8 +153,7 @@ public record RunTable(RunSummary summary, List<String> columns, List<String[]> 
 
     private boolean isWhole() {
         return rows.size() == summary.planned()
-                && CellTable.OURS.stream()
-                        .allMatch(ours -> columns.contains(ours) || ours.equals(CellTable.MAELSTROM_VERDICT))
+                && CellTable.OURS.stream().allMatch(ours -> columns.contains(ours) || CellTable.mayBeMissing(ours))
                 && rows.stream().allMatch(row -> row.length == columns.size())
                 && MEASUREMENTS.stream()
                         .mapToInt(this::index)

@@ -22,7 +22,6 @@ import dev.glomers.runner.report.format.StatusMark;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * {@code report.html}, which needs neither a network nor the run's directory. Parts that a run does not have are null.
  *
  * @param sections the charts of the first screen
- * @param tradeoff the picture of the candidates of a tuning
+ * @param figures pictures of the whole run, such as that of the candidates of a tuning
  * @param effects the text of {@code effects.csv}; empty if the run has none
  */
 public record Page(
@@ -41,7 +40,7 @@ public record Page(
         String setup,
         List<ChartSection> sections,
         FaultTable faults,
-        Optional<Figure> tradeoff,
+        List<Figure> figures,
         String effects,
         @Nullable TunedRun tuned,
         @Nullable NodeTable nodes,
@@ -76,8 +75,9 @@ public record Page(
                 isMatrix ? ChartSection.of(variation, setup, addresses) : List.of(),
                 isMatrix ? FaultTable.of(variation) : FaultTable.NONE,
                 hasCharts && tuned != null
-                        ? TradeoffPicture.of(ChartData.of(run, addresses::of), tuned)
-                        : Optional.empty(),
+                        ? TradeoffPicture.of(ChartData.of(run, addresses::of), tuned).stream()
+                                .toList()
+                        : List.of(),
                 hasCharts && CaseSummary.isMatrix(variation) ? EffectTable.csv(run) : "",
                 tuned,
                 nodes,
@@ -93,8 +93,9 @@ public record Page(
                     .map(Figure::first)
                     .ifPresent(it -> files.put(it.file(), it.chart().file()));
         }
-        tradeoff.map(Figure::first)
-                .ifPresent(it -> files.put(it.file(), it.chart().file()));
+        figures.stream()
+                .map(Figure::first)
+                .forEach(it -> files.put(it.file(), it.chart().file()));
         return files;
     }
 
