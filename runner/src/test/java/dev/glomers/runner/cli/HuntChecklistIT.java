@@ -126,7 +126,7 @@ final class HuntChecklistIT {
                 List.of(failure + " (after kill)"),
                 hunt(1, "--seeds 1").news().get(0).names(),
                 screen);
-        assertEquals(1, screen.lines().filter(line -> line.startsWith("✗")).count(), screen);
+        assertEquals(1, screen.lines().filter(line -> line.startsWith("✗ x: ")).count(), screen);
     }
 
     @ParameterizedTest
