@@ -238,10 +238,10 @@ final class ArchitectureIT {
     /** The compiler would accept any other method of the record too. */
     @Test
     void copiesSetOnlyTheComponentsOfRecords() {
-        // The compiler repeats each serializable reference of a class in this method.
+        // The compiler repeats each serializable reference of a class in this method, or since Java 28 in several.
         List<JavaMethodReference> references = WITH_BENCH.stream()
                 .flatMap(type -> type.getMethodReferencesFromSelf().stream())
-                .filter(each -> each.getOrigin().getName().equals("$deserializeLambda$"))
+                .filter(each -> each.getOrigin().getName().startsWith("$deserializeLambda$"))
                 .toList();
 
         assertTrue(references.stream()
