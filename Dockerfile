@@ -1,4 +1,4 @@
-# Glomers with Maelstrom, or with our bench in Maelstrom's place. See docs/guides/maelstrom.md.
+# Glomers with Maelstrom, or with our bench in Maelstrom's place. See docs/experiments.md.
 #
 #   docker build -t glomers .      needs nothing but Docker: compiles our jars, too
 #   ./glomers image build          sends the jars that it has, so there is nothing to compile

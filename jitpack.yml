@@ -1,4 +1,4 @@
-# JitPack builds the library for other projects: docs/reference/java-api.md. Its default is Java 8.
+# JitPack builds the library for other projects: docs/java.md. Its default is Java 8.
 jdk:
   - openjdk17
 install:

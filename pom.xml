@@ -11,7 +11,7 @@
   <packaging>pom</packaging>
   <name>Glomers</name>
   <description>Finds bugs in distributed systems by deterministic simulation testing, and runs experiments on Maelstrom.</description>
-  <!-- Maven Central requires the address of the sources. Replace OWNER by the account that publishes them, as in docs/guides/ci.md. -->
+  <!-- Maven Central requires the address of the sources. Replace OWNER by the account that publishes them, as in docs/ci.md. -->
   <url>https://github.com/OWNER/glomers</url>
   <inceptionYear>2026</inceptionYear>
   <licenses>

@@ -1,4 +1,4 @@
-# A whole job for other repositories to call: checks them out, builds their node, runs the challenges. See docs/guides/ci.md.
+# A whole job for other repositories to call: checks them out, builds their node, runs the challenges. See docs/ci.md.
 name: challenges
 on:
   workflow_call:

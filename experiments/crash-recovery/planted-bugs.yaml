@@ -1,5 +1,5 @@
 # Each case is a store with one well-known crash bug. `glomers hunt` finds them.
-# fixed.yaml has the same stores without the bugs. docs/guides/crash-recovery.md explains both.
+# fixed.yaml has the same stores without the bugs. docs/server.md explains both.
 question: Does a hunt find the classic bugs of crash recovery?
 
 workload: ../servers/python/acknowledged.yaml

@@ -1,4 +1,4 @@
-# Build the nodes first, with make. docs/guides/hunt.md explains how Glomers finds these races.
+# Build the nodes first, with make. docs/hunt.md explains how Glomers finds these races.
 question: Does a hunt find each of these races between threads?
 workload: unique-ids
 options: {node-count: 1, concurrency: 4, rate: 100, time-limit: 5, availability: total}

@@ -1,4 +1,4 @@
-# Your node through the Gossip Glomers challenges, as a step of your own job: docs/guides/ci.md.
+# Your node through the Gossip Glomers challenges, as a step of your own job: docs/ci.md.
 name: Gossip Glomers challenges
 description: Runs your node through the challenges, and fails if one is not passed.
 inputs:

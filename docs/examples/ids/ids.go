@@ -1,4 +1,4 @@
-// This node gives out unique ids, and saves its progress once a second. docs/guides/debug.md finds its bug.
+// This node gives out unique ids, and saves its progress once a second. docs/hunt.md finds its bug.
 package main
 
 import (

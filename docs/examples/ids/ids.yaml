@@ -1,4 +1,4 @@
-# docs/guides/debug.md debugs this node.
+# docs/hunt.md debugs this node.
 question: Are the ids unique?
 workload: unique-ids
 node: ./ids

@@ -1,4 +1,4 @@
-// The shop's gift cards, as openapi.yaml describes them. They have a race, which docs/tutorials/compose.md finds and fixes.
+// The shop's gift cards, as openapi.yaml describes them. They have a race, which docs/application.md finds and fixes.
 const { Router } = require('express');
 const { db } = require('./stores');
 

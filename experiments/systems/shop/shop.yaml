@@ -1,4 +1,4 @@
-# docs/tutorials/compose.md explains this experiment.
+# docs/application.md explains this experiment.
 question: Does the shop keep its promises when a part of it fails?
 compose: compose.yaml
 services: {app: {serves-clients: true}}

@@ -65,7 +65,7 @@ static _Noreturn void fail_with_advice_on_namespaces(int error) {
     char status[4096] = "";
     read_proc(status, sizeof status, "self/status");
     if (!access("/.dockerenv", F_OK) && status_field(status, "Seccomp:"))
-        fputs("Start the container as docs/guides/maelstrom.md shows\n", stderr);
+        fputs("Start the container as docs/experiments.md shows\n", stderr);
     else if (error == ENOSPC)
         fputs(
             "As root, write 10000 into max_user_namespaces, max_net_namespaces and max_mnt_namespaces in /proc/sys/user\n",

@@ -1,4 +1,4 @@
-// Simulates the disk under a node's data directory. docs/reference/disk.md describes the model, and DESIGN.md how it is
+// Simulates the disk under a node's data directory. docs/machine.md describes the model, and DESIGN.md how it is
 // implemented. Other layers include only this header. Unless a comment says otherwise, a function whose name begins
 // with on_ handles a syscall and resumes or blocks the thread.
 #pragma once

@@ -50,7 +50,7 @@ class CheckersManualTest {
     void theJavaOfTheManualIsTheJavaThatIsRunHere() throws IOException {
         String code =
                 condensed(Files.readString(THIS).replace("store.resolve(\"history", "Path.of(\"store/latest/history"));
-        String example = found(JAVA, "docs/guides/check-a-history.md").get(0).group(1);
+        String example = found(JAVA, "docs/checks.md").get(0).group(1);
         assertTrue(code.contains(condensed(example)), example);
         assertTrue(judged(Path.of("../checkers/src/test/resources/reference/broadcast/ok"))
                 .explain()
@@ -59,7 +59,7 @@ class CheckersManualTest {
 
     @Test
     void theCommandsOfTheManualPrintWhatItShows() throws IOException {
-        List<MatchResult> examples = found(COMMAND, "docs/reference/histories.md");
+        List<MatchResult> examples = found(COMMAND, "docs/checks.md");
         assertFalse(examples.isEmpty());
         for (MatchResult example : examples) {
             assertEquals(

@@ -90,7 +90,7 @@ class ReadyMadeIT {
 
     @Test
     void theManualListsExactlyTheseServices() throws IOException {
-        String page = Files.readString(Path.of("../docs/reference/services.md"));
+        String page = Files.readString(Path.of("../docs/experiment-file.md"));
         List<String> rows = Pattern.compile("(?m)^\\| `([a-z]+)` \\|")
                 .matcher(page.substring(page.indexOf("## Ready-made services")))
                 .results()

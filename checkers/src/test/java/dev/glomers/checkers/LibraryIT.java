@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the program of docs/guides/workload.md in a project that only has the jar of the checkers. */
+/** Runs the program of docs/application.md in a project that only has the jar of the checkers. */
 class LibraryIT {
     private static final Path JDK = Path.of(System.getProperty("java.home"), "bin");
     private static final Path JAR = Path.of("target", "checkers-" + System.getProperty("glomers.version") + ".jar");
@@ -26,7 +26,7 @@ class LibraryIT {
 
     @Test
     void theJarAloneIsEnoughToCompileAgainstAndToRun() throws Exception {
-        String manual = Files.readString(Path.of("../docs/guides/workload.md"));
+        String manual = Files.readString(Path.of("../docs/application.md"));
         List<MatchResult> programs = PROGRAM.matcher(manual).results().toList();
         assertEquals(1, programs.size());
         for (MatchResult program : programs) {

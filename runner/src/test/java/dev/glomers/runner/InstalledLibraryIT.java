@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Installs the last commit into an empty Maven repository, with the commands of docs/reference/java-api.md, and builds two projects
+ * Installs the last commit into an empty Maven repository, with the commands of docs/java.md, and builds two projects
  * of other people against it.
  */
 @Timeout(900)
@@ -80,7 +80,7 @@ final class InstalledLibraryIT {
 
     @Test
     void aNodeIsTestedAndAHistoryCheckedWithTheInstalledJars() throws IOException, InterruptedException {
-        Matcher commands = COMMANDS.matcher(Files.readString(PROJECT.resolve("docs/reference/java-api.md")));
+        Matcher commands = COMMANDS.matcher(Files.readString(PROJECT.resolve("docs/java.md")));
         assertTrue(commands.find());
         run(
                 folder,
@@ -89,7 +89,7 @@ final class InstalledLibraryIT {
                         .replace("glomers/mvnw", "mvn"));
 
         Path members = folder.resolve("members");
-        for (Tutorial.Step step : Tutorial.read("tutorials/java.md", "java").steps()) {
+        for (Tutorial.Step step : Tutorial.read("java.md", "java").steps()) {
             if (step instanceof Tutorial.Edit edit) {
                 edit.applyIn(members);
             }

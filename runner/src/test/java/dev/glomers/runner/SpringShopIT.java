@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class SpringShopIT {
     private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
     private static final Path EXAMPLE = PROJECT.resolve("experiments/systems/spring-shop");
-    private static final String GUIDE = "guides/junit-systems.md";
+    private static final String GUIDE = "java.md";
 
     @TempDir
     private Path folder = Path.of("");

@@ -1,6 +1,6 @@
 /**
  * Checks histories from Java, like {@code bench check}. {@link dev.glomers.bench.check.Checkers} gives the checker of a
- * workload, a pure function from a history to a verdict. docs/reference/histories.md says what the parts of the results mean.
+ * workload, a pure function from a history to a verdict. docs/checks.md says what the parts of the results mean.
  *
  * <pre>{@code
  * History history = HistoryFile.read(Path.of("store/latest/history.edn"));

@@ -30,7 +30,7 @@ final class CheckCommand implements BenchCommand {
 
             The command reads the histories of Glomers, Maelstrom, Jepsen, Knossos and Elle. Options that no flag sets
             are taken from the store that contains the history, and comments before the results show them. See
-            docs/reference/histories.md.
+            docs/checks.md.
 
             Exit codes: 0 if the history is valid, 1 if it is invalid, 2 if the verdict is unknown, and 254 if the file
             or a flag is wrong.

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/** A line on the stdout of a client program. docs/reference/workload.md describes the format. */
+/** A line on the stdout of a client program. docs/workload-file.md describes the format. */
 public sealed interface ReportedLine {
     /** The line is not meant for the test. */
     record Text() implements ReportedLine {}

@@ -106,7 +106,7 @@ public final class Investigation implements AutoCloseable {
         requireNode(reference, id);
         if (!(reference.test().plan().roleOf(id).launch() instanceof Launch.AsProcess)) {
             throw new DebugException(id + " is a Java protocol that runs inside the simulator, so it has no process."
-                    + " docs/reference/debugger.md says how to attach a Java debugger to it.");
+                    + " docs/hunt.md says how to attach a Java debugger to it.");
         }
         return replay.traced(id)
                 .orElseThrow(() -> new DebugException(id + " is not running at " + now() + ". " + whyDown(id)));

@@ -130,6 +130,6 @@ final class PlanFile {
 
     private static InvalidTestException error(String name, JsonMistake mistake) {
         return new InvalidTestException(name + ": " + mistake.getMessage()
-                + " See docs/reference/results.md#plan-file for the format of a plan.");
+                + " See docs/results.md#plan-file for the format of a plan.");
     }
 }

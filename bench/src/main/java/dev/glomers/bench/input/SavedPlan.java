@@ -28,7 +28,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
- * Everything that is needed to run a test again. This is the content of plan.json, which docs/reference/results.md describes.
+ * Everything that is needed to run a test again. This is the content of plan.json, which docs/results.md describes.
  *
  * @param schema the version of the format
  * @param concurrency the number of clients; by default, one for each node that serves clients

@@ -107,7 +107,7 @@ public final class TestFlags {
             paramLabel = "FILE",
             description = "Replay this scenario, which is a text file that scripts ops, faults and message"
                     + " delays. Flags on the command line override the settings in the file. See"
-                    + " docs/reference/scenario.md.")
+                    + " docs/faults.md.")
     private @Nullable Path scenario;
 
     /** Stored flags have only {@code [secret:NAME]} for the values of these files. */

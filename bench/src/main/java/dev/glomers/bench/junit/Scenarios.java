@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ArgumentsSource;
  * }
  * }</pre>
  *
- * <p>docs/reference/scenario.md describes the files; {@code bench shrink} and {@code bench test --scenario-out} write them.
+ * <p>docs/faults.md describes the files; {@code bench shrink} and {@code bench test --scenario-out} write them.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** A way in which a partition can divide a group of nodes. docs/reference/faults.md describes each. */
+/** A way in which a partition can divide a group of nodes. docs/faults.md describes each. */
 public enum Split {
     ONE("one", "of one node"),
     MINORITY_THIRD("minority-third", "of a small minority"),

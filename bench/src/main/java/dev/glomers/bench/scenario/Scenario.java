@@ -24,7 +24,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The ops, faults and message delays of a run. The seed decides everything else. docs/reference/scenario.md describes the text
+ * The ops, faults and message delays of a run. The seed decides everything else. docs/faults.md describes the text
  * format.
  *
  * @param name names the scenario in error messages, such as a file's path

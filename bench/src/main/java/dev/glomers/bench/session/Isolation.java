@@ -21,7 +21,7 @@ import java.util.Optional;
  *
  * <p>Nodes start in namespaces of their own, as far as this machine allows that. With {@link NetworkMode#AUTO}, a test
  * whose nodes are only clients of outside programs can go through the {@link Stage}s that lead out of isolation.
- * docs/reference/machine.md states the rule.
+ * docs/machine.md states the rule.
  */
 public final class Isolation {
     private final Stage stage;

@@ -92,7 +92,7 @@ final class NodeFactory implements AutoCloseable {
     void checkPlan() throws NodeFailure {
         if (plan.lacksRequiredIsolation()) {
             throw new NodeFailure(
-                    "", "With network: isolated, a test needs virtual time: see docs/explanation/determinism.md.");
+                    "", "With network: isolated, a test needs virtual time: see docs/concepts.md.");
         }
         List<String> roles = plan.nodeRoles().stream().map(Role::name).toList();
         for (String named : plan.faults().scopes().roles()) {

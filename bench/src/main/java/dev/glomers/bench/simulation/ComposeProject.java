@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Simulation.of("shop.yaml", shop).nemesisOn(Fault.KILL, "app").run().assertValid();
  * }</pre>
  *
- * <p>docs/reference/compose.md says what a test takes from the files. {@code Simulation.of} reads them. Relative paths
+ * <p>docs/experiment-file.md says what a test takes from the files. {@code Simulation.of} reads them. Relative paths
  * start at the current directory.
  *
  * <p>A project is immutable: each method returns a changed copy.

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 
 /**
- * A workload that is written in the test itself, in the language of docs/reference/workload.md:
+ * A workload that is written in the test itself, in the language of docs/workload-file.md:
  *
  * <pre>{@code
  * InlineWorkload.of("stock", """

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * Simulation.of("shop.yaml", db, app).nemesisBetween(Fault.RESET, "app", "db").run().assertValid();
  * }</pre>
  *
- * <p>The methods set the keys that docs/reference/services.md describes, and {@code Simulation.of} checks their values.
+ * <p>The methods set the keys that docs/experiment-file.md describes, and {@code Simulation.of} checks their values.
  * Relative paths start at the current directory.
  *
  * <p>A service is immutable: each method returns a changed copy, so tests can share a service and vary it.
@@ -52,13 +52,13 @@ public final class SimulatedService {
         return name;
     }
 
-    /** Starts from a ready-made service, such as {@code postgres}. See docs/reference/services.md. */
+    /** Starts from a ready-made service, such as {@code postgres}. See docs/experiment-file.md. */
     public SimulatedService use(String readyMade) {
         return with(readyMade, "use");
     }
 
     /**
-     * Runs the service in a container image. See docs/reference/compose.md.
+     * Runs the service in a container image. See docs/experiment-file.md.
      *
      * @param nameOrArchive a name that the local Docker engine knows, or a path that ends with {@code .tar}
      */

@@ -277,12 +277,12 @@ public final class Simulation {
                 .set("latency", TestOption.OVERTAKING, drawn.overtakes());
     }
 
-    /** Lets nodes receive TCP data in other pieces than it was sent in. See docs/reference/tcp.md. */
+    /** Lets nodes receive TCP data in other pieces than it was sent in. See docs/machine.md. */
     public Simulation splitTcp() {
         return set("splitTcp", TestOption.SPLIT_TCP, true);
     }
 
-    /** Sets the date, to the second, at which the wall clocks of processes begin. See docs/reference/machine.md. */
+    /** Sets the date, to the second, at which the wall clocks of processes begin. See docs/machine.md. */
     public Simulation date(Instant start) {
         return set("date", TestOption.DATE, start.minusNanos(start.getNano()));
     }
@@ -292,12 +292,12 @@ public final class Simulation {
         return set("firstBoot", TestOption.FIRST_BOOT, true);
     }
 
-    /** Gives JVMs and Python no settings that make their starts cheaper. See docs/reference/machine.md. */
+    /** Gives JVMs and Python no settings that make their starts cheaper. See docs/machine.md. */
     public Simulation plainRuntimes() {
         return set("plainRuntimes", TestOption.PLAIN_RUNTIMES, true);
     }
 
-    /** Preempts the threads of nodes that are processes, to find races. See docs/guides/hunt.md. */
+    /** Preempts the threads of nodes that are processes, to find races. See docs/hunt.md. */
     public Simulation preempt() {
         return set("preempt", TestOption.PREEMPT, true);
     }
@@ -310,7 +310,7 @@ public final class Simulation {
                 .set("machine", TestOption.CLOCK_DRIFT, runsOn.clockDriftPpm());
     }
 
-    /** Sets whether nodes that are processes can reach programs outside the test. See docs/reference/machine.md. */
+    /** Sets whether nodes that are processes can reach programs outside the test. See docs/machine.md. */
     public Simulation network(NetworkMode mode) {
         return set("network", TestOption.NETWORK, mode.name().toLowerCase(Locale.ROOT));
     }
@@ -407,7 +407,7 @@ public final class Simulation {
         return set("leaderLog", TestOption.LEADER_LOG, text);
     }
 
-    /** Sets what a power failure may do to the files of processes. See docs/reference/disk.md. */
+    /** Sets what a power failure may do to the files of processes. See docs/machine.md. */
     public Simulation fileSystem(DiskOptions.FileSystem model) {
         return set("fileSystem", TestOption.FILE_SYSTEM, model.name().toLowerCase(Locale.ROOT));
     }
@@ -492,7 +492,7 @@ public final class Simulation {
     }
 
     /**
-     * Replays the operations and faults of a file, which docs/reference/scenario.md describes. Also uses the file's seed, if it
+     * Replays the operations and faults of a file, which docs/faults.md describes. Also uses the file's seed, if it
      * has one, until another one is set.
      *
      * @throws ScenarioException if the file is not a scenario
@@ -560,7 +560,7 @@ public final class Simulation {
         return Recording.scenarioOf(test, scenario).withFlags(flags);
     }
 
-    /** Runs the test, and draws its messages over time, with the anomalies marked. See docs/reference/debugger.md. */
+    /** Runs the test, and draws its messages over time, with the anomalies marked. See docs/hunt.md. */
     public Spacetime picture() {
         return Recording.draw(planOfSeed(), scenario);
     }

@@ -1,5 +1,5 @@
 # The manual's description of each LibraryChecker, CheckerOption, ObjectModel and assumption of Elle, and of the checks
-# that are named after Maelstrom's workloads. ChecksPageIT generates docs/reference/checks.md from this file, and runs
+# that are named after Maelstrom's workloads. ChecksPageIT generates docs/checks.md from this file, and runs
 # each example against the example node in "node". Among the anomalies, "cycles" stands for all dependency cycles.
 
 checks:
@@ -304,7 +304,7 @@ checks:
     summary: Each request has its side effect exactly once.
     guarantee: >-
       Each acknowledged request has exactly one effect, an indeterminate request has at most one, and a failed request
-      has none. A typical effect is a payment, which a [mock](../guides/own-system.md#mock-a-dependency) can record. An
+      has none. A typical effect is a payment, which a [mock](../application.md#mock-a-dependency) can record. An
       effect that a refund has [undone](workload.md#undoing-an-effect) does not count.
     values: >-
       Each `request` sends a different value, such as `$unique`. `effects` returns a list that has this value once for

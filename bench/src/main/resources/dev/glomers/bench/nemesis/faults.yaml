@@ -1,4 +1,4 @@
-# The manual's description of each Fault. FaultsPageIT generates docs/reference/faults.md from this file.
+# The manual's description of each Fault. FaultsPageIT generates docs/faults.md from this file.
 
 partition:
   summary: The network splits into parts that cannot reach each other.

@@ -1,5 +1,5 @@
 # The manual's description of each built-in workload. BuiltInWorkloadsPageIT generates
-# docs/reference/node-protocol.md from this file. It runs each workload against the example node in "node", and
+# docs/node-protocol.md from this file. It runs each workload against the example node in "node", and
 # takes the sample requests and responses from that test.
 
 broadcast:

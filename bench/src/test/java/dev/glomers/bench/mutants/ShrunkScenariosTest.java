@@ -27,7 +27,7 @@ class ShrunkScenariosTest {
         return Simulation.of("lin-kv", nodes).nodes(3).clients(6).scenario(scenario);
     }
 
-    /** It fails, and docs/reference/scenario.md shows how; with {@code -Dgolden=write} the picture is made anew. */
+    /** It fails, and docs/faults.md shows how; with {@code -Dgolden=write} the picture is made anew. */
     private static void assertFailsAsShown(Simulation wrong, String name) throws IOException {
         wrong.run().assertInvalid();
         Path picture = PICTURES.resolve(name + ".svg");

@@ -31,7 +31,7 @@ record FirstExperiment(Path directory) {
     static final String PLACEHOLDER_KEYS = """
             requests:
               # This request only shows that the service starts and responds. To find bugs, replace it with requests
-              # that write and read your data, and check what must hold: see Glomers' docs/guides/own-system.md.
+              # that write and read your data, and check what must hold: see Glomers' docs/application.md.
               %1$s: {read-only: true, http: GET /, ok: [200, 204, 301, 302, 303, 307, 308, 401, 403, 404, 405], result: $status}
             check: {convergence: {read: %1$s}}
             """.formatted(ExperimentText.PLACEHOLDER);

@@ -76,7 +76,7 @@ record FirstWorkload(Path file, WorkloadGeneration.Choices choices, PrintWriter 
             say(nothing.summary());
             say("Wrote no workload to " + file + ", since a test needs a write that has an effect.");
             if (nothing.bodies().isEmpty()) {
-                say("Next: remove the causes as in Glomers' docs/reference/init.md#coverage, and run: " + command());
+                say("Next: remove the causes as in Glomers' docs/init.md#coverage, and run: " + command());
             } else {
                 advise(nothing.bodies());
             }
@@ -92,13 +92,13 @@ record FirstWorkload(Path file, WorkloadGeneration.Choices choices, PrintWriter 
             say(
                     "Wrote " + file
                             + " with only a placeholder request, because the system could not be asked for an OpenAPI description.");
-            say("Glomers' docs/guides/own-system.md says how to change a service or leave it out. Then run: "
+            say("Glomers' docs/application.md says how to change a service or leave it out. Then run: "
                     + command());
             return ExitCode.MET;
         }
         say(((Result.NoDescription) result).why());
         say("Wrote " + file + " with a placeholder request. See whether the system responds: glomers run " + name);
-        say("To find bugs, replace that request with your own, as in Glomers' docs/guides/own-system.md.");
+        say("To find bugs, replace that request with your own, as in Glomers' docs/application.md.");
         return ExitCode.MET;
     }
 

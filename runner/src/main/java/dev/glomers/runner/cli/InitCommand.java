@@ -201,7 +201,7 @@ final class InitCommand extends GlomersCommand {
         if (choices.server().isEmpty() && !choices.leftOut().isEmpty()) {
             choices.sentences().forEach(sentence -> err().println(Terminal.printable(sentence)));
             throw new UserError(
-                    "glomers init: found no service that can be simulated; docs/reference/compose.md#what-is-not-supported says how to keep one");
+                    "glomers init: found no service that can be simulated; docs/experiment-file.md#what-is-not-supported says how to keep one");
         }
         String text = experiment.ofCompose(files, choices);
         write(text);

@@ -28,11 +28,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
- * Holds docs/guides/ci.md and what it refers to in .github: plays their scripts with a launcher that only notes what it is
+ * Holds docs/ci.md and what it refers to in .github: plays their scripts with a launcher that only notes what it is
  * given, and has the real command line read that.
  */
 final class ContinuousIntegrationIT {
-    private static final Path DOCUMENT = Path.of("../docs/guides/ci.md");
+    private static final Path DOCUMENT = Path.of("../docs/ci.md");
     private static final Path ACTION = Path.of("../.github/actions/challenges/action.yml");
     private static final Path WORKFLOW = Path.of("../.github/workflows/challenges.yml");
 

@@ -63,7 +63,7 @@ final class RunCommandIT {
 
     @Test
     void theManualHasTheRuleForTheEngineAsTheHelpDoes() throws IOException {
-        String manual = Files.readString(Path.of("../docs/guides/maelstrom.md"));
+        String manual = Files.readString(Path.of("../docs/experiments.md"));
         assertTrue(manual.replaceAll("\\s+", " ").contains(EngineChoice.RULE), EngineChoice.RULE);
     }
 

@@ -87,7 +87,7 @@ final class SecretsIT {
     /** Applies the patterns of the guide's artifact in their order, as GitHub does. */
     private static Set<String> uploaded(TestProject project) throws IOException {
         Matcher step = Pattern.compile("(?s)upload-artifact.*?path: \\|\n(.*?)```")
-                .matcher(Files.readString(Path.of("../docs/guides/ci.md")));
+                .matcher(Files.readString(Path.of("../docs/ci.md")));
         assertTrue(step.find());
         Set<String> files = new TreeSet<>();
         for (String pattern : step.group(1).lines().map(String::strip).toList()) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(1800)
 final class ComposeTutorialIT {
     private static final Path SHOP = Command.project().resolve("experiments/systems/shop");
-    private static final String TUTORIAL = "docs/tutorials/compose.md";
+    private static final String TUTORIAL = "docs/application.md";
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```\\w+\n(.*?)^```$");
 
     /** The id of a card, the number of a connection or of an instance of the application, or a time. */
@@ -56,7 +56,7 @@ final class ComposeTutorialIT {
         assertExcerpt(
                 block(TUTORIAL, "check: serial"),
                 Files.readString(shell.directory().resolve("experiment.yaml")));
-        for (String page : List.of(TUTORIAL, "README.md", "docs/reference/serial.md")) {
+        for (String page : List.of(TUTORIAL, "README.md", "docs/init.md")) {
             assertExcerpt(block(page, "A then B"), outputs.get(1));
         }
         assertTrue(outputs.get(2).contains("✓ valid"), outputs.get(2));
@@ -79,7 +79,7 @@ final class ComposeTutorialIT {
         copyShop(shell.directory());
         List<String> outputs = new ArrayList<>();
         for (Tutorial.Step step :
-                Tutorial.read("tutorials/compose.md#" + anchor, "javascript").steps()) {
+                Tutorial.read("application.md#" + anchor, "javascript").steps()) {
             if (step instanceof Tutorial.Edit edit) {
                 edit.applyIn(shell.directory());
             } else if (step instanceof Tutorial.Command command) {

@@ -71,7 +71,7 @@ final class DockerDocumentsIT {
         List<DocumentedCommands> blocks = DocumentedCommands.all().stream()
                 .filter(block -> block.whyNotRun()
                         .map(DocumentedCommands.NEEDS_DOCKER::equals)
-                        .orElse(block.location().startsWith("docs/guides/maelstrom.md:")))
+                        .orElse(block.location().startsWith("docs/experiments.md:")))
                 .toList();
         assertFalse(blocks.isEmpty());
         return blocks.stream().map(block -> dynamicTest(block.location(), () -> run(block.script())));
@@ -92,8 +92,8 @@ final class DockerDocumentsIT {
     /** A folder with the Dockerfile of the page, and with a node that needs the package from it. */
     private Path withNodeAndDockerfile() throws IOException {
         Matcher documented =
-                DOCKERFILE.matcher(Files.readString(Command.project().resolve("docs/guides/maelstrom.md")));
-        assertTrue(documented.find(), "docs/guides/maelstrom.md has no Dockerfile that begins with FROM glomers");
+                DOCKERFILE.matcher(Files.readString(Command.project().resolve("docs/experiments.md")));
+        assertTrue(documented.find(), "docs/experiments.md has no Dockerfile that begins with FROM glomers");
         Path folder =
                 Files.createDirectories(Path.of("target", "documented-image").toAbsolutePath());
         Files.writeString(folder.resolve("Dockerfile"), "FROM " + IMAGE + "\n" + documented.group(1));

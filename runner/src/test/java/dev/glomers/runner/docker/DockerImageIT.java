@@ -250,7 +250,7 @@ final class DockerImageIT {
                   - {name: broadcast, workload: broadcast, node: broadcast}
                 """);
         Map<String, Integer> seen = new TreeMap<>();
-        // As in the table of docs/guides/maelstrom.md: null is a folder that does not exist.
+        // As in the table of docs/experiments.md: null is a folder that does not exist.
         for (String owner : Arrays.asList("4321:4322", null, "0:0", "1000:1000")) {
             Path results = folder.resolve("results of " + String.valueOf(owner).replace(":", "-"));
             if (owner != null) {

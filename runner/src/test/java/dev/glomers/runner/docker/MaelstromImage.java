@@ -19,7 +19,7 @@ import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream
 import org.apache.commons.io.file.PathUtils;
 
 /**
- * The whole image, built once for all tests, as docs/guides/maelstrom.md says for a machine that can't reach GitHub. The release
+ * The whole image, built once for all tests, as docs/experiments.md says for a machine that can't reach GitHub. The release
  * of Maelstrom contains {@link MaelstromStandIn}. Glomers does not know this, and treats it like Maelstrom.
  */
 final class MaelstromImage {

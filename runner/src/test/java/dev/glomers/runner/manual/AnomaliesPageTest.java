@@ -26,9 +26,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Generates docs/reference/checks.md from the kinds that the checkers declare. */
+/** Generates docs/checks.md from the kinds that the checkers declare. */
 final class AnomaliesPageTest {
-    private static final String PAGE = "reference/checks.md";
+    private static final String PAGE = "checks.md";
 
     /** The kinds that do not belong to a particular check. */
     private static final List<AnomalyKind> OF_ANY_TEST = List.of(

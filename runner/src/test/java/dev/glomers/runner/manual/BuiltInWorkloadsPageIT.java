@@ -31,11 +31,11 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Generates docs/reference/node-protocol.md from the list of workloads and from workloads.yaml. Each workload must
+ * Generates docs/node-protocol.md from the list of workloads and from workloads.yaml. Each workload must
  * be valid with the example node that the page names, and the page shows messages from that test.
  */
 final class BuiltInWorkloadsPageIT {
-    private static final String PAGE = "reference/node-protocol.md";
+    private static final String PAGE = "node-protocol.md";
     private static final Descriptions WORKLOADS = Descriptions.beside(Workloads.class, "workloads.yaml");
     private static final int NODES = 3;
 

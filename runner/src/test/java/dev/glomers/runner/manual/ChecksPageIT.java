@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Generates docs/reference/checks.md from the lists of checks and from checks.yaml, and runs the page's examples. */
+/** Generates docs/checks.md from the lists of checks and from checks.yaml, and runs the page's examples. */
 final class ChecksPageIT {
-    private static final String PAGE = "reference/checks.md";
+    private static final String PAGE = "checks.md";
 
     static List<String> checks() {
         return CheckDescriptions.names();

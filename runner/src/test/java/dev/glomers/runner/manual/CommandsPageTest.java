@@ -24,9 +24,9 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Checks the {@code --help} of {@code glomers} and {@code bench}, and generates docs/reference/commands.md from it. */
+/** Checks the {@code --help} of {@code glomers} and {@code bench}, and generates docs/README.md from it. */
 final class CommandsPageTest {
-    private static final String PAGE = "reference/commands.md";
+    private static final String PAGE = "README.md";
     private static final int TERMINAL_WIDTH = 80;
     private static final Pattern PAGE_OF_MANUAL = Pattern.compile("docs/[\\w/-]+\\.md");
     private static final PrintWriter NOWHERE = new PrintWriter(Writer.nullWriter());

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows docs/guides/debug.md. What gdb prints depends on its version, so the guide shows excerpts: their lines must
+ * Follows docs/hunt.md. What gdb prints depends on its version, so the guide shows excerpts: their lines must
  * appear in this order, and an ellipsis stands for any text.
  */
 @Tag("long")
@@ -41,7 +41,7 @@ final class DebugGuideIT {
             Files.copy(EXAMPLE.resolve(file), shell.directory().resolve(file));
         }
 
-        for (Tutorial.Step step : Tutorial.read("guides/debug.md", "").steps()) {
+        for (Tutorial.Step step : Tutorial.read("hunt.md", "").steps()) {
             if (step instanceof Tutorial.Edit edit) {
                 edit.applyIn(shell.directory());
             } else if (step instanceof Tutorial.Command command) {

@@ -18,6 +18,6 @@ final class DebuggerPageTest {
                 .collect(Collectors.joining());
 
         assertTrue(
-                Files.readString(Path.of("../docs/reference/debugger.md")).contains("|---|---|\n" + rows + "\n"), rows);
+                Files.readString(Path.of("../docs/hunt.md")).contains("|---|---|\n" + rows + "\n"), rows);
     }
 }

@@ -19,12 +19,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the environment variables and system properties in docs/reference/machine.md with the names that occur in the
+ * Compares the environment variables and system properties in docs/machine.md with the names that occur in the
  * Java sources, the tracer and the scripts. The page lists only those that users set or read.
  */
 final class EnvironmentPageTest {
     private static final Path PROJECT = Path.of("..");
-    private static final Path PAGE = PROJECT.resolve("docs/reference/machine.md");
+    private static final Path PAGE = PROJECT.resolve("docs/machine.md");
 
     private static final List<String> SCRIPT_DIRECTORIES =
             List.of("node/bin", "bench/bin", "runner/bin", "docker", ".mvn/wrapper");
@@ -69,9 +69,9 @@ final class EnvironmentPageTest {
         SortedMap<String, Path> missing = new TreeMap<>(used);
         missing.keySet().removeIf(name -> !name.startsWith("GLOMERS_") || INTERNAL.contains(name));
         missing.keySet().removeAll(listed);
-        assertTrue(missing.isEmpty(), "docs/reference/machine.md lacks these variables: " + missing);
+        assertTrue(missing.isEmpty(), "docs/machine.md lacks these variables: " + missing);
         listed.removeAll(used.keySet());
-        assertEquals(Set.of(), listed, "docs/reference/machine.md lists variables that nothing uses");
+        assertEquals(Set.of(), listed, "docs/machine.md lists variables that nothing uses");
     }
 
     @Test

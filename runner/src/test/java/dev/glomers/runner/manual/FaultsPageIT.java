@@ -26,9 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Generates docs/reference/faults.md from {@link Fault} and its faults.yaml, and runs the page's scenarios. */
+/** Generates docs/faults.md from {@link Fault} and its faults.yaml, and runs the page's scenarios. */
 final class FaultsPageIT {
-    private static final String PAGE = "reference/faults.md";
+    private static final String PAGE = "faults.md";
     private static final Descriptions FAULTS = Descriptions.beside(Fault.class, "faults.yaml");
 
     @Test

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Generates the table of docs/reference/results.md from {@link Metric} and its metrics.txt. */
+/** Generates the table of docs/results.md from {@link Metric} and its metrics.txt. */
 final class MetricsPageTest {
     @Test
     void thePageDescribesEveryMetric() throws IOException {
@@ -21,7 +21,7 @@ final class MetricsPageTest {
                         described(metric.label(), metric.help())))
                 .toList();
         String table = GeneratedSection.table(List.of("metric", "unit", "better", "description"), rows);
-        GeneratedSection.check("reference/results.md", "metrics", table);
+        GeneratedSection.check("results.md", "metrics", table);
     }
 
     private static String unit(Metric metric) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Generates the table of docs/explanation/limits.md from the files system.json in experiments/servers. */
+/** Generates the table of docs/limits.md from the files system.json in experiments/servers. */
 final class ServersPageTest {
     private static final Path SERVERS = Path.of("../experiments/servers");
 
@@ -32,7 +32,7 @@ final class ServersPageTest {
                     system.required("language").asString()));
         }
         List<String> header = List.of("system", "version", "language");
-        GeneratedSection.check("explanation/limits.md", "servers", GeneratedSection.table(header, rows));
+        GeneratedSection.check("limits.md", "servers", GeneratedSection.table(header, rows));
     }
 
     @Test

@@ -16,9 +16,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Generates the tables of docs/reference/results.md from the Javadoc comments of the enum constants. */
+/** Generates the tables of docs/results.md from the Javadoc comments of the enum constants. */
 final class StatusesPageTest {
-    private static final String PAGE = "reference/results.md";
+    private static final String PAGE = "results.md";
 
     @Test
     void thePageDescribesEveryStatus() throws IOException {

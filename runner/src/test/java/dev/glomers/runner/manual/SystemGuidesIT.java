@@ -25,7 +25,7 @@ final class SystemGuidesIT {
         Shell shell = new Shell(directory);
 
         Walkthrough.follow(
-                Tutorial.read("tutorials/http-service.md", "python"), shell.directory(), shell, Mode.requested());
+                Tutorial.read("application.md", "python"), shell.directory(), shell, Mode.requested());
     }
 
     @Test
@@ -39,7 +39,7 @@ final class SystemGuidesIT {
             return result;
         };
 
-        Walkthrough.follow(Tutorial.read("guides/adapter.md", "python"), shell.directory(), recording, Mode.COMPARE);
+        Walkthrough.follow(Tutorial.read("server.md", "python"), shell.directory(), recording, Mode.COMPARE);
 
         assertTrue(Pattern.compile("(?m)^  ✗ .*everysec ").matcher(output).find(), output::toString);
         assertTrue(Pattern.compile("✗ 1 of 2 tests meet").matcher(output).find(), output::toString);

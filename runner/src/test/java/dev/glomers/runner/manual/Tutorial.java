@@ -97,8 +97,8 @@ public record Tutorial(Path page, String text, List<Step> steps) {
     /**
      * Reads the steps for a reader who has chosen one language.
      *
-     * @param name the path of the page in the manual, such as {@code tutorials/java.md}. With an anchor, as in {@code
-     *     guides/debug.md#replay-the-test}, only that section and its subsections are read.
+     * @param name the path of the page in the manual, such as {@code java.md}. With an anchor, as in {@code
+     *     hunt.md#replay-the-test}, only that section and its subsections are read.
      */
     public static Tutorial read(String name, String language) throws IOException {
         String[] pageAndAnchor = name.split("#", 2);

@@ -41,7 +41,7 @@ final class TutorialsIT {
     @Tag("long")
     void aNodeInPythonGetsToChallenge3c() throws Exception {
         assumeInstalled("python3");
-        follow("tutorials/gossip-glomers.md", "python");
+        follow("challenges.md", "python");
     }
 
     @Test
@@ -50,13 +50,13 @@ final class TutorialsIT {
     void aNodeInGoGetsToChallenge3cWithTheSameOutputs() throws Exception {
         assumeInstalled("go");
         assumeTrue(Mode.requested() == Mode.COMPARE, "the page shows the outputs of the node in Python");
-        follow("tutorials/gossip-glomers.md", "go");
+        follow("challenges.md", "go");
     }
 
     @Test
     void aSetInJavaLosesElementsUntilItSyncsBeforeItAcknowledges() throws Exception {
         Walkthrough.follow(
-                Tutorial.read("tutorials/java.md", "java"), directory, new MavenStandIn(directory), Mode.requested());
+                Tutorial.read("java.md", "java"), directory, new MavenStandIn(directory), Mode.requested());
 
         String junit = Files.readString(Path.of("../pom.xml")).replaceAll("(?s).*<junit.version>(.*?)<.*", "$1");
         assertTrue(

@@ -25,8 +25,8 @@ final class YamlReferenceTest {
     void theExperimentPageHasEveryKey() throws IOException {
         for (KeyTable table : ExperimentKeys.all()) {
             String page = List.of("init", "coverage").contains(table.name())
-                    ? "reference/init.md"
-                    : "reference/experiment.md";
+                    ? "init.md"
+                    : "experiment-file.md";
             GeneratedSection.check(page, table.name(), markdown(table));
         }
     }
@@ -34,13 +34,13 @@ final class YamlReferenceTest {
     @Test
     void theServicesPageHasEveryKey() throws IOException {
         for (KeyTable table : ServiceKeys.all()) {
-            GeneratedSection.check("reference/services.md", table.name(), markdown(table));
+            GeneratedSection.check("experiment-file.md", table.name(), markdown(table));
         }
     }
 
     @Test
     void theComposePageHasEveryKey() throws IOException {
-        GeneratedSection.check("reference/compose.md", ComposeSystem.KEY, markdown(ComposeSystem.KEYS));
+        GeneratedSection.check("experiment-file.md", ComposeSystem.KEY, markdown(ComposeSystem.KEYS));
     }
 
     @Test
@@ -48,9 +48,9 @@ final class YamlReferenceTest {
         for (KeyTable table : WorkloadKeys.all()) {
             if (List.of("sql-request", "redis-request", "database").contains(table.name())) {
                 String markdown = markdown(table, "in an [HTTP request](workload.md#http-requests)");
-                GeneratedSection.check("reference/databases.md", table.name(), markdown);
+                GeneratedSection.check("workload-file.md", table.name(), markdown);
             } else {
-                GeneratedSection.check("reference/workload.md", table.name(), markdown(table));
+                GeneratedSection.check("workload-file.md", table.name(), markdown(table));
             }
         }
     }
@@ -85,7 +85,7 @@ final class YamlReferenceTest {
             rows.add(List.of(code(option.label()), values(option), byDefault, inMaelstrom(option), description));
         }
         List<String> header = List.of("option", "values", "default", "in Maelstrom", "description");
-        GeneratedSection.check("reference/experiment.md", "options", GeneratedSection.table(header, rows));
+        GeneratedSection.check("experiment-file.md", "options", GeneratedSection.table(header, rows));
     }
 
     private static String markdown(KeyTable table) {
@@ -134,7 +134,7 @@ final class YamlReferenceTest {
     void theOptionsPageListsTheConsistencyModels() throws IOException {
         OptionDomain.SomeOf models = (OptionDomain.SomeOf) TestOption.CONSISTENCY_MODELS.domain();
         String sentence = "The models are " + enumerate(models.names()) + ".";
-        GeneratedSection.check("reference/experiment.md", "consistency-models", GeneratedSection.paragraph(sentence));
+        GeneratedSection.check("experiment-file.md", "consistency-models", GeneratedSection.paragraph(sentence));
     }
 
     /** Says whether Maelstrom has the option, or which of the option's values it has. */

@@ -15,7 +15,7 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * How a request is sent over HTTP, and what a response means for its op. docs/reference/workload.md has the table.
+ * How a request is sent over HTTP, and what a response means for its op. docs/workload-file.md has the table.
  *
  * @param name the name of the request in the workload, for messages to the user
  * @param isReadOnly whether the request has no effect, so that a client may repeat it

@@ -1,4 +1,4 @@
-/** Workloads that users define in YAML or Java. docs/reference/workload.md describes them. */
+/** Workloads that users define in YAML or Java. docs/workload-file.md describes them. */
 @NullMarked
 package dev.glomers.bench.input.workload;
 

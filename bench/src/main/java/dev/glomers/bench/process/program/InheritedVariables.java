@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * <p>Any variable can change a history, even one that the node never reads: it moves the stack, and a runtime that
  * copies the environment collects its garbage at another moment. But nodes may be configured by variables that the user
  * has exported. So a node inherits the variables of runtimes and servers, those that its own files mention, and those
- * that the user lists. docs/reference/machine.md states the rule.
+ * that the user lists. docs/machine.md states the rule.
  */
 public final class InheritedVariables {
     /** The user lists further names in this variable, separated by commas. A star matches any text. */

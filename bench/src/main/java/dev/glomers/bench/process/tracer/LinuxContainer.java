@@ -107,7 +107,7 @@ public record LinuxContainer(String image, String id) {
         command.add(id);
         command.addAll(List.of("-XX:+UseParallelGC", "-XX:MaxRAMPercentage=50", "-Xlog:disable", javaOption));
         command.add("-D" + SearchPath.INSTALL_ADVICE_PROPERTY + "=add it to the image " + image
-                + ", as docs/guides/maelstrom.md shows; for Python, Ruby, Node.js, Elixir and Erlang, run " + BUILD);
+                + ", as docs/experiments.md shows; for Python, Ruby, Node.js, Elixir and Erlang, run " + BUILD);
         command.addAll(Launchers.properties());
         command.add("-D" + Launchers.TRACER_PROPERTY + "=" + TRACER);
         if (hasImages) {

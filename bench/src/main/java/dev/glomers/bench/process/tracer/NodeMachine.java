@@ -13,7 +13,7 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The machine that the tracer shows a node: its network, its host name and its directories. docs/reference/machine.md
+ * The machine that the tracer shows a node: its network, its host name and its directories. docs/machine.md
  * describes it. Create one for each life of the node.
  */
 final class NodeMachine {

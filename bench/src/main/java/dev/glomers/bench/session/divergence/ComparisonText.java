@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** Describes a {@link ReplayComparison} for people. */
 public record ComparisonText(ReplayComparison comparison) {
-    public static final String GUIDE = "docs/guides/troubleshooting.md#find-out-why-a-test-does-not-reproduce";
+    public static final String GUIDE = "docs/troubleshooting.md#find-out-why-a-test-does-not-reproduce";
 
     /** What makes a protocol in this JVM nondeterministic. */
     public static final String ADVICE_FOR_PROTOCOLS =

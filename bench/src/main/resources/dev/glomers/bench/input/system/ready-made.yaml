@@ -1,4 +1,4 @@
-# The services that an experiment can name with "use". docs/reference/services.md lists them.
+# The services that an experiment can name with "use". docs/experiment-file.md lists them.
 #
 # Each has the keys of keys.txt. Those below "on-machine" are added if it runs this machine's programs, and those below
 # "in-image" if it runs in the project's official image. The entries of "env" add up. There are three more keys:

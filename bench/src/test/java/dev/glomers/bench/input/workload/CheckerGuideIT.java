@@ -18,9 +18,9 @@ import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compiles and runs the checker of docs/guides/workload.md. */
+/** Compiles and runs the checker of docs/application.md. */
 final class CheckerGuideIT {
-    private static final Path MANUAL = Path.of("../docs/guides/workload.md");
+    private static final Path MANUAL = Path.of("../docs/application.md");
 
     @TempDir
     private Path folder = Path.of("");

@@ -97,7 +97,7 @@ class HttpWorkloadTest {
                 + (end.type() == OpType.OK ? " " + Edn.write(end.value()) : "");
     }
 
-    /** The table of docs/reference/workload.md. */
+    /** The table of docs/workload-file.md. */
     @ParameterizedTest
     @CsvSource({
         "200 OK, ok 7, ok 1",

@@ -116,7 +116,7 @@ final class PlanSchemaTest {
 
     @Test
     void theDocumentsExampleCanBeLoadedAndIsStoredInTheSameFormat(@TempDir Path directory) throws IOException {
-        String example = Files.readString(Path.of("../../docs/reference/results.md"))
+        String example = Files.readString(Path.of("../../docs/results.md"))
                 .split("```json\n", -1)[1]
                 .split("```", -1)[0];
         assertEquals(List.of(), errors(example));

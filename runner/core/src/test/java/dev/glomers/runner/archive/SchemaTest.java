@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is written is what docs/reference/results.md and its schemas say; what was written before is still read. */
+/** What is written is what docs/results.md and its schemas say; what was written before is still read. */
 final class SchemaTest {
     @TempDir
     private Path folder;

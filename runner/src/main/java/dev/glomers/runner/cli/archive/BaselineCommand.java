@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
                 Choose the run that later runs are compared with.
 
                 A baseline is a run of an experiment that `glomers compare --baseline` uses as its base. See
-                docs/guides/experiment.md.
+                docs/experiments.md.
                 """)
 public final class BaselineCommand extends ArchiveCommand {
     @Override

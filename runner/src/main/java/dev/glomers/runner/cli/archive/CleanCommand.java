@@ -49,7 +49,7 @@ import picocli.CommandLine.Parameters;
                 temporary files. It then touches neither results nor running commands.
 
                 To delete or compress results, choose one of --keep, --remove, --stores, --pack and --unpack. A store
-                is the directory with the history, logs and pictures of one test. See docs/guides/experiment.md.
+                is the directory with the history, logs and pictures of one test. See docs/experiments.md.
                 """, footer = """
                 # Delete old runs, and keep the newest 30 of each experiment.
                 glomers clean --keep 30

@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
                 Compare runs with the first one, or with a baseline.
 
                 The command lists the clear differences, the largest first, and says how large a change the repeats
-                could have shown. The runs may have used different engines. See docs/guides/experiment.md.
+                could have shown. The runs may have used different engines. See docs/experiments.md.
 
                 With --threshold, the exit code is 1 if a verdict got worse, or if a metric is shown to be worse by
                 more than the threshold, in one configuration or over the configurations of a case. It is 4 if results are

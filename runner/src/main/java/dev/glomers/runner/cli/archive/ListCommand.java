@@ -36,7 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
                 List the runs and hunts in the archive, newest first.
 
                 A run is one execution of an experiment. A hunt is a search that tests an experiment with many seeds.
-                See docs/guides/experiment.md.
+                See docs/experiments.md.
                 """)
 public final class ListCommand extends ArchiveCommand {
     private static final TextTable<Row> RUNS = table("run", "met", "engine");

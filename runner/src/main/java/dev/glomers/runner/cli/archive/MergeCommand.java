@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 
                 A shard is the part of the work that one machine did with --shard. The command refuses shards that
                 differ in their experiment, engine, harness, jars or seed, and names any shards that are missing. Its
-                exit code judges the merged results. See docs/guides/ci.md.
+                exit code judges the merged results. See docs/ci.md.
                 """, footer = """
                 glomers merge shard-1 shard-2 shard-3
                 """)

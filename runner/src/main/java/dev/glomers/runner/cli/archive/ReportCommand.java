@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
                 Write the report of a run or a hunt again.
 
                 The command runs no tests. It also updates the archive's `index.html`. See
-                docs/reference/results.md#reports.
+                docs/results.md#reports.
                 """)
 public final class ReportCommand extends ArchiveCommand {
     @Parameters(

@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
                 List or build the images of the docker engine.
 
                 Without a subcommand, the command lists the images of Glomers that the Docker daemon has. See
-                docs/guides/maelstrom.md.
+                docs/experiments.md.
                 """,
         subcommands = ImageBuildCommand.class,
         customSynopsis = "glomers image [build] [OPTIONS]")

@@ -33,7 +33,7 @@ record ImageLanguages(String image, String build, Predicate<String> hasProgram, 
     private static final Set<String> IN_EVERY_IMAGE = Set.of("sh", "/bin/sh", "env");
 
     private static final String OWN_IMAGE = "add its package with docker build --build-arg PACKAGES=NAME, or see"
-            + " docs/guides/maelstrom.md, which shows how to build an image that has it";
+            + " docs/experiments.md, which shows how to build an image that has it";
 
     /**
      * A warning for each thing that is missing.

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
                 Install or upgrade Glomers.
 
                 The command copies Glomers to `lib/glomers` under the prefix, and puts the commands `glomers` and
-                `bench` into `bin`. See docs/guides/install.md.
+                `bench` into `bin`. See docs/README.md.
                 """)
 public final class InstallCommand extends GlomersCommand {
     @Mixin

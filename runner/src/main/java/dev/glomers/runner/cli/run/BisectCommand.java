@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
                 always uses the experiment as it is now, and does not change your working tree.
 
                 If a configuration fails only with some seeds, each commit is tested with many seeds. Commits whose node cannot
-                be built or started are skipped. See docs/guides/experiment.md.
+                be built or started are skipped. See docs/experiments.md.
                 """, footer = """
                 glomers bisect my-experiment.yaml --good v1.0
                 glomers bisect gossip-glomers --node ./my-node --build make \\

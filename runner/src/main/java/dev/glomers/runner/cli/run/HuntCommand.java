@@ -69,7 +69,7 @@ import picocli.CommandLine.Option;
                 A hunt tests the configurations of an experiment with many seeds, on all cores, and keeps only the tests that
                 fail. A configuration is one combination of the experiment's parameters. On the simulator, the hunt shrinks
                 failures to scenarios, which are text files that script a few requests and faults. See
-                docs/guides/hunt.md.
+                docs/hunt.md.
 
                 Each failure is reported once, by its signature. Those that are listed in `known-failures.yaml` beside
                 the experiment do not count. For a built-in experiment, that file can be in the current directory.

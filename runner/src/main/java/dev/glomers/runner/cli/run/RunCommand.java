@@ -70,7 +70,7 @@ import picocli.CommandLine.Option;
 
                 An experiment is a YAML file that describes a matrix of tests, and each combination of its parameters
                 is a configuration. A run tests each of them, and grades each test by its expectations. See
-                docs/guides/experiment.md.
+                docs/experiments.md.
 
                 Ctrl-C stops the run and kills the running tests. The report then covers the finished tests, and
                 --resume continues the run.
@@ -160,7 +160,7 @@ public final class RunCommand extends ArchiveCommand {
             description = "Shorten each test to at most "
                     + Cell.QUICK_SECONDS
                     + " s, and inject faults more often. Quick tests miss some rare bugs. See"
-                    + " docs/guides/maelstrom-node.md.")
+                    + " docs/challenges.md.")
     private boolean isQuick;
 
     @Option(

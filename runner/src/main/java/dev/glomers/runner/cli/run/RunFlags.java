@@ -47,7 +47,7 @@ final class RunFlags {
             names = "--twice",
             description = "Run each test twice, record the system calls of its nodes, and name the first divergence."
                     + " A test misses its expectations if its two runs have different histories. This needs"
-                    + " virtual time. See docs/guides/troubleshooting.md#find-out-why-a-test-does-not-reproduce.")
+                    + " virtual time. See docs/troubleshooting.md#find-out-why-a-test-does-not-reproduce.")
     private boolean runsTwice;
 
     @Option(

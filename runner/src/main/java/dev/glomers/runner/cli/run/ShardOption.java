@@ -25,7 +25,7 @@ final class ShardOption {
             paramLabel = "I/N",
             description = "Do only the Ith of N parts, so that N machines can share the work. A run divides its"
                     + " tests, and a hunt divides its seeds. For schedulers that count from 0, `0/N` means"
-                    + " `N/N`. `glomers merge` joins the parts. See docs/guides/ci.md.")
+                    + " `N/N`. `glomers merge` joins the parts. See docs/ci.md.")
     private @Nullable String shard;
 
     @Option(

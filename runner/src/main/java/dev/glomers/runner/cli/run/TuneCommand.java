@@ -49,7 +49,7 @@ import picocli.CommandLine.Option;
 
                 The command looks for the parameter values that minimize a metric while the node still meets all
                 expectations. The experiment's key `tune` says which parameters may change, and in which ranges. The
-                same seed finds the same values on any number of cores. See docs/guides/experiment.md.
+                same seed finds the same values on any number of cores. See docs/experiments.md.
                 """, footer = """
                 glomers tune my-experiment.yaml --minimize msgs-per-op --trials 100
                 """)

@@ -47,7 +47,7 @@ public final class ExperimentArgument {
 
     private static final Sentences ONLY_PLACEHOLDER = new Sentences(
             "The workload has only the placeholder request of glomers init, so a test shows only that the system responds",
-            "write requests and a check, as in Glomers' docs/guides/own-system.md");
+            "write requests and a check, as in Glomers' docs/application.md");
 
     private static final Sentences LEFTOVER_EXPECTATIONS = new Sentences(
             "The experiment expects the verdict unknown, as glomers init wrote it for its placeholder, so a valid test fails",

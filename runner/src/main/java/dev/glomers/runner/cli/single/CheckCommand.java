@@ -43,7 +43,7 @@ import tools.jackson.databind.node.ObjectNode;
                 the flags, or else from the store that contains the history, or else guesses them from the ops.
 
                 The exit code is 0 if the history is valid, 1 if it is invalid, and 4 if there is no verdict. See
-                docs/guides/check-a-history.md.
+                docs/checks.md.
                 """, footer = """
                 glomers check history.edn --checker linearizable --model cas-register
                 glomers check my-experiment.yaml --cell nemesis=partition --strict

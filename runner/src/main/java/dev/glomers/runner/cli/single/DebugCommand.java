@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
                 `glomers replay` takes. The prompt's command `help` lists its commands.
 
                 The exit code is 0 if all commands were carried out, and 4 if the test has no failure to stop at, or
-                its replays differ. See docs/reference/debugger.md.
+                its replays differ. See docs/hunt.md.
                 """,
         footer = """
                 glomers debug results/tests/store/latest
@@ -85,7 +85,7 @@ public final class DebugCommand extends SingleTestCommand {
     ExitCode run(LoadedTest loaded) throws IOException, InterruptedException {
         if (loaded.test().plan().clock() != TestPlan.Clock.VIRTUAL) {
             throw new UserError("This test runs on the real clock, so it cannot be stopped or repeated."
-                    + "\n    glomers debug needs virtual time: see docs/explanation/determinism.md");
+                    + "\n    glomers debug needs virtual time: see docs/concepts.md");
         }
         Reference reference = Reference.of(loaded.test());
         boolean isStored = new StoredComparison(loaded, Path.of(arguments.target()), reference).print(terminal());

@@ -47,7 +47,7 @@ import picocli.CommandLine.Option;
                 as the bug is there. Keep a failure before you fix it.
 
                 The exit code is 0 if the file was written, and 4 if the test does not fail. See
-                docs/guides/debug.md#keep-a-bug-fixed.
+                docs/hunt.md#keep-a-bug-fixed.
                 """,
         footer = """
                 glomers keep shrunk.txt
@@ -184,7 +184,7 @@ public final class KeepCommand extends SingleTestCommand {
         return RegressionDraft.of(kept.plan(), kept.scenario(), settings, whole)
                 .orElseThrow(() -> new UserError("The test showed " + bug + ", but not when it ran again from its new"
                         + " file, so nothing was kept\n    if its experiment has changed since, find the failure again;"
-                        + " otherwise see docs/guides/troubleshooting.md#find-out-why-a-test-does-not-reproduce"));
+                        + " otherwise see docs/troubleshooting.md#find-out-why-a-test-does-not-reproduce"));
     }
 
     private Path fileOf(String test) {

@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
 
                 Times are seconds from the first operation, as in explanations and diagrams, so the start of
                 the nodes has negative times. If the store lacks something that you ask for, the command replays
-                the test to get it. See docs/reference/debugger.md.
+                the test to get it. See docs/hunt.md.
                 """, footer = """
                 glomers logs results/tests/store/latest
                 glomers logs shop.yaml --cell ledger --node db --grep ERROR

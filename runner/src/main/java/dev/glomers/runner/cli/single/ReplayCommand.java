@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
                 history was not kept, it compares only the verdicts.
 
                 The exit code is 0 if the new test passes, 1 if it fails, and 4 if there is no verdict, or if
-                --all-orders did not finish. See docs/guides/debug.md.
+                --all-orders did not finish. See docs/hunt.md.
                 """,
         footer = """
                 glomers replay results/tests/store/latest --node ./fixed.py

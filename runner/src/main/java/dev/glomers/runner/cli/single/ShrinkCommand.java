@@ -41,7 +41,7 @@ import tools.jackson.databind.node.ObjectNode;
                 stop the search with Ctrl-C.
 
                 The exit code is 0 if a scenario was written, and 4 if the test does not fail. See
-                docs/guides/debug.md.
+                docs/hunt.md.
                 """,
         footer = """
                 glomers shrink results/tests/store/latest

@@ -36,7 +36,7 @@ public final class TestArguments {
             arity = "0..1",
             paramLabel = LABEL,
             description = STORED + " For `test` and `shrink`, it can also be a workload. See"
-                    + " docs/reference/commands.md#name-a-test.")
+                    + " docs/README.md#name-a-test.")
     private @Nullable Path target;
 
     @Parameters(

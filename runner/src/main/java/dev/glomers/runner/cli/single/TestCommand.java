@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
                 not retry the test, and ignores its `timeout`.
 
                 The exit code is 0 if the test passes, 1 if it fails, and 4 if there is no verdict. See
-                docs/guides/debug.md.
+                docs/hunt.md.
                 """,
         footer = """
                 glomers test broadcast --node ./node.py --node-count 5 --nemesis partition
@@ -47,7 +47,7 @@ public final class TestCommand extends SingleTestCommand {
             names = "--twice",
             description = "Run the test twice, record the system calls of its nodes, and name the first divergence."
                     + " The test fails if the two runs have different histories. This needs virtual time. See"
-                    + " docs/guides/troubleshooting.md#find-out-why-a-test-does-not-reproduce.")
+                    + " docs/troubleshooting.md#find-out-why-a-test-does-not-reproduce.")
     private boolean runsTwice;
 
     @Override

@@ -18,7 +18,7 @@ import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteOpenMode;
 
-/** Answers SQL over all runs: docs/reference/results.md. Its file {@code .index.sqlite} can be deleted at any time. */
+/** Answers SQL over all runs: docs/results.md. Its file {@code .index.sqlite} can be deleted at any time. */
 public final class ArchiveIndex {
     static final String FILE = ".index.sqlite";
     /** How long to wait for another process that updates the index. */

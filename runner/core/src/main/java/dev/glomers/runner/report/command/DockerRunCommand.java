@@ -105,7 +105,7 @@ record DockerRunCommand(
         boolean isAtRoot =
                 inputs.paths().stream().anyMatch(path -> path.getNameCount() == 1 && source.startsWith(path));
         if (inputs.isInContainer() && isAtRoot) {
-            // As docs/guides/maelstrom.md mounts a file: -v "$PWD/mine.yaml:/mine.yaml:ro".
+            // As docs/experiments.md mounts a file: -v "$PWD/mine.yaml:/mine.yaml:ro".
             return "-v \"$PWD\"" + Launchers.shell(List.of(source + ":" + target + ":ro"));
         }
         if (source.toString().contains(":")) {

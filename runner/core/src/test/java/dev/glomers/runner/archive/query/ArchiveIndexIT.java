@@ -392,10 +392,10 @@ final class ArchiveIndexIT {
         String metrics = Stream.of(Metric.values())
                 .map(metric -> "`" + metric.label().replaceAll("[-.]", "_") + "`")
                 .collect(Collectors.joining());
-        String document = Files.readString(Path.of("../../docs/reference/results.md")) + metrics;
+        String document = Files.readString(Path.of("../../docs/results.md")) + metrics;
         for (String view : List.of("runs", "cells")) {
             for (List<@Nullable Object> column : ask("select name from pragma_table_info('" + view + "')")) {
-                assertTrue(document.contains("`" + column.get(0) + "`"), "docs/reference/results.md lacks " + column);
+                assertTrue(document.contains("`" + column.get(0) + "`"), "docs/results.md lacks " + column);
             }
         }
         assertNotEquals(0, IndexWriter.version());

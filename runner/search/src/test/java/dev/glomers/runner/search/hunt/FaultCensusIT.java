@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Compares the faults that hunts inject with what docs/reference/faults.md promises. The cluster runs in this JVM, which is
+ * Compares the faults that hunts inject with what docs/faults.md promises. The cluster runs in this JVM, which is
  * cheap. One idle process beside it makes it a system of servers, with injection points and long outages.
  * {@code -Dglomers.census=quick} prints the counts, and {@code full} also tries each naming with each number of nodes.
  */
