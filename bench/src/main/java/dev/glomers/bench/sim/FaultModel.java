@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * A version of how the simulator's faults, disks, clocks and network behave. A stored failure depends on that behaviour, so
  * plans and scenarios state their version. A change that would make stored failures pass needs a new constant here, and
- * a row in docs/machine.md.
+ * a sentence in options.txt.
  */
 public enum FaultModel {
     /** The model of releases up to 1.3. */
