@@ -91,8 +91,9 @@ class ReadyMadeIT {
     @Test
     void theManualListsExactlyTheseServices() throws IOException {
         String page = Files.readString(Path.of("../docs/experiment-file.md"));
+        int start = page.indexOf("## Ready-made services");
         List<String> rows = Pattern.compile("(?m)^\\| `([a-z]+)` \\|")
-                .matcher(page.substring(page.indexOf("## Ready-made services")))
+                .matcher(page.substring(start, page.indexOf("\n#", start)))
                 .results()
                 .map(row -> row.group(1))
                 .filter(name -> !name.equals("use"))

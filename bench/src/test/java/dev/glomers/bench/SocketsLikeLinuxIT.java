@@ -17,7 +17,7 @@ class SocketsLikeLinuxIT {
     private static final Path PROBE =
             Path.of("src/test/resources/nodes/socket-probe.py").toAbsolutePath();
 
-    /** docs/machine.md lists these under "Differences from Linux". */
+    /** docs/machine.md and tracer/NETWORK.md list these as differences from Linux. */
     private static final List<String> DOCUMENTED_DIFFERENCES = List.of("received_ttl", "urgent_data");
 
     @TempDir

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Generates the table of docs/limits.md from the files system.json in experiments/servers. */
+/** Generates the table of experiments/servers/README.md from the system.json of each server. */
 final class ServersPageTest {
     private static final Path SERVERS = Path.of("../experiments/servers");
 
@@ -26,13 +26,12 @@ final class ServersPageTest {
             String name = directory.getFileName().toString();
             JsonNode system = new JsonMapper().readTree(directory.resolve("system.json"));
             rows.add(List.of(
-                    "[%s](../../experiments/servers/%s/%s.yaml)"
-                            .formatted(system.required("title").asString(), name, name),
+                    "[%s](%s/%s.yaml)".formatted(system.required("title").asString(), name, name),
                     system.required("version").asString(),
                     system.required("language").asString()));
         }
         List<String> header = List.of("system", "version", "language");
-        GeneratedSection.check("limits.md", "servers", GeneratedSection.table(header, rows));
+        GeneratedSection.check("../experiments/servers/README.md", "servers", GeneratedSection.table(header, rows));
     }
 
     @Test
@@ -47,7 +46,7 @@ final class ServersPageTest {
             assertEquals(
                     List.of(),
                     Stream.of("matrix", "cases").filter(experiment::has).toList(),
-                    file + " must have a single cell");
+                    file + " must have a single configuration");
         }
     }
 
