@@ -101,6 +101,13 @@ final class ArchitectureIT {
             "session.divergence",
             "debug..");
 
+    /** The lists of names that {@code glomers help} describes, in the notation of {@link #SURFACE}. */
+    private static final List<String> FOR_HELP = List.of(
+            "check.{CheckDefinition,CheckerOption,LibraryChecker}",
+            "client.WorkloadKeys",
+            "input.system.{ReadyMade,ServiceKeys}",
+            "nemesis.FaultTrait");
+
     /**
      * All that reports and the archive may reach in the bench, even indirectly, in the notation of {@link #SURFACE}. Add only
      * names, data and readers of files, and nothing that runs a test.
@@ -297,7 +304,11 @@ final class ArchitectureIT {
         for (JavaClass type : CLASSES) {
             for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
                 JavaClass target = dependency.getTargetClass().getBaseComponentType();
-                if (target.getName().startsWith(BENCH) && SURFACE.stream().noneMatch(entry -> isIn(target, entry))) {
+                boolean isDescribed = type.getPackageName().equals(RUNNER + "cli.help")
+                        && FOR_HELP.stream().anyMatch(entry -> isIn(target, entry));
+                if (target.getName().startsWith(BENCH)
+                        && !isDescribed
+                        && SURFACE.stream().noneMatch(entry -> isIn(target, entry))) {
                     violations.add(type.getName() + " uses " + target.getName());
                 }
             }

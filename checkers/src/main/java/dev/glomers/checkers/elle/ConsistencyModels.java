@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Consistency models and anomalies: which one implies which, and which anomalies each model prohibits. The data is that
@@ -97,7 +98,18 @@ public final class ConsistencyModels {
         return List.copyOf(models);
     }
 
-    static List<String> warnings(Collection<String> models) {
+    /** All names of a model, beginning with the one in results. */
+    public static List<String> namesOf(String model) {
+        String canonical = canonical(model);
+        return Stream.concat(
+                        Stream.of(friendly(canonical)),
+                        names().stream().filter(name -> canonical(name).equals(canonical)))
+                .distinct()
+                .toList();
+    }
+
+    /** A sentence for each of these models that is checked only as a weaker one. */
+    public static List<String> warnings(Collection<String> models) {
         return models.stream()
                 .flatMap(model -> ALIKE.out(canonical(model)).stream()
                         .map(weaker -> "The verdict on " + model + " is one on " + friendly(weaker)
@@ -106,7 +118,7 @@ public final class ConsistencyModels {
     }
 
     /** The anomalies that at least one of these models prohibits. */
-    static TreeSet<String> prohibitedBy(Collection<String> models) {
+    public static TreeSet<String> prohibitedBy(Collection<String> models) {
         TreeSet<String> direct = new TreeSet<>();
         for (String model : IMPLIED.downstream(canonical(known(models)))) {
             direct.addAll(PROSCRIBED.out(model));

@@ -36,7 +36,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
                 many seeds, and keeps only the failures. A scenario is a text file that scripts the requests and
                 faults of one test.
 
-                `glomers COMMAND --help` describes a command. A flag's value follows a space or an equals sign, and a
+                `glomers help COMMAND` describes a command. A flag's value follows a space or an equals sign, and a
                 duration has the unit ms, s, m, min or h, as in `--latency 100ms`. The manual starts at docs/README.md,
                 in the directory that `glomers doctor` shows as home.
                 """,
@@ -70,7 +70,7 @@ public final class Main extends GlomersCommand {
         return commandLine(out, err, Overview.commands());
     }
 
-    private static CommandLine commandLine(PrintWriter out, PrintWriter err, List<Class<?>> commands) {
+    static CommandLine commandLine(PrintWriter out, PrintWriter err, List<Class<?>> commands) {
         CommandLine commandLine = new CommandLine(new Main());
         commands.forEach(each -> commandLine.addSubcommand(Overview.nameOf(each), each));
         for (CommandLine each : commandLine.getSubcommands().values()) {
@@ -84,7 +84,7 @@ public final class Main extends GlomersCommand {
         Collection<CommandLine> subcommands = commandLine.getSubcommands().values();
         subcommands.forEach(each -> each.getCommandSpec().mixinStandardHelpOptions(true));
         HelpText.applyTo(commandLine);
-        HelpText.applyTo(commandLine.getCommandSpec(), help -> Overview.text());
+        HelpText.replace(commandLine.getCommandSpec(), help -> Overview.firstScreen());
         commandLine.setParameterExceptionHandler((error, line) -> {
             if (error instanceof UnmatchedArgumentException
                     && commands.size() < Overview.commands().size()) {

@@ -29,9 +29,10 @@ import dev.glomers.runner.cli.single.TestCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
-/** The list of all commands, in the groups in which {@code glomers --help} shows them. */
+/** The list of all commands, in the groups in which {@code glomers help all} shows them. */
 final class Overview {
     private record Group(String purpose, List<Class<?>> commands) {
         private Group(String purpose, Class<?>... commands) {
@@ -73,7 +74,19 @@ final class Overview {
                     ImageCommand.class,
                     CompletionCommand.class,
                     SchemaCommand.class,
-                    LibraryCommand.class));
+                    LibraryCommand.class),
+            new Group("Look up a name", HelpCommand.class));
+
+    /** The commands that most people need. */
+    private static final List<Class<?>> COMMON = List.of(
+            InitCommand.class,
+            RunCommand.class,
+            HuntCommand.class,
+            TestCommand.class,
+            ReplayCommand.class,
+            CompareCommand.class,
+            ServeCommand.class,
+            DoctorCommand.class);
 
     /** Former names of commands, and what they are now. */
     private static final Map<String, List<String>> FORMER = Map.of(
@@ -139,14 +152,41 @@ final class Overview {
         return command.getAnnotation(Command.class).name();
     }
 
+    static List<String> names() {
+        return commands().stream().map(Overview::nameOf).toList();
+    }
+
+    /** The text of {@code glomers --help}, which fits into 24 lines with the shell's next prompt. */
+    static String firstScreen() {
+        String common = COMMON.stream().map(Overview::summary).collect(Collectors.joining());
+        String others = commands().stream()
+                .filter(command -> !COMMON.contains(command))
+                .map(Overview::nameOf)
+                .collect(Collectors.joining(", "));
+        return """
+                Usage: glomers COMMAND [OPTIONS]
+
+                Glomers tests distributed systems, on Maelstrom or on its own simulator.
+
+                %s
+                %s
+                Start with one of these:
+                  glomers run gossip-glomers   Test the example nodes in all challenges.
+                  glomers help NAME            Describe a command, key, check, fault or anomaly.
+                  glomers help all             List all commands and the exit codes.
+                """.formatted(common, HelpText.wrap("More commands: ", others));
+    }
+
+    private static String summary(Class<?> command) {
+        return HelpText.summary(
+                nameOf(command), command.getAnnotation(Command.class).description());
+    }
+
     static String text() {
         StringBuilder text = new StringBuilder(START);
         for (Group group : GROUPS) {
             text.append('\n').append(group.purpose()).append(":\n");
-            for (Class<?> command : group.commands()) {
-                text.append(HelpText.summary(
-                        nameOf(command), command.getAnnotation(Command.class).description()));
-            }
+            group.commands().forEach(command -> text.append(summary(command)));
         }
         return text.toString();
     }

@@ -18,8 +18,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What {@code glomers} alone shows, and what a shell completes. */
 class OverviewTest {
     @Test
-    void withoutACommandItShowsWhereToBeginAndEveryCommandInEightyColumns() {
+    void withoutACommandItNamesEveryCommandOnOneScreen() {
         Printed printed = Printed.by();
+        assertEquals(0, printed.exitCode(), printed::toString);
+        assertEquals(printed, Printed.by("--help"));
+        assertEquals(printed, Printed.by("help"));
+        assertTrue(printed.out().lines().count() < 24, printed::out);
+        assertTrue(printed.out().lines().allMatch(line -> line.length() <= 80), printed::out);
+        assertTrue(List.of(printed.out().split("\\W+")).containsAll(Overview.names()), printed::out);
+    }
+
+    @Test
+    void theFullListShowsWhereToBeginAndEveryCommandInEightyColumns() {
+        Printed printed = Printed.by("help", "all");
         assertEquals(0, printed.exitCode(), printed::toString);
         List<String> lines = printed.out().lines().toList();
         assertTrue(lines.contains("  glomers run gossip-glomers"), printed::toString);
@@ -33,7 +44,7 @@ class OverviewTest {
 
     @Test
     void theHelpListsEveryExitCode() {
-        String help = Printed.by("--help").out().replaceAll("\\s+", " ");
+        String help = Printed.by("help", "all").out().replaceAll("\\s+", " ");
         for (ExitCode each : ExitCode.values()) {
             String meaning = ExitCode.meanings().get(Integer.toString(each.code()));
             assertTrue(help.contains(each.code() + " " + meaning), help);
@@ -55,7 +66,7 @@ class OverviewTest {
         Printed help = Printed.by(former, "--help");
         assertEquals(0, help.exitCode(), help::toString);
         assertEquals(Printed.by(now, "--help").out(), help.out());
-        assertFalse(Printed.by("--help").out().contains("\n  " + former + " "));
+        assertFalse(Printed.by("help", "all").out().contains("\n  " + former + " "));
     }
 
     @Test

@@ -2,14 +2,13 @@ package dev.glomers.runner.manual;
 
 import dev.glomers.bench.check.LibraryChecker;
 import dev.glomers.bench.workload.Workloads;
-import dev.glomers.checkers.AnomalyKind;
-import dev.glomers.checkers.elle.ElleKinds;
+import dev.glomers.runner.cli.help.Descriptions;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The descriptions in checks.yaml, which the pages on checks and on anomalies share. */
+/** The descriptions in checks.yaml, for the tests that run or verify them. */
 public final class CheckDescriptions {
-    static final Descriptions ALL = Descriptions.beside(LibraryChecker.class, "checks.yaml");
+    private static final Descriptions ALL = Descriptions.ofChecks();
 
     /** In the list of a check's anomalies, this word stands for every kind of dependency cycle. */
     static final String CYCLES = "cycles";
@@ -35,11 +34,5 @@ public final class CheckDescriptions {
     /** Returns the anomalies of a check. The list is empty for a check that refers to another one. */
     static List<String> anomalies(String check) {
         return of(check).has("like") ? List.of() : of(check).list("anomalies");
-    }
-
-    /** Elle generates the names of cycles, and declares all other kinds as constants. */
-    static boolean isCycle(AnomalyKind kind) {
-        return ElleKinds.all().contains(kind)
-                && !AnomalyKind.declaredBy(ElleKinds.class).contains(kind);
     }
 }

@@ -6,10 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The part of a page of the manual that is generated from the code. It stands between the lines {@code <!-- generated:
@@ -19,13 +16,6 @@ import java.util.regex.Pattern;
 final class GeneratedSection {
     private static final Path MANUAL = Path.of("../docs");
     private static final String END = "<!-- /generated -->";
-    private static final int LINE_WIDTH = 120;
-
-    /** A word, in which a code span or the target of a link may contain spaces. */
-    private static final Pattern WORD = Pattern.compile("(?:`[^`]*`|]\\([^)]*\\)|\\S)+");
-
-    /** A word that Markdown reads as a list item, a heading or a quotation if it starts a line. */
-    private static final Pattern BLOCK_MARKER = Pattern.compile("\\d+[.)]|[-+*>]|#+");
 
     private GeneratedSection() {}
 
@@ -33,7 +23,7 @@ final class GeneratedSection {
      * Compares a section with the Markdown that it should contain, or writes the section. The method is synchronized
      * because tests that run in parallel may write sections of the same page.
      *
-     * @param page the path of the page in the manual, such as {@code reference/metrics.md}
+     * @param page the path of the page in the manual, such as {@code results.md}
      */
     static synchronized void check(String page, String name, String markdown) throws IOException {
         Path file = MANUAL.resolve(page);
@@ -81,32 +71,5 @@ final class GeneratedSection {
             row.append(text.isEmpty() ? " |" : " " + text + " |");
         }
         return row.append('\n').toString();
-    }
-
-    /** Returns prose wrapped at the manual's line width, followed by an empty line. */
-    static String paragraph(String prose) {
-        List<String> words = new ArrayList<>();
-        for (Matcher word = WORD.matcher(prose); word.find(); ) {
-            if (!words.isEmpty() && BLOCK_MARKER.matcher(word.group()).matches()) {
-                words.add(words.remove(words.size() - 1) + " " + word.group());
-            } else {
-                words.add(word.group());
-            }
-        }
-        StringBuilder text = new StringBuilder();
-        int lineStart = 0;
-        for (String word : words) {
-            if (text.length() > lineStart && text.length() - lineStart + 1 + word.length() > LINE_WIDTH) {
-                text.append('\n');
-                lineStart = text.length();
-            }
-            text.append(text.length() > lineStart ? " " : "").append(word);
-        }
-        return text.append("\n\n").toString();
-    }
-
-    /** Returns the text as a code span, or the empty string for an empty text. */
-    static String code(String text) {
-        return text.isEmpty() ? "" : "`" + text + "`";
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.glomers.bench.support.yaml.Key;
 import dev.glomers.bench.support.yaml.KeyTable;
+import dev.glomers.runner.cli.help.KeyEntries;
 import dev.glomers.wire.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -131,7 +132,7 @@ final class KeyExamplesIT {
     @TestFactory
     List<DynamicTest> theReaderAndTheSchemaAcceptEachExample(@TempDir Path directory) {
         List<DynamicTest> tests = new ArrayList<>();
-        for (KeyTable table : YamlSchemas.tables()) {
+        for (KeyTable table : KeyEntries.tables()) {
             for (Key key : table.keys()) {
                 // A shared key has one example, which fits the table that describes the key.
                 if (key.table().equals(table.name())) {
@@ -166,7 +167,7 @@ final class KeyExamplesIT {
     void theReaderAndTheSchemaNoticeAKeyThatItsTableLacks(@TempDir Path directory) throws Exception {
         ObjectNode unknown = Json.object().put("no-such-key", 1);
         ExampleProject project = new ExampleProject(directory);
-        for (KeyTable table : YamlSchemas.tables()) {
+        for (KeyTable table : KeyEntries.tables()) {
             if (table.name().equals(KNOWN_FAILURE)) {
                 assertFalse(project.readKnownFailures(knownFailureWith(unknown)).isEmpty());
                 continue;

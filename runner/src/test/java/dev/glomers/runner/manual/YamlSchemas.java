@@ -11,9 +11,7 @@ import static dev.glomers.runner.manual.SchemaNotation.parse;
 import dev.glomers.bench.client.ClientProtocol;
 import dev.glomers.bench.client.WorkloadKeys;
 import dev.glomers.bench.client.http.HttpProtocol;
-import dev.glomers.bench.input.compose.ComposeSystem;
 import dev.glomers.bench.input.system.ReadyMade;
-import dev.glomers.bench.input.system.ServiceKeys;
 import dev.glomers.bench.input.workload.ClientProtocols;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.support.yaml.Key;
@@ -22,7 +20,7 @@ import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.text.WordTable;
 import dev.glomers.protocol.Programs;
 import dev.glomers.runner.archive.Metric;
-import dev.glomers.runner.experiment.ExperimentKeys;
+import dev.glomers.runner.cli.help.KeyEntries;
 import dev.glomers.wire.Json;
 import java.util.List;
 import java.util.Map;
@@ -47,15 +45,9 @@ final class YamlSchemas {
         defineNames();
         defineParameters();
         defineCompounds();
-        for (KeyTable table : tables()) {
+        for (KeyTable table : KeyEntries.tables()) {
             definitions.put(table.name(), of(table));
         }
-    }
-
-    static List<KeyTable> tables() {
-        return Stream.of(ExperimentKeys.all(), ServiceKeys.all(), List.of(ComposeSystem.KEYS), WorkloadKeys.all())
-                .flatMap(List::stream)
-                .toList();
     }
 
     ObjectNode experiment() {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,14 +46,13 @@ public final class HelpText {
         command.setHelpSectionMap(Map.of(SECTION, help -> of(help.commandSpec(), subcommands(help.commandSpec()))));
     }
 
-    /** Gives this layout to one command, with other text in place of the list of its subcommands. */
-    public static void applyTo(CommandSpec command, CommandLine.IHelpSectionRenderer overview) {
-        command.usageMessage()
-                .sectionKeys(List.of(SECTION))
-                .sectionMap(Map.of(SECTION, help -> of(command, overview.render(help))));
+    /** Gives one command a help with a layout of its own. */
+    public static void replace(CommandSpec command, CommandLine.IHelpSectionRenderer help) {
+        command.usageMessage().sectionKeys(List.of(SECTION)).sectionMap(Map.of(SECTION, help));
     }
 
-    private static String of(CommandSpec command, String overview) {
+    /** The help of a command, with this text as the list of its subcommands. */
+    public static String of(CommandSpec command, String overview) {
         StringBuilder text = new StringBuilder("Usage: " + synopsis(command) + "\n");
         for (String paragraph : paragraphs(command.usageMessage().description())) {
             text.append('\n').append(wrap("", paragraph));
@@ -176,18 +175,27 @@ public final class HelpText {
         return String.join("\n", command.usageMessage().footer()).strip();
     }
 
+    /** Code stays in one piece if a line has room for it. */
+    private static List<String> words(String prose, int room) {
+        return WORD.matcher(prose)
+                .results()
+                .map(MatchResult::group)
+                .flatMap(word -> word.length() > room ? Stream.of(word.split(" +")) : Stream.of(word))
+                .toList();
+    }
+
     /** Wraps prose that follows a prefix. The other lines are indented by the width of the prefix. */
-    private static String wrap(String prefix, String prose) {
+    public static String wrap(String prefix, String prose) {
         StringBuilder text = new StringBuilder(prefix);
         int column = prefix.length();
-        for (Matcher word = WORD.matcher(prose); word.find(); ) {
+        for (String word : words(prose, WIDTH - prefix.length())) {
             if (column > prefix.length()) {
-                boolean fits = column + 1 + word.group().length() <= WIDTH;
+                boolean fits = column + 1 + word.length() <= WIDTH;
                 text.append(fits ? " " : "\n" + " ".repeat(prefix.length()));
                 column = fits ? column + 1 : prefix.length();
             }
-            text.append(word.group());
-            column += word.group().length();
+            text.append(word);
+            column += word.length();
         }
         return text.append('\n').toString();
     }

@@ -4,32 +4,18 @@ import dev.glomers.bench.session.Status;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** How a test ended. Only the first three are verdicts. The manual shows the comments of the constants. */
+/** How a test ended. Only the first three are verdicts. statuses.txt describes each constant for users. */
 public enum CellStatus implements Labeled {
-    /** The checkers found no violation. */
     VALID,
-    /** The history proves a violation. */
     INVALID,
-    /** The checkers could not decide, evidence is missing, or a requested fault never affected a node. */
     UNKNOWN,
-    /** A node crashed or did not start, the harness failed, or the engine could not run the test. */
     CRASHED,
-    /** The test ran out of memory before its history was judged. */
     OUT_OF_MEMORY,
-    /**
-     * Glomers stopped the test because it took too much real time. The experiment's key {@code timeout} sets that
-     * limit.
-     */
     TIMED_OUT,
-    /** The results are missing or damaged, although the test has ended. */
     UNREADABLE,
-    /** The node could not be built, so the test did not start. */
     NOT_BUILT,
-    /** The experiment compares several nodes, and this one has no program for the test. */
     NOT_HANDED_IN,
-    /** The run was stopped before the test had a result. {@code glomers run --resume} runs such tests. */
     NOT_RUN,
-    /** No response was wrong, but a node stopped answering: its threads are blocked, or it computes without end. */
     HUNG;
 
     /** The statuses that the files of a run list. {@link #HUNG} needs a test, so that earlier runs keep their files. */

@@ -1,6 +1,5 @@
 package dev.glomers.runner.manual;
 
-import static dev.glomers.runner.manual.GeneratedSection.code;
 import static dev.glomers.runner.manual.GeneratedSection.described;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,7 +9,6 @@ import dev.glomers.bench.cli.Bench;
 import dev.glomers.bench.cli.common.HelpText;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.runner.cli.Main;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -24,38 +22,14 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Checks the {@code --help} of {@code glomers} and {@code bench}, and generates docs/README.md from it. */
-final class CommandsPageTest {
-    private static final String PAGE = "README.md";
+/** Checks the {@code --help} of {@code glomers} and {@code bench}. */
+final class CommandHelpTest {
     private static final int TERMINAL_WIDTH = 80;
     private static final Pattern PAGE_OF_MANUAL = Pattern.compile("docs/[\\w/-]+\\.md");
     private static final PrintWriter NOWHERE = new PrintWriter(Writer.nullWriter());
 
     private final CommandSpec glomers = Main.commandLine(NOWHERE, NOWHERE).getCommandSpec();
     private final CommandSpec bench = Bench.commandLine().getCommandSpec();
-
-    @Test
-    void thePageListsEveryCommandAndExitCode() throws IOException {
-        GeneratedSection.check(PAGE, "commands", commands(glomers));
-        GeneratedSection.check(PAGE, "exit codes", exitCodes(glomers));
-        GeneratedSection.check(PAGE, "bench", commands(bench) + exitCodes(bench));
-    }
-
-    private static String commands(CommandSpec program) {
-        List<List<String>> rows = new ArrayList<>();
-        for (CommandSpec command : commandsUnder(program)) {
-            String summary =
-                    HelpText.paragraphs(command.usageMessage().description()).get(0);
-            rows.add(List.of(code(command.qualifiedName()), described(command.qualifiedName(), summary)));
-        }
-        return GeneratedSection.table(List.of("command", "purpose"), rows);
-    }
-
-    private static String exitCodes(CommandSpec program) {
-        List<List<String>> rows = new ArrayList<>();
-        program.usageMessage().exitCodeList().forEach((code, meaning) -> rows.add(List.of(code, meaning)));
-        return GeneratedSection.table(List.of("code", "meaning"), rows);
-    }
 
     @Test
     void everyFlagIsDescribedAndEveryNamedPageExists() {

@@ -1,0 +1,85 @@
+package dev.glomers.runner.cli.help;
+
+import static dev.glomers.runner.cli.help.Markup.codes;
+import static dev.glomers.runner.cli.help.Markup.item;
+import static dev.glomers.runner.cli.help.Markup.paragraph;
+
+import dev.glomers.checkers.text.WordTable;
+import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.CellWarning;
+import dev.glomers.runner.archive.Grade;
+import dev.glomers.runner.archive.Labeled;
+import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.query.ArchiveIndex;
+import dev.glomers.runner.cli.common.ExitCode;
+import dev.glomers.runner.cli.help.HelpEntry.Section;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The entries of the names in results: metrics, statuses, grades, warnings, SQL tables and exit codes. */
+public final class ResultEntries {
+    private static final Section METRICS = new Section(Topic.METRICS, "metric", "metric", "Metrics");
+    private static final Section STATUSES = new Section(Topic.STATUSES, "status", "status of a test", "Statuses");
+    private static final Section GRADES = new Section(Topic.STATUSES, "grade", "grade of a test", "Grades");
+    private static final Section WARNINGS = new Section(Topic.WARNINGS, "warning", "warning", "Warnings");
+    private static final Section TABLES = new Section(Topic.SQL, "sql", "table of glomers query", "SQL tables");
+    private static final Section EXIT_CODES = new Section(Topic.EXIT_CODES, "exit-code", "exit code", "Exit codes");
+
+    /** The comment above a view, its name and its columns. */
+    private static final Pattern VIEW =
+            Pattern.compile("(?m)((?:^--.*\n)*)^create view (\\w+) as select\\s([^;]*?)\\sfrom ");
+
+    private ResultEntries() {}
+
+    static List<HelpEntry> all() {
+        List<HelpEntry> entries = new ArrayList<>();
+        Stream.of(Metric.values()).forEach(metric -> entries.add(ofMetric(metric)));
+        entries.addAll(described(STATUSES, "statuses.txt", CellStatus.values()));
+        entries.addAll(described(GRADES, "grades.txt", Grade.values()));
+        entries.addAll(described(WARNINGS, "warnings.txt", CellWarning.Kind.values()));
+        VIEW.matcher(WordTable.text(ArchiveIndex.class, "views.sql"))
+                .results()
+                .forEach(view -> entries.add(ofView(view)));
+        ExitCode.meanings().forEach((code, meaning) -> entries.add(EXIT_CODES.entry(code, meaning)));
+        return entries;
+    }
+
+    public static String unit(Metric metric) {
+        return metric.unit() == Metric.Unit.MILLIS ? "ms" : Names.of(metric.unit());
+    }
+
+    private static HelpEntry ofMetric(Metric metric) {
+        String markdown = paragraph(metric.help())
+                + item("Unit", unit(metric))
+                + item("Better", metric.lessIsBetter() ? "less" : "more")
+                + item("Name in reports", metric.words());
+        String family = metric.label().split("\\.", -1)[0];
+        return METRICS.entry(metric.label(), markdown)
+                .withAliases(List.of(family, metric.words(), metric.label().replace("-per-", "/")));
+    }
+
+    private static List<HelpEntry> described(Section section, String resource, Labeled[] constants) {
+        Map<String, String> texts = WordTable.read(ResultEntries.class, resource);
+        return Stream.of(constants)
+                .map(Labeled::label)
+                .map(name -> section.entry(
+                        name, Objects.requireNonNull(texts.get(name), resource + " needs a line for " + name)))
+                .toList();
+    }
+
+    private static HelpEntry ofView(MatchResult view) {
+        String comment = view.group(1).replaceAll("(?m)^-- *", "").replaceAll("(?<=.)\n(?=[^-\n])", " ");
+        // The comment explains the placeholders for the columns of parameters and metrics.
+        List<String> columns = Stream.of(
+                        view.group(3).replaceAll("--.*|\\$\\w+", "").split(","))
+                .map(column -> column.strip().replaceFirst("(?s).*[\\s.]", ""))
+                .toList();
+        return TABLES.entry(
+                view.group(2), paragraph(comment) + "The table always has the columns " + codes(columns) + ".");
+    }
+}
