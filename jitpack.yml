@@ -1,4 +1,5 @@
-# JitPack builds the library for other projects: docs/java.md. Its default is Java 8.
+# Lets JitPack build the library from a public repository. No such build has been tried, so docs/java.md installs the
+# library from a clone. JitPack's default is Java 8.
 jdk:
   - openjdk17
 install:

@@ -89,7 +89,8 @@ final class InstalledLibraryIT {
                         .replace("glomers/mvnw", "mvn"));
 
         Path members = folder.resolve("members");
-        for (Tutorial.Step step : Tutorial.read("java.md", "java").steps()) {
+        for (Tutorial.Step step :
+                Tutorial.read("java.md#test-a-protocol-with-junit", "java").steps()) {
             if (step instanceof Tutorial.Edit edit) {
                 edit.applyIn(members);
             }

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class SpringShopIT {
     private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
     private static final Path EXAMPLE = PROJECT.resolve("experiments/systems/spring-shop");
-    private static final String GUIDE = "java.md";
+    private static final String GUIDE = "java.md#test-a-spring-boot-service-from-junit";
+    private static final String HEADING = "## Test a Spring Boot service from JUnit";
 
     @TempDir
     private Path folder = Path.of("");
@@ -68,7 +69,7 @@ final class SpringShopIT {
 
     /** The content of the guide's first block of this kind. */
     private static String block(String kind) throws IOException {
-        Matcher block = Pattern.compile("(?s)```" + kind + "\n(.*?)```")
+        Matcher block = Pattern.compile("(?s)" + HEADING + ".*?```" + kind + "\n(.*?)```")
                 .matcher(Tutorial.read(GUIDE, "java").text());
         assertTrue(block.find(), kind);
         return block.group(1);

@@ -14,12 +14,12 @@ import org.junit.jupiter.params.provider.ArgumentsSource;
  *
  * <pre>{@code
  * @Scenarios({"stale-read.txt", "/shrunk/two-leaders.txt"})
- * void myRegistersStandWhatOnceBrokeThem(Scenario scenario) {
+ * void registersSurviveOldBugs(Scenario scenario) {
  *     Simulation.of("lin-kv", MyRegisters::new).nodes(3).clients(6).scenario(scenario).run().assertValid();
  * }
  * }</pre>
  *
- * <p>docs/faults.md describes the files; {@code bench shrink} and {@code bench test --scenario-out} write them.
+ * <p>docs/faults.md describes the files. {@code Outcome.saveScenario} and {@code glomers shrink} write them.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.ArgumentsSource;
  * seed, which can be any number: {@code mvn test -Dtest=MySetTest -Dglomers.seed=17}. With
  * {@code -Dglomers.seeds=1000}, each test runs with at least 1,000 seeds, for example every night.
  *
- * <p>As in a hunt, a seed whose fault happens to hit no node passes with a warning.
+ * <p>As in a hunt, a seed whose fault happens to hit no node passes with a warning. If several seeds fail in the same
+ * way, the first gets the whole explanation, and each of the others gets one line.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

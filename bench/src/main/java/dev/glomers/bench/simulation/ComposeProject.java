@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  * }</pre>
  *
  * <p>docs/experiment-file.md says what a test takes from the files. {@code Simulation.of} reads them. Relative paths
- * start at the current directory.
+ * start at the current directory. A mistake is reported with its line in the Compose file, and each warning is printed
+ * to stderr once.
  *
  * <p>A project is immutable: each method returns a changed copy.
  */
@@ -55,7 +56,7 @@ public final class ComposeProject {
 
     /**
      * Changes the service with the same name, or adds a service. What the given service sets replaces what the files
-     * say, except that environment variables add up.
+     * say, except that environment variables add up. Call this method once for each name.
      */
     public ComposeProject with(SimulatedService service) {
         return new ComposeProject(

@@ -23,7 +23,9 @@ import java.util.Optional;
 /**
  * The result of a simulation: either the checkers have {@link Judged} its history, or a node has {@link Crashed}. Its
  * {@code toString} describes the result in sentences, and says how to reproduce it. To do so, it replays a failure once,
- * as {@link #isReproducible} does.
+ * as {@link #isReproducible} does. A failed assertion does the same, so your supplier is asked for new protocols.
+ *
+ * <p>An exception that escapes from a protocol's handler, timer task or callback makes the run invalid.
  */
 public sealed interface Outcome extends FormerOutcome {
     /** The test that ran. {@link Simulation#of(TestPlan)} sets it up again. */
@@ -77,7 +79,7 @@ public sealed interface Outcome extends FormerOutcome {
      */
     boolean isReproducible();
 
-    /** Throws an {@link AssertionError} unless the run is valid. */
+    /** Throws an {@link AssertionError} if the run is not valid. Otherwise, prints its warnings to stderr. */
     void assertValid();
 
     /**

@@ -29,7 +29,22 @@ import java.util.random.RandomGenerator;
 
 /**
  * A cluster in virtual time that a test controls from code. {@link Simulation#drive} passes it to the test's script
- * once all nodes are ready, and it can be used until the script returns.
+ * once all nodes are ready, and it can be used until the script returns. This script finds the leader of a Raft cluster,
+ * isolates it, and checks that it does not serve a stale read:
+ *
+ * <pre>{@code
+ * Simulation.of("lin-kv", MyRaft::new).seed(seed).drive(sim -> {
+ *     String old = sim.runUntilSent(sent -> sent.type().equals("append")).src();
+ *     sim.runUntil(() -> sim.client(old).call("write", 0, 1).type() == OpType.OK);
+ *
+ *     sim.isolate(old);
+ *     String next = sim.runUntilSent(sent -> sent.type().equals("append") && !sent.src().equals(old)).src();
+ *     sim.client(next).call("write", 0, 2);
+ *
+ *     assertNotEquals(OpType.OK, sim.client(old).call("read", 0, null).type());
+ *     sim.heal();
+ * }).assertValid();
+ * }</pre>
  *
  * <p>Nothing happens in the background: nodes, timers and messages make progress only while the script is inside a
  * method that lets virtual time pass. Each operation and each fault begins at an instant at which nothing else happens,
@@ -241,7 +256,10 @@ public final class RunningSimulation {
 
     // Faults of the network. As in Maelstrom, they do not affect clients and services.
 
-    /** Drops the messages between two groups of nodes, in both directions, until {@link #heal}. Partitions add up. */
+    /**
+     * Drops the messages between two groups of nodes, in both directions, until {@link #heal}. Partitions add up. They
+     * never cut off clients, or Maelstrom's services such as {@code lin-kv}.
+     */
     public void partition(Collection<String> group, Collection<String> otherGroup) {
         requireDisjoint(group, otherGroup);
         faults.partition(Fault.PARTITION, Grudge.between(List.of(known(group), known(otherGroup))));

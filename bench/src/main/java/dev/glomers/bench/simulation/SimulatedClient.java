@@ -27,13 +27,15 @@ public final class SimulatedClient {
     }
 
     /**
-     * Invokes an operation of the workload, and runs the simulation until the operation is done.
+     * Invokes an operation of the workload, and runs the simulation until the operation is done. Write the operation as
+     * it appears in history.edn: {@code call("cas", 0, List.of(1, 2))} is {@code :cas [0 [1 2]]}.
      *
      * @param function the operation's {@code :f} in the history, such as {@code write}
      * @param arguments the operation's {@code :value}. Several arguments form a list, so {@code call("write", 0, 1)}
      *     has the value {@code [0 1]}. Numbers, strings, booleans, null, keywords, and collections of these are allowed
      * @return the completion. Its type is {@code OK} if the operation succeeded, {@code FAIL} if it certainly had no
-     *     effect, and {@code INFO} if it is indeterminate, for example after a timeout
+     *     effect, and {@code INFO} if it is indeterminate, for example after a timeout. Whole numbers in its value are
+     *     {@link Long}s
      * @throws IllegalArgumentException if the workload has no such operation
      */
     public Op call(String function, @Nullable Object @Nullable ... arguments) {

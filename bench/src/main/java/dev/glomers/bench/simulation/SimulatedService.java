@@ -25,7 +25,10 @@ import java.util.stream.Stream;
  * }</pre>
  *
  * <p>The methods set the keys that docs/experiment-file.md describes, and {@code Simulation.of} checks their values.
- * Relative paths start at the current directory.
+ * Its exception names the Java line of each mistake. Relative paths start at the current directory.
+ *
+ * <p>If you call any of the methods whose names begin with {@code ready}, the whole readiness check of a ready-made
+ * service or a Compose file is discarded.
  *
  * <p>A service is immutable: each method returns a changed copy, so tests can share a service and vary it.
  */
@@ -115,7 +118,11 @@ public final class SimulatedService {
         return Stream.concat(Stream.of(program), Stream.of(arguments)).toList();
     }
 
-    /** Runs a class in a JVM of its own, with the JDK and the class path of this JVM. */
+    /**
+     * Runs a class in a JVM of its own, with the JDK and the class path of this JVM. The service cannot have an image.
+     * The JVM gets options that save CPU time, which docs/machine.md lists. To add your own options, set the variable
+     * {@code JDK_JAVA_OPTIONS} with {@link #env}.
+     */
     public SimulatedService mainClass(Class<?> main, String... arguments) {
         String classPath = Stream.of(System.getProperty("java.class.path", "").split(File.pathSeparator, -1))
                 .filter(entry -> !entry.isEmpty())
@@ -124,7 +131,7 @@ public final class SimulatedService {
         return java(List.of("-cp", classPath, main.getName()), arguments);
     }
 
-    /** Runs an executable jar with the JDK of this JVM. */
+    /** Runs an executable jar with the JDK of this JVM. The notes on {@link #mainClass} apply here too. */
     public SimulatedService jar(Path jar, String... arguments) {
         return java(List.of("-jar", jar.toAbsolutePath().toString()), arguments);
     }

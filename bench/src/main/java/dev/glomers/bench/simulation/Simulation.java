@@ -54,10 +54,11 @@ import java.util.stream.Stream;
  * and then call {@link #run}, or {@link #drive} to decide the operations and faults in code.
  *
  * <p>The defaults are 3 nodes with one client each, 50 operations a second for 10 seconds, no latency, no faults, seed
- * 0, and Maelstrom's defaults for the rest.
+ * 0, and Maelstrom's defaults for the rest. The workload {@code lin-kv} gets two clients for each node.
  *
  * <p>A simulation is mutable and not thread-safe: each setter changes it and returns it. A setter throws an {@link
- * IllegalArgumentException} for a value that the test cannot use exactly as given. Durations are never rounded.
+ * IllegalArgumentException} for a value that the test cannot use exactly as given. Durations are never rounded, so
+ * a time limit of 1.9 s is refused. Setters accept the same values as the test options in {@code glomers help options}.
  */
 public final class Simulation {
     private static final int DEFAULT_NODES = 3;
@@ -132,7 +133,17 @@ public final class Simulation {
 
     /**
      * A simulation of a system with several kinds of nodes, such as applications and their database. The roles start in
-     * this order, and their nodes are called n0, n1 and so on in this order.
+     * this order, and their nodes are called n0, n1 and so on in this order. Clients talk only to the serving roles, but
+     * faults hit all nodes. Prefer {@link SimulatedService}, which can describe the same systems and more.
+     *
+     * <pre>{@code
+     * Duration timeout = Duration.ofSeconds(30);
+     * Launch db = Launch.process(Path.of("db.py"), List.of());
+     * Launch app = Launch.process(Path.of("app.py"), List.of()).withVariable("DATABASE", "db:5432");
+     * Role database = Role.backing("db", 1, db, new Readiness.OpenPort(5432, timeout));
+     * Role application = Role.serving("app", 2, app, new Readiness.HttpRequest(8080, "GET /healthz", timeout));
+     * Simulation.of("store.yaml", database, application).nemesis(Fault.KILL).run().assertValid();
+     * }</pre>
      *
      * @param workload a name, or a YAML file with a workload of your own
      * @throws IllegalArgumentException if there is no such workload, or the roles do not fit it
@@ -493,7 +504,8 @@ public final class Simulation {
 
     /**
      * Replays the operations and faults of a file, which docs/faults.md describes. Also uses the file's seed, if it
-     * has one, until another one is set.
+     * has one, until another one is set. The file's {@code test} line is ignored, so set the nodes, the clients and the
+     * other options yourself.
      *
      * @throws ScenarioException if the file is not a scenario
      * @throws UncheckedIOException if the file can't be read
@@ -514,7 +526,8 @@ public final class Simulation {
     }
 
     /**
-     * Runs the test and checks its history.
+     * Runs the test and checks its history. If a fault that you asked for happens to hit no node, the outcome is
+     * unknown. Under {@code @Seeds} and {@link #runSeeds}, such a seed passes with a warning.
      *
      * @throws IllegalStateException if the nodes are processes, and virtual time is not available on this machine
      */
@@ -545,6 +558,9 @@ public final class Simulation {
      *
      * <p>With nodes that are processes, the script may be stopped and run again from the beginning, on new nodes. That
      * happens when the test first needs a network namespace or a simulated disk. So keep its state in local variables.
+     *
+     * <p>To lose, delay or duplicate particular messages, also set a {@linkplain #scenario(Path) scenario} that has only
+     * rules for messages. The outcome can be shrunk and replayed without the script.
      *
      * @throws IllegalStateException if the simulation has a nemesis, a scenario with events, or no virtual time
      */
