@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * the order of the invocations. (Maelstrom has the order of a hash map.)
  */
 public final class EchoChecker implements Checker {
-    public static final AnomalyKind WRONG_ECHO =
-            new AnomalyKind("wrong-echo", "An echo request failed, or its response has another value.");
+    public static final AnomalyKind WRONG_ECHO = new AnomalyKind(
+            "wrong-echo", "An echo request failed, or its response did not repeat the value that was sent.");
 
     @Override
     public Verdict check(History history) {

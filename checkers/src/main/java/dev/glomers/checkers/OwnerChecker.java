@@ -21,12 +21,13 @@ import dev.glomers.checkers.history.History;
  */
 public final class OwnerChecker implements Checker {
     public static final AnomalyKind TWO_OWNERS =
-            new AnomalyKind("two-owners", "Two clients owned the same thing at the same time.");
+            new AnomalyKind("two-owners", "Two clients owned the same resource at the same time.");
     public static final AnomalyKind LOST_OWNERSHIP = new AnomalyKind(
-                    "lost-ownership", "A list does not show the client that owned a thing all the time.")
+                    "lost-ownership", "A list omits an owner that held its resource during the whole request.")
             .storedAs("missing");
-    public static final AnomalyKind PHANTOM_OWNER =
-            new AnomalyKind("phantom-owner", "A list shows an owner that did not own the thing.").storedAs("not-owned");
+    public static final AnomalyKind PHANTOM_OWNER = new AnomalyKind(
+                    "phantom-owner", "A list names an owner that did not hold the resource.")
+            .storedAs("not-owned");
 
     @Override
     public Verdict check(History history) {

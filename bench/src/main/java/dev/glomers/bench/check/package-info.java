@@ -14,6 +14,8 @@
  * <p>If a checker crashes, for example because the history belongs to another workload, its part is unknown, with the
  * reason in {@code :error}. If a file is not a history, reading it throws an
  * {@link dev.glomers.checkers.edn.EdnException}, which names the position.
+ *
+ * <p>To read the anomalies of a stored results.edn, call {@code StoredResults.verdict(results, history)}.
  */
 @NullMarked
 package dev.glomers.bench.check;

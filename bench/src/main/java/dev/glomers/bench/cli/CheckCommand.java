@@ -32,6 +32,10 @@ final class CheckCommand implements BenchCommand {
             are taken from the store that contains the history, and comments before the results show them. See
             docs/checks.md.
 
+            With --format json, the field `valid` is true, false or "unknown". `workload` or `checker` names what was
+            checked, and `results` has the same keys as the EDN. Three lists of sentences follow: `notes` says what was
+            assumed, `warnings` has the warnings, and `findings` says why the verdict is invalid or unknown.
+
             Exit codes: 0 if the history is valid, 1 if it is invalid, 2 if the verdict is unknown, and 254 if the file
             or a flag is wrong.
             """;

@@ -1,14 +1,16 @@
-# The manual's description of each LibraryChecker, CheckerOption, ObjectModel and assumption of Elle, and of the checks
-# that are named after Maelstrom's workloads. ChecksPageIT generates docs/checks.md from this file, and runs
-# each example against the example node in "node". Among the anomalies, "cycles" stands for all dependency cycles.
+# Describes each LibraryChecker, CheckerOption, ObjectModel and assumption of Elle, and the checks that are named after
+# Maelstrom's workloads, for `glomers help` and the manual. Links are relative to docs/. A test runs each example against
+# the example node in "node". Among the anomalies, "cycles" stands for all dependency cycles.
 
 checks:
   queue:
     summary: A queue delivers each element at most once.
-    guarantee: Each dequeued element was enqueued, and leaves the queue at most once. The order does not matter.
+    guarantee: >-
+      Use this check for a queue that may drop an element, but must never deliver one twice. A dequeue may return only
+      elements that a client has enqueued.
     values: An `enqueue` sends one element of any type, and a `dequeue` returns one.
     evidence: A dequeue must return an element.
-    misses: The check does not detect lost elements or a wrong order.
+    misses: Lost elements and a wrong order go unnoticed. Use `queue-once` to find them.
     anomalies: [unexpected-value, duplicate-value]
     node: queue
     example: |
@@ -20,14 +22,15 @@ checks:
   total-queue:
     summary: A queue delivers each element at least once.
     guarantee: >-
-      Each acknowledged element leaves the queue at least once, even if a dequeue times out, and no element leaves that
-      was not enqueued. Use this check for a queue that redelivers.
+      Use this check for a queue that redelivers. Each acknowledged element must reach a client at least once, even if a
+      dequeue times out. A dequeue may return only elements that a client has enqueued.
     values: >-
       An `enqueue` sends one element of any type, a `dequeue` returns one, and a `drain` returns a list of all remaining
       elements.
     evidence: >-
-      An element must leave the queue. If elements remain, a `drain` must succeed, and no `drain` may be indeterminate.
-    misses: The check does not detect duplicates or a wrong order.
+      A client must receive an element. If elements remain in the queue at the end, a `drain` must succeed. No `drain`
+      may then be indeterminate, because it could have removed those elements.
+    misses: Duplicates and a wrong order go unnoticed. Use `queue-once` to find them.
     anomalies: [lost-element, unexpected-value]
     node: queue
     example: |
@@ -39,16 +42,14 @@ checks:
 
   queue-once:
     summary: A queue delivers each element exactly once, and optionally in order.
-    guarantee: >-
-      Each acknowledged element leaves the queue exactly once. With `in-order`, elements are also dequeued in the order
-      of their enqueues.
+    guarantee: Each acknowledged element must leave the queue exactly once. For a FIFO queue, add the option `in-order`.
     values: >-
       An `enqueue` sends one element of any type, a `dequeue` returns one, and a `drain` returns a list of all remaining
       elements.
     evidence: An element must leave the queue. If the workload has a final `drain`, one must succeed.
     misses: >-
-      Without a `drain`, the check does not detect lost elements. Each indeterminate dequeue excuses one lost element,
-      because it may have removed that element.
+      Without a `drain`, lost elements go unnoticed. The check also allows one missing element for each indeterminate
+      dequeue, because that dequeue may have removed the element.
     anomalies: [lost-element, duplicate-value, unexpected-value, reordered-element]
     node: queue
     example: |
@@ -61,29 +62,32 @@ checks:
   counter:
     summary: Every read of a counter is up to date.
     guarantee: >-
-      Each read includes all adds that were acknowledged before the read began, so stale reads are anomalies. For an
-      eventually consistent counter, use [`pn-counter`](#pn-counter).
+      A read must include every add that was acknowledged before the read began. If your counter is only eventually
+      consistent, use `pn-counter` instead.
     details:
       - >-
-        With `at-least` or `at-most`, the counter must also stay within that limit, as in
-        `{counter: {add: [restock, sell], read: stock, at-least: 0}}`. A read beyond the limit is an anomaly. So is an
-        acknowledged add that passes the limit, whichever concurrent and indeterminate adds took effect. Your system
-        must therefore refuse an add that it does not carry out, and the request's `refused` must match that response.
+        To find overselling, give the counter a limit, as in `{counter: {add: [restock, sell], read: stock, at-least:
+        0}}`. The check then reports a read beyond the limit. It also reports an acknowledged add that must have crossed
+        the limit, no matter which concurrent or indeterminate adds took effect. If your system turns an add down,
+        describe that response under the request's `refused`. Otherwise, the add counts as acknowledged.
       - >-
-        A counter with a limit needs no `read`. `{counter: {add: call, at-most: 20}}` checks a quota by its accepted
-        requests, and `{counter: {add: sell, initial-value: 50, at-least: 0}}` checks a stock.
+        A counter with a limit needs no `read`, because the check can count the acknowledged adds. For example,
+        `{counter: {add: call, at-most: 20}}` checks a quota, and `{counter: {add: sell, initial-value: 50, at-least:
+        0}}` checks a stock.
       - >-
-        With `per`, `at-most` is the limit of a rate limiter for each window of time, as in
-        `{counter: {add: call, at-most: 20, per: 1 s}}`, and reads are ignored. By default, any period may have the
-        limit once for each window that it can touch. Fixed windows and token buckets pass, and a small excess needs a
-        test of many windows to show. With `sliding: true`, no period of the window's length may exceed the limit.
+        To test a rate limiter, add `per`, as in `{counter: {add: call, at-most: 20, per: 1 s}}`. Reads are then
+        ignored. The check does not know where your windows begin, so it allows 20 calls for each window that a period
+        can overlap. For example, 40 calls within half a second pass. This suits fixed windows and token buckets, but a
+        small excess shows only in a test that lasts for many windows. With `sliding: true`, no period of one second may
+        have more than 20 calls.
     values: >-
       An `add` sends an integer, which may be negative, and a `read` returns an integer. Both must fit into 64 bits.
     evidence: >-
       A read must follow an acknowledged add, and some read must return a value other than the initial one. Without
       reads, or with `per`, the clients must ask for more than the limit allows.
     misses: >-
-      The check does not detect a wrong sum that lies within the bounds that concurrent and indeterminate adds allow.
+      Concurrent and indeterminate adds can hide a small error. The check computes the lowest and the highest possible
+      sum for each read, and accepts any number between them.
     anomalies: [counter-too-low, counter-too-high, counter-out-of-range, rate-exceeded]
     node: g-counter
     example: |
@@ -95,13 +99,14 @@ checks:
   set:
     summary: A set has all acknowledged elements at the end.
     guarantee: >-
-      The last read and all final reads contain each element that was acknowledged before they began, and no element
-      that nobody sent. This is the simplest check for lost writes.
+      This is the simplest check for lost writes. Clients add elements, and read the set at the end. The last read and
+      all final reads must contain every element that was acknowledged before the read began. They must not contain an
+      element that nobody sent.
     values: An `add` sends one element of any type, and a `read` returns a list of all elements.
     evidence: A read must follow an acknowledged add.
     misses: >-
-      The check does not detect stale reads before the last read. Without a final read, it also misses the loss of
-      elements that were added after the last read.
+      Stale reads before the last read go unnoticed. Give the workload a final read (`at-end`), because an element that
+      is added after the last read is never checked.
     anomalies: [lost-element, unexpected-value]
     node: g-set
     example: |
@@ -113,15 +118,15 @@ checks:
   set-full:
     summary: Each element of a set eventually appears in all reads.
     guarantee: >-
-      Each element that was acknowledged or read is in all reads from some time on. The check also measures how long
-      that takes, which is the [metric](results.md#metrics) stable latency.
+      Once an element has been acknowledged or read, it must eventually appear in every read, and stay there. Metrics such as
+      `stable-latency.p50` say how long that took.
     values: >-
       An `add` sends one element, and a `read` returns a list of all elements. The role `broadcast` can take the place
       of `add`.
     evidence: A read must follow an acknowledged add.
     misses: >-
-      Stale reads are measured, but are not anomalies. Without the option `strict`, the check accepts elements that
-      nobody added or that a read shows twice.
+      Stale reads are measured, but do not fail the test. To find elements that nobody added, or that appear twice in a
+      read, turn on the test option `strict`.
     anomalies: [lost-element, unexpected-value, duplicate-value]
     node: g-set
     example: |
@@ -133,14 +138,14 @@ checks:
   set-with-removal:
     summary: The replicas of a set with removal converge, and adds win.
     guarantee: >-
-      The final reads agree. They contain each element that was added after all of its removals had ended, and no
-      element that was certainly removed. These are the rules of an observed-remove set, in which a removal affects only
-      the adds that its node has seen.
+      Use this check for an observed-remove set, in which a removal cancels only the adds that its node has seen. The
+      final reads must agree. An element must be present if a client added it after all its removals had ended. An
+      element that was certainly removed must be absent.
     values: >-
       An `add` and a `remove` each send one element, and a `read` returns a list of all elements. Draw the elements from
       a small range, so that removals find them.
     evidence: A final read must succeed, and some read must return an element.
-    misses: The check does not detect stale reads before the final reads.
+    misses: Only the final reads must be up to date.
     anomalies: [lost-element, resurrected-element, unexpected-value, divergence]
     node: or-set
     example: |
@@ -158,10 +163,10 @@ checks:
       `acquire` began.
     values: >-
       With `keys`, each key is one lock. The fencing token is the field `token` of the response. If your field has
-      another name, write `result: {token: $reply.NAME}`. Tokens must be numbers or strings of digits, unless they grow
-      in alphabetical order.
+      another name, write `result: {token: $reply.NAME}`. Tokens should be numbers or strings of digits. Other strings
+      work only if they grow in alphabetical order.
     evidence: A client must ask for a lock that another client holds, or two acquires must return tokens.
-    misses: The check does not detect that a free lock is refused.
+    misses: A server may refuse a free lock and still pass.
     anomalies: [two-holders, stale-fencing-token]
     node: lock
     example: |
@@ -178,7 +183,7 @@ checks:
       With `keys`, each key is one resource. The owner is the `value` of `acquire` and `release`, such as `$client`. A
       `list` returns an object that maps resources to their owners, or a list of the resources that have an owner.
     evidence: A client must ask for a resource that another client owns, or a `list` must show a resource.
-    misses: The check does not detect that a free resource is refused.
+    misses: A server may refuse a free resource and still pass.
     anomalies: [two-owners, lost-ownership, phantom-owner]
     node: names
     example: |
@@ -191,14 +196,16 @@ checks:
 
   leader:
     summary: No term has two leaders.
-    guarantee: All responses that name the same term name the same leader.
+    guarantee: >-
+      Clients ask the nodes for the current leader and term. If two responses have the same term, they must name the
+      same leader.
     values: >-
       The result is an object with the fields `leader` and `term`. If `leader` is null or an empty string, the node
       knows no leader.
     evidence: A node must name a leader.
     misses: >-
-      The check accepts a node that names an old leader together with its old term, and it does not detect a leader that
-      does no work.
+      A leader that is outdated or does no work goes unnoticed. A node may keep naming an old leader, as long as it also
+      names the old term.
     anomalies: [two-leaders]
     node: leader
     example: |
@@ -213,15 +220,17 @@ checks:
       guarantee this. The final balances also reflect the acknowledged transfers.
     details:
       - >-
-        The check compares balances with transfers if the value of each `transfer` has the fields `from`, `to` and
-        `amount`, and no request with the role `open` was sent. It takes the first read as the baseline. Each
-        acknowledged transfer that began after that read must be in the final balances. Indeterminate transfers and
-        earlier transfers may be. Your system must therefore reject a transfer that it does not carry out.
+        To let the check find lost transfers, give the value of each `transfer` the fields `from`, `to` and `amount`.
+        Create the accounts in `setup`, because a request with the role `open` turns this part of the check off.
+      - >-
+        The check starts from the balances in the first read. Every acknowledged transfer that began after that read
+        must show in the final balances. Earlier transfers and indeterminate ones may or may not show. So if your system
+        skips a transfer, for example for lack of money, it must refuse the request.
     values: A `read` returns an object that maps each account to an integer balance.
     evidence: Two reads must show different balances.
     misses: >-
-      The check does not detect stale reads before the final reads, or lost transfers that cancel each other out.
-      Without a final read, it misses every transfer that is lost as a whole.
+      Only the final reads must be up to date. Without a final read, a transfer that is lost completely goes unnoticed,
+      because the total stays right. Two lost transfers can also cancel each other out.
     anomalies: [wrong-total, negative-value, wrong-balance, nil-balance, unexpected-key]
     node: bank
     example: |
@@ -235,10 +244,12 @@ checks:
 
   append-only:
     summary: A log only grows, and keeps its entries in one order.
-    guarantee: Entries keep their positions, appear once, follow the real-time order of their appends, and are not lost.
+    guarantee: >-
+      Each acknowledged entry must appear in the log once, and keep its position. If one append was acknowledged before
+      another began, its entry must come first.
     values: Each `append` sends a different entry, such as `$unique`. A `read` returns a list of all entries in order.
     evidence: A final read must succeed.
-    misses: The check accepts a stale read before the final reads, if that read shows a prefix of the log.
+    misses: Only the final reads must be up to date. An earlier read may show any prefix of the log.
     anomalies: [forked-log, lost-element, duplicate-value, unexpected-value, reordered-element]
     node: log
     example: |
@@ -249,26 +260,27 @@ checks:
 
   convergence:
     summary: The replicas of an eventually consistent register or map converge.
-    guarantee: The final reads agree, and return a write that could be the last one.
+    guarantee: >-
+      All final reads must return the same value, and that value must come from a write that could have been the last
+      one.
     details:
       - >-
-        An eventually consistent system may order concurrent writes as it likes. With logical clocks or during a
-        partition, even the earlier of two writes by different clients can win. The check therefore rejects a final
-        value in only three cases. First, the final reads differ (`divergence`). Second, nobody wrote the value, or
-        there is no value although a write was acknowledged (`unexpected-value`). Third, the client that wrote the value
-        later wrote another one, and both writes were acknowledged (`stale-read`). A cache that is never invalidated
-        fails in the third way, and so does a system whose timestamps go backwards.
+        With logical clocks or during a partition, an earlier write can win against a later write by another client. The
+        check allows that, and reports only three anomalies. `divergence` means that the final reads differ.
+        `unexpected-value` means that nobody wrote the final value, or that there is no value despite an acknowledged
+        write. `stale-read` means that one client wrote A and then B, both writes were acknowledged, and the final value
+        is A. A cache that is never invalidated causes `stale-read`, and so do timestamps that go backwards.
       - >-
-        If reads return lists or objects other than those that were written, as the reads of a replicated set do, the
-        check requires only that the final reads agree. That is also all it requires if no request has the role `write`,
-        which suits a register that keeps the greatest value rather than the latest.
+        To require only that the final reads agree, give no request the role `write`. That suits a register that keeps
+        the greatest value rather than the latest. The check does the same if reads return lists or objects that no
+        client wrote as a whole, as the reads of a replicated set do.
     values: >-
       A `write` sends a value of any type, and a `read` returns one. If writes have the value `[key, value]` and reads
       return an object with all keys, the rules apply to each key.
-    evidence: A final read must succeed, and reads must change or return a written value.
+    evidence: A final read must succeed. In addition, some read must return a written value, or two reads must differ.
     misses: >-
-      Without `max-staleness-ms`, the check does not detect stale reads before the final reads, or a write that loses
-      against an earlier write by another client.
+      By default, only the final reads must be up to date. A write may also lose against an earlier write by another
+      client. The option `max-staleness-ms` closes both gaps.
     anomalies: [divergence, unexpected-value, stale-read, staleness-exceeded]
     node: lww-map
     example: |
@@ -280,17 +292,17 @@ checks:
   fresh:
     summary: Reads may be stale, but only for a limited time.
     guarantee: >-
-      No read returns a value that had been overwritten more than `within` before the read began. A value is overwritten
-      once a write is acknowledged that began after the value's own write was acknowledged. Use this check for a cache
-      or a read replica. The limit also applies during faults.
+      Use this check for a cache or a read replica. Suppose that a write of A is acknowledged, and a client then writes
+      B. With `within: 2 s`, a read may return A only if the read begins at most 2 s after B was acknowledged. The limit
+      also applies during faults.
     values: >-
-      A `write` sends a value of any type, and a `read` returns one in the same form. Every request that changes the
-      value needs the role `write`, and one that deletes it has the value null.
+      A `write` sends a value of any type, and a `read` returns one in the same form. Give the role `write` to every
+      request that changes the value. A deletion is a write of null.
     evidence: A read must begin more than `within` after an acknowledged write.
     misses: >-
-      The value of an indeterminate write never counts as stale, and a value that nobody wrote counts as the initial
-      one. Values that repeat hide stale reads, so prefer `$unique`. Frequent writes hide them too if each write repairs
-      the cache, so send a final read.
+      Repeated values and frequent writes can hide a stale read. So write `$unique` values, and add a final read in case
+      each write repairs the cache. The value of an indeterminate write never counts as stale. A value that nobody wrote
+      is taken for the initial value.
     anomalies: [staleness-exceeded]
     node: lin-kv
     example: |
@@ -310,7 +322,7 @@ checks:
       Each `request` sends a different value, such as `$unique`. `effects` returns a list that has this value once for
       each effect. It can be a request or the route of a mock.
     evidence: The effects must be read after an acknowledged request.
-    misses: The check does not see effects that happen after the last read of the effects.
+    misses: An effect after the last read of `effects` goes unnoticed.
     anomalies: [duplicate-effect, lost-effect, unexpected-effect]
     node: log
     example: |
@@ -322,17 +334,18 @@ checks:
   same:
     summary: Two lists have the same elements in the end.
     guarantee: >-
-      What a system writes to two places, such as an order and its event, is in both or in neither. This also holds for
-      a request whose outcome is indeterminate, which is where a crash between two writes shows.
+      Use this check if your system writes to two places, such as a table of orders and a stream of events. In the end,
+      each element must be in both places or in neither. The rule includes indeterminate requests, so it finds a crash
+      between the two writes.
     details:
       - >-
-        A list can be a request or the route of a [mock](workload.md#mocks), whose elements are its effects. The short
-        form `same: [orders, events, charge]` compares the first list with each of the others.
+        Each list is the result of a request, or the effects that a route of a [mock](workload-file.md#mocks) has
+        recorded. The short form `same: [orders, events, charge]` compares the first list with each of the others.
     values: >-
       `first` and `second` return lists, and have `at-end: only`. Order and repetitions do not matter, and `"7"` equals
       `7`. If `request` names the request that sends the elements, a failure shows that request too.
     evidence: A final read of each list must succeed, and the lists must not be empty.
-    misses: The check passes if an acknowledged element is missing from both lists. Combine it with `once` or `set`.
+    misses: An element that is lost from both lists goes unnoticed. Add the check `once` or `set` to find that.
     anomalies: [unmatched-element]
     node: log
     example: |
@@ -345,7 +358,8 @@ checks:
   none:
     summary: A query, a command or a request always comes back empty.
     guarantee: >-
-      Each `read` searches for violations of a rule of your own, such as orders without a payment, and finds none.
+      Use this check for an invariant of your own. Write a `read` that searches for violations, such as orders without a
+      payment. The test fails if the read finds anything.
     details:
       - >-
         The short forms `none: orphans` and `none: [orphans, overdrawn]` name the reads. You can also write a request
@@ -355,10 +369,12 @@ checks:
     values: >-
       Null, 0, and an empty string, list or object are empty. The role `write` is optional, and names the requests that
       could break the rule.
-    evidence: A read must succeed, and it must follow an acknowledged `write` if any request has that role.
+    evidence: >-
+      A read must succeed. If the workload has a request with the role `write`, the read must follow an acknowledged
+      write.
     misses: >-
-      The check does not detect a violation that ends between two reads. A system that stores nothing passes, so
-      combine this check with one that detects lost writes.
+      A system that stores nothing passes. So combine this check with one that finds lost writes. A violation that
+      begins and ends between two reads also goes unnoticed.
     anomalies: [nonempty-result]
     node: txn-list-append
     example: |
@@ -375,13 +391,13 @@ checks:
   idempotent:
     summary: A repeated request gets the same response.
     guarantee: >-
-      A request with `twice: true` gets the same response both times. Combine this check with one that examines the
-      request's effect.
+      A client sends each request that has `twice: true` two times, and must get the same response both times.
     values: The responses can have any type. `reply` names the fields to compare.
     evidence: >-
       A request must succeed both times. If this is the only check, different requests must also get different
-      responses, which are not merely the values that they sent.
-    misses: The check does not detect a repeated or lost effect that the response does not show.
+      responses, and a response must do more than echo the value that was sent. Otherwise, a server without any state
+      would pass.
+    misses: Only responses are compared, and not effects. To find a repeated or lost effect, add a check such as `once`.
     anomalies: [nonidempotent-response]
     node: log
     example: |
@@ -392,18 +408,18 @@ checks:
   crud:
     summary: What was created can be read and listed, and what was deleted is gone.
     guarantee: >-
-      An item can be read and is listed from its creation to its deletion, and not afterwards. No two items have the same
-      id or the same name at the same time.
+      From its creation until its deletion, an item must be readable and appear in the list. After its deletion, it must
+      be gone. No two items may have the same id or the same name at the same time.
     details:
       - >-
-        Several creations may send the same name, to test a unique field or an idempotency key. The check then requires
-        only that the name never has two items.
+        To test a unique field or an idempotency key, let several creations send the same name. For such a name, the
+        check requires only that two items never have it at once.
     values: >-
-      A `create` sends a name and returns the item's id. `read`, `update` and `delete` follow with `after`, and are about
-      the item that their client has created last. A `read` returns the name or null, and an `update` must not change the
-      name. A `list` returns all names, and has `at-end: only`.
+      A `create` sends a name and returns the id of the new item. Use `after` to let `read`, `update` and `delete`
+      follow it. These requests refer to the item that their client created last. A `read` returns the name or null, and
+      an `update` must not change the name. A `list` returns all names, and needs `at-end: only`.
     evidence: A `create` must be acknowledged. If the workload has a `list`, one must succeed.
-    misses: The check ignores the other fields of an item, and the items that no `create` has sent.
+    misses: Only the id and the name of an item are checked. Items that the workload did not create are ignored.
     anomalies: [lost-element, resurrected-element, duplicate-value, duplicate-id]
     node: log
     example: |
@@ -415,13 +431,14 @@ checks:
   long-fork:
     summary: All readers see writes to different keys in one order.
     guarantee: >-
-      No two reads show two writes in opposite orders, such that one read has only the first write and the other read
-      only the second. Parallel snapshot isolation allows such a long fork, and snapshot isolation does not.
+      Suppose that one client writes x and another writes y. In a long fork, one read sees only x, and another read sees
+      only y, so the readers disagree about which write came first. Snapshot isolation prohibits this, but parallel
+      snapshot isolation allows it.
     values: >-
-      Each op is a [transaction](#transactions) that either writes one key, or reads all keys of one group. No key may
-      be written twice.
+      Each operation is a [transaction](checks.md#transactions) that either writes one key, or reads a fixed group of keys. No
+      key may be written twice.
     evidence: A transaction must read a value.
-    misses: The check does not detect stale reads or lost writes, so Glomers warns you if you use it alone.
+    misses: Stale reads and lost writes go unnoticed. Glomers therefore warns you if you use this check alone.
     anomalies: [long-fork]
     node: txn-rw-register
     example: |
@@ -433,12 +450,13 @@ checks:
   causal-reverse:
     summary: Writes become visible in their real-time order.
     guarantee: >-
-      A read that shows a write also shows all writes that were acknowledged before that write began. Strict
-      serializability guarantees this, and serializability does not.
+      If write A was acknowledged before write B began, every read that shows B must also show A. Strict serializability
+      guarantees this, but serializability does not.
     values: Each `write` sends a different value, such as `$unique`. A `read` returns a list of all written values.
     evidence: A read must show a write.
     misses: >-
-      The check does not detect stale reads, or the loss of the latest writes, so Glomers warns you if you use it alone.
+      Stale reads and the loss of the latest writes go unnoticed. Glomers therefore warns you if you use this check
+      alone.
     anomalies: [causal-reverse]
     node: log
     example: |
@@ -450,14 +468,18 @@ checks:
   list-append:
     summary: Transactions on lists satisfy a consistency model.
     guarantee: >-
-      Transactions that append to lists and read them satisfy the [consistency models](#consistency-models) of the test,
-      by default strict serializability. Each read reveals the order of all appends to its key, so this check finds more
-      anomalies than [`rw-register`](#rw-register).
-    values: Each op is a [transaction](#transactions) of `[append, KEY, VALUE]` and `[r, KEY, null]`.
+      Clients run transactions that append to lists and read them. The transactions must satisfy the test's [consistency
+      models](checks.md#consistency-models), by default strict serializability. Each read reveals the order of all appends to its
+      key, so this check finds more anomalies than `rw-register`.
+    details:
+      - >-
+        The results `cycle-search-timeout` and `empty-transaction-graph` prove no violation. If the check finds nothing
+        else, they make the verdict unknown.
+    values: Each operation is a [transaction](checks.md#transactions) of `[append, KEY, VALUE]` and `[r, KEY, null]`.
     evidence: A transaction must read a value.
     misses: >-
-      The check accepts what the models allow, which includes stale reads unless a model includes real time. It does not
-      detect a lost write to a key that nobody reads again.
+      A lost write goes unnoticed if nobody reads its key again. The test's consistency models decide which anomalies
+      count. For example, a stale read fails only a model that includes real time.
     anomalies: [cycles, G1a, G1b, internal, lost-update, dirty-update, future-read, incompatible-order,
                 duplicate-elements, missed-own-write, nonmonotonic-read, mismatched-answer, unwritten-value,
                 cycle-search-timeout, empty-transaction-graph]
@@ -473,14 +495,18 @@ checks:
   rw-register:
     summary: Transactions on registers satisfy a consistency model.
     guarantee: >-
-      Transactions that overwrite and read registers satisfy the [consistency models](#consistency-models) of the test,
-      by default strict serializability.
-    values: Each op is a [transaction](#transactions) of `[w, KEY, VALUE]` and `[r, KEY, null]`.
+      Clients run transactions that overwrite and read registers. The transactions must satisfy the test's [consistency
+      models](checks.md#consistency-models), by default strict serializability.
+    details:
+      - >-
+        The results `cycle-search-timeout` and `empty-transaction-graph` prove no violation. If the check finds nothing
+        else, they make the verdict unknown.
+    values: Each operation is a [transaction](checks.md#transactions) of `[w, KEY, VALUE]` and `[r, KEY, null]`.
     evidence: A transaction must read a value.
     misses: >-
-      The check accepts what the models allow, and does not detect a lost write to a key that nobody reads again. It
-      also misses anomalies that depend on an order of writes that no read reveals. [Assumptions](#assumptions) let it
-      infer more of that order.
+      Reads reveal only part of the order of writes, which hides some anomalies. [Assumptions](checks.md#assumptions) let the
+      check infer more of that order. A lost write goes unnoticed if nobody reads its key again. The test's consistency
+      models decide which anomalies count. For example, a stale read fails only a model that includes real time.
     anomalies: [cycles, G1a, G1b, internal, lost-update, cyclic-versions, mismatched-answer, unwritten-value,
                 cycle-search-timeout, empty-transaction-graph]
     node: txn-rw-register
@@ -495,17 +521,20 @@ checks:
   linearizable:
     summary: An object, such as a register or a queue, behaves like a single copy.
     guarantee: >-
-      Each op takes effect at one instant between its request and its response, so stale reads and lost writes are
-      anomalies. The [model](#models) says how the object behaves when its ops run one at a time.
-    roles: The ops of the [model](#models). Every request must have a role, here or in another check.
+      Each operation must appear to take effect at one instant between its request and its response. Stale reads and
+      lost writes are therefore anomalies. The option `model` says which kind of object to expect, as in `{linearizable:
+      register}`.
+    roles: >-
+      The operations of the model, such as `read`, `write` and `cas` for a register. Every request must have a role,
+      here or in another check.
     values: The model determines the form of the values.
     evidence: >-
-      For most models, a read must follow an acknowledged write. For a register, a `cas` that succeeded and one that
-      failed are enough as well. A queue or a stack must return an element, and a client must ask for a mutex that
-      another client holds.
+      For most models, a read must follow an acknowledged write. A register needs no read if one `cas` succeeded and
+      another failed. A queue or a stack must return an element. For a mutex, a client must ask for it while another
+      client holds it.
     misses: >-
-      The check does not detect a write that is lost after the last read of its key, or a queue or stack that wrongly
-      claims to be empty. With `multi-register`, it accepts a wrong read of null.
+      A lost write goes unnoticed if nobody reads its key again. A queue or a stack may wrongly claim to be empty, and a
+      `multi-register` may wrongly return null.
     anomalies: [nonlinearizable, empty-read]
     node: lin-kv
     example: |
@@ -533,7 +562,7 @@ checks:
       The field `echo` of each result is the value that the client sent. A failed request counts as a wrong response.
     values: "The result must be an object with the field `echo`, so write `result: $reply`."
     evidence: A request must succeed.
-    misses: The check ignores indeterminate requests.
+    misses: Requests that time out are ignored. So are all other indeterminate requests.
     anomalies: [wrong-echo]
     node: echo
     example: |
@@ -572,10 +601,10 @@ checks:
     values: >-
       A `send` has the value `[[send, KEY, MESSAGE]]` and the result `[[send, KEY, [OFFSET, MESSAGE]]]`. A `poll` has
       the value `[[poll]]` and the result `[[poll, LOGS]]`, where `LOGS` maps each key to a list of `[OFFSET, MESSAGE]`.
-      A workload file cannot track a consumer's position, so the [built-in workload](node-protocol.md#kafka) tests
-      more than this example does.
+      A workload file cannot track a consumer's position, so the built-in workload `kafka` tests more than the example
+      does.
     evidence: A poll must return a message.
-    misses: The check accepts polls that lag behind.
+    misses: Polls may lag behind the end of the log.
     anomalies: [lost-write, unseen, duplicate, inconsistent-offsets, poll-skip, nonmonotonic-poll, nonmonotonic-send,
                 int-poll-skip, int-nonmonotonic-poll, int-send-skip, int-nonmonotonic-send, precommitted-read, unsent,
                 G1a, cycles]
@@ -598,7 +627,7 @@ checks:
   lin-kv:
     summary: Each key is a linearizable register.
     like: linearizable
-    guarantee: It uses the model `cas-register`, and is meant for a workload with `keys`.
+    guarantee: The model is always `cas-register`, and the workload should have `keys`.
     node: lin-kv
     example: |
       keys: 5
@@ -610,12 +639,13 @@ checks:
   pn-counter:
     summary: The replicas of a counter converge on the right sum.
     guarantee: >-
-      Each final read is the sum of all acknowledged adds and of any subset of the indeterminate adds. Every other read
-      stays within the bounds that the adds so far allow.
+      Use this check for an eventually consistent counter. Each final read must be the sum of all acknowledged adds,
+      plus any of the indeterminate ones. An earlier read must lie between the lowest and the highest sum that the adds
+      so far could give.
     values: >-
       An `add` sends an integer, which may be negative, and a `read` returns an integer. Both must fit into 64 bits.
     evidence: A final read must succeed, and some read must return a value other than 0.
-    misses: The check does not detect stale reads before the final reads.
+    misses: Only the final reads must be up to date.
     anomalies: [wrong-sum, counter-too-low, counter-too-high, impossible-read]
     node: pn-counter
     example: |
@@ -627,7 +657,7 @@ checks:
   txn-list-append:
     summary: Transactions on lists satisfy a consistency model.
     like: list-append
-    guarantee: It has no options, and ignores requests without a role.
+    guarantee: This version has no options, and examines only the requests with the role `txn`.
     node: txn-list-append
     example: |
       requests:
@@ -640,7 +670,7 @@ checks:
   txn-rw-register:
     summary: Transactions on registers satisfy a consistency model.
     like: rw-register
-    guarantee: It has no options, and ignores requests without a role.
+    guarantee: This version has no options, and examines only the requests with the role `txn`.
     node: txn-rw-register
     example: |
       requests:
@@ -654,8 +684,8 @@ checks:
     summary: No id is issued twice.
     guarantee: No two requests return the same result.
     values: The ids can have any type.
-    evidence: Two requests must return ids that are not merely the unique values that the clients sent.
-    misses: The check does not examine the order of the ids.
+    evidence: Two requests must return ids. An id that merely echoes a unique value of the request does not count.
+    misses: The order of the ids is not checked.
     anomalies: [duplicate-id]
     node: unique-ids
     example: |
@@ -667,7 +697,7 @@ options:
   model:
     type: string
     default: required
-    text: The [model](#models) describes the kind of object.
+    text: The kind of object, such as `register` or `fifo-queue`.
   independent:
     type: "`true`"
     default: off, or on with `keys`
@@ -675,7 +705,7 @@ options:
   max-configurations:
     type: positive integer
     default: 10000000
-    text: The search for a valid order visits at most this many configurations. Beyond that, the verdict is unknown.
+    text: The most states that the search for a valid order may visit. If the search needs more, the verdict is unknown.
   initial-value:
     type: any
     default: empty, or 0 for a counter
@@ -695,12 +725,12 @@ options:
     type: integer, 0 or more
     default: no limit
     text: >-
-      Writes are ordered by real time, and no read may return a value that was overwritten more than this many
-      milliseconds before the read began. The limit also applies during faults.
+      For how many milliseconds reads may still return an overwritten value. With this option, real time decides which
+      of two writes is the later one. The limit also applies during faults.
   within:
     type: a time with its unit
     default: "`1 s`"
-    text: A read may miss the writes that were acknowledged at most this long before it began.
+    text: For how long after its acknowledgement a write may be missing from reads.
   at-least:
     type: integer
     default: no limit
@@ -712,7 +742,7 @@ options:
   per:
     type: a time with its unit
     default: the whole test
-    text: The limit `at-most` applies to the adds in each window of this length.
+    text: The length of a rate limiter's window. `at-most` then limits the adds in each window.
   sliding:
     type: "`true`"
     default: off
@@ -737,18 +767,18 @@ options:
     type: names, separated by commas
     default: none
     text: >-
-      These [anomalies](#consistency-models) are prohibited in addition to those that the models prohibit, as in
-      `"G1a,G-single"`.
+      Further anomalies to prohibit, as in `"G1a,G-single"`. They add to those that the [consistency
+      models](checks.md#consistency-models) prohibit. A general name covers its special cases, so `G1` means `G1a`, `G1b` and
+      `G1c`.
   assume:
     type: names, separated by commas
     default: "`writes-follow-reads`"
-    text: The checker may rely on these [assumptions](#assumptions). Your list replaces the default.
+    text: The checker may rely on these [assumptions](checks.md#assumptions). Your list replaces the default.
 
 models:
   cas-register: >-
-    This model is Knossos' version of `register`, in which a read of null has an unknown result and fits every state. A
-    workload file uses `register` instead, unless the workload has a request that might delete values. Prefer
-    `register`.
+    Knossos' version of `register`, which accepts a read of null at any time. That can hide a lost write, so prefer
+    `register`. In a workload file, Glomers accepts such reads only if some request has no role and might delete values.
   register: >-
     The object holds one value, and starts empty. `cas` sends `[expected, new]`. A read of null has found the register
     empty.
@@ -765,7 +795,8 @@ models:
     value.
   text: The object is a string that starts empty. `put` replaces the string, `append` extends it, and `get` returns it.
   multi-register: >-
-    Each `txn` is an atomic list of `[read, KEY, VALUE]` and `[write, KEY, VALUE]`. A read of null fits every state.
+    The object is a map of registers. Each `txn` is an atomic list of `[read, KEY, VALUE]` and `[write, KEY, VALUE]`. A
+    read of null is accepted at any time.
 
 assumptions:
   writes-follow-reads: >-

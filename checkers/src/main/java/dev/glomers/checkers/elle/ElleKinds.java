@@ -30,8 +30,8 @@ public final class ElleKinds {
             new AnomalyKind("duplicate-elements", "A read of a list shows an element more than once.");
     public static final AnomalyKind CYCLIC_VERSIONS =
             new AnomalyKind("cyclic-versions", "The values of a register have no order that fits all transactions.");
-    public static final AnomalyKind MISMATCHED_ANSWER =
-            new AnomalyKind("mismatched-answer", "The response to a transaction has other steps than its request.");
+    public static final AnomalyKind MISMATCHED_ANSWER = new AnomalyKind(
+            "mismatched-answer", "The response to a transaction does not match the micro-operations of its request.");
     public static final AnomalyKind UNWRITTEN_VALUE =
             new AnomalyKind("unwritten-value", "A transaction read a value that no transaction wrote.");
     public static final AnomalyKind READ_YOUR_WRITES = new AnomalyKind(
@@ -39,7 +39,8 @@ public final class ElleKinds {
     public static final AnomalyKind MONOTONIC_READS = new AnomalyKind(
             "nonmonotonic-read", "A process no longer saw a value that it had read, which violates monotonic reads.");
     public static final AnomalyKind CYCLE_SEARCH_TIMEOUT = new AnomalyKind(
-            "cycle-search-timeout", "The dependencies have a cycle, but the search for its kind reached its limit.");
+            "cycle-search-timeout",
+            "The dependencies have a cycle, but the search gave up before it could classify the cycle.");
     public static final AnomalyKind EMPTY_TRANSACTION_GRAPH = new AnomalyKind(
                     "empty-transaction-graph", "No transaction depends on another one, so there is nothing to judge.")
             .in(AnomalyKind.Category.PROGRESS);

@@ -12,7 +12,7 @@ import java.util.Set;
  * The options of Elle that change a verdict.
  *
  * @param models {@code :consistency-models}: the history must satisfy all of these, named as in {@link
- *     ConsistencyModels}
+ *     ConsistencyModels}. If the list is empty, only {@code anomalies} are prohibited
  * @param anomalies {@code :anomalies}: prohibited in addition to those that the models prohibit, including anomalies
  *     that imply them; named as in {@link ConsistencyModels}
  */

@@ -18,8 +18,9 @@ public final class KafkaKinds {
             "int-nonmonotonic-poll", "The polls of one operation went back in the log, or repeated a message.");
     public static final AnomalyKind INT_SEND_SKIP = new AnomalyKind(
             "int-send-skip", "Messages of other clients lie between the sends of one operation, which is allowed.");
-    public static final AnomalyKind INT_NONMONOTONIC_SEND =
-            new AnomalyKind("int-nonmonotonic-send", "The sends of one operation are in the log in another order.");
+    public static final AnomalyKind INT_NONMONOTONIC_SEND = new AnomalyKind(
+            "int-nonmonotonic-send",
+            "The log has the messages of one operation in a different order than they were sent.");
     public static final AnomalyKind POLL_SKIP =
             new AnomalyKind("poll-skip", "The next poll of a process skipped messages.");
     public static final AnomalyKind NONMONOTONIC_POLL = new AnomalyKind(
