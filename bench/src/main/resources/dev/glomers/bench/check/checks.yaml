@@ -118,8 +118,8 @@ checks:
   set-full:
     summary: Each element of a set eventually appears in all reads.
     guarantee: >-
-      Once an element has been acknowledged or read, it must eventually appear in every read, and stay there. Metrics such as
-      `stable-latency.p50` say how long that took.
+      Once an element has been acknowledged or read, it must eventually appear in every read, and stay there. Metrics
+      such as `stable-latency.p50` say how long that took.
     values: >-
       An `add` sends one element, and a `read` returns a list of all elements. The role `broadcast` can take the place
       of `add`.
@@ -780,23 +780,24 @@ models:
     Knossos' version of `register`, which accepts a read of null at any time. That can hide a lost write, so prefer
     `register`. In a workload file, Glomers accepts such reads only if some request has no role and might delete values.
   register: >-
-    The object holds one value, and starts empty. `cas` sends `[expected, new]`. A read of null has found the register
-    empty.
-  counter: The object is an integer that starts at 0. `add` sends an integer, which may be negative.
-  set: "`add` sends one element, and `read` returns all elements in any order, without duplicates."
-  list: "`append` sends one element, and `read` returns all elements in order."
-  fifo-queue: "`enqueue` sends one element, and `dequeue` removes and returns the oldest one."
-  stack: "`push` sends one element, and `pop` removes and returns the newest one."
+    A single value that clients read, write and compare-and-set. `cas` sends `[expected, new]`. The register starts
+    empty, and a read of an empty register returns null.
+  counter: An integer that starts at 0. `add` sends an integer, which may be negative.
+  set: A set that only grows. `add` sends one element, and `read` returns all elements in any order, without duplicates.
+  list: A list that only grows at its end. `append` sends one element, and `read` returns all elements in order.
+  fifo-queue: >-
+    A first-in, first-out queue. `enqueue` sends one element, and `dequeue` removes and returns the oldest one.
+  stack: A last-in, first-out stack. `push` sends one element, and `pop` removes and returns the newest one.
   mutex: >-
-    The object starts free. `acquire` succeeds only while it is free, and `release` only while it is held. The model
-    does not track who holds it.
+    A lock that starts free. `acquire` succeeds only while the lock is free, and `release` only while it is held. The
+    model does not track who holds the lock.
   map: >-
-    `put` sends `[key, value]`, and `remove` sends a key. `get` returns `[key, value]`, or `[key]` if the key has no
-    value.
-  text: The object is a string that starts empty. `put` replaces the string, `append` extends it, and `get` returns it.
+    A map whose keys can be removed. `put` sends `[key, value]`, and `remove` sends a key. `get` returns `[key, value]`,
+    or `[key]` if the key has no value.
+  text: A string that starts empty. `put` replaces the string, `append` extends it, and `get` returns it.
   multi-register: >-
-    The object is a map of registers. Each `txn` is an atomic list of `[read, KEY, VALUE]` and `[write, KEY, VALUE]`. A
-    read of null is accepted at any time.
+    Several registers that transactions read and write. Each `txn` is an atomic list of `[read, KEY, VALUE]` and
+    `[write, KEY, VALUE]`. A read of null is accepted at any time.
 
 assumptions:
   writes-follow-reads: >-
