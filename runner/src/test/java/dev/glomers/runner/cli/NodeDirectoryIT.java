@@ -14,6 +14,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -216,15 +217,54 @@ final class NodeDirectoryIT {
         assertEquals(0, run(List.of("--quick"), "--only", "1").exitCode());
     }
 
+    @ParameterizedTest
+    @CsvSource({"/usr/bin/env python3, false", "/nowhere/bin/python -u, true"})
+    void aScriptThatCannotStartByItselfRunsWithItsInterpreter(String interpreter, boolean isExecutable)
+            throws IOException {
+        Path script = node("first.py", ECHO);
+        Files.writeString(script, Files.readString(script).replace("/usr/bin/env python3", interpreter));
+        assertTrue(script.toFile().setExecutable(isExecutable, false));
+
+        Said said = run(List.of("--quick"), "--only", "1");
+
+        assertEquals(0, said.exitCode(), said.text());
+        assertTrue(said.text().contains("1-echo: valid"), said.text());
+    }
+
     @Test
-    void aSolutionThatLostItsPermissionToExecuteIsNotSkipped() throws IOException {
+    void aSolutionWithoutItsInterpreterFailsOnlyItsOwnChallenge() throws IOException {
         node("echo.py", ECHO);
-        assertTrue(node("broadcast.py", BROADCAST).toFile().setExecutable(false, false));
+        Path script = node("broadcast.py", BROADCAST);
+        Files.writeString(script, Files.readString(script).replace("python3", "python0"));
 
-        Said said = plan();
+        Said said = run(List.of("--quick"), "--only", "1,3a");
 
-        assertEquals(ExitCode.BAD_INPUT.code(), said.exitCode(), said.text());
-        assertTrue(said.text().contains("a solution that cannot run"), said.text());
+        assertEquals(ExitCode.MISSED.code(), said.exitCode(), said.text());
+        assertTrue(said.text().contains("1-echo: valid"), said.text());
+        assertTrue(said.text().contains("broadcast.py cannot run"), said.text());
+    }
+
+    @Test
+    void aFailedBuildCostsOnlyItsOwnChallengesAndTheRunNeverPasses() throws IOException {
+        node("echo.py", ECHO);
+        executable("broadcast/pom.xml", "");
+        executable("broadcast/Node.java", "in_reply_to");
+        executable("broadcast/.mvn/wrapper/maven-wrapper.properties", "");
+        executable("broadcast/mvnw", "#!/bin/sh\necho missing semicolon; exit 1\n");
+        node("broadcast/.glomers/stale", BROADCAST);
+        Path binary = Files.copy(Path.of("/bin/sh"), folder.resolve("stale-3a"));
+        Files.writeString(binary, "in_reply_to msg_id", StandardOpenOption.APPEND);
+
+        Said said = run(List.of("--quick"), "--only", "1,3a");
+
+        assertEquals(ExitCode.MISSED.code(), said.exitCode(), said.text());
+        for (String expected : List.of("1-echo: valid", "  3a  broadcast\n", "missing semicolon")) {
+            assertTrue(said.text().contains(expected), said.text());
+        }
+        assertFalse(said.text().contains("stale"), said.text());
+        assertEquals(
+                ExitCode.BAD_INPUT.code(),
+                run(List.of("--quick"), "--only", "1").exitCode());
     }
 
     @Test

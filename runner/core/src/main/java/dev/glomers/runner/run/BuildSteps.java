@@ -5,6 +5,7 @@ import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.experiment.NodeSetup;
 import dev.glomers.runner.experiment.discovery.NoNode;
 import dev.glomers.runner.experiment.discovery.NodeFiles;
+import dev.glomers.runner.experiment.project.BuildFailedException;
 import dev.glomers.runner.experiment.project.Product;
 import dev.glomers.runner.experiment.project.Project;
 import dev.glomers.runner.experiment.project.Projects;
@@ -12,8 +13,12 @@ import dev.glomers.runner.support.UnusableNodeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -33,15 +38,6 @@ final class BuildSteps {
     private final BuildLog log;
     private final StopSwitch stopSwitch;
     private final Consumer<RunEvent> events;
-
-    /** A step has failed, and its event has been sent. */
-    static final class FailedException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        FailedException(String why) {
-            super(why);
-        }
-    }
 
     /** Returns why it failed; empty if it didn't. */
     private interface Step {
@@ -120,7 +116,8 @@ final class BuildSteps {
                 }
             }
         }
-        announcement.end(Optional.empty());
+        announcement.failures.forEach((part, failure) -> files.addUnbuilt(part, String.valueOf(failure.getMessage())));
+        announcement.end(!files.nodes().isEmpty());
         if (!projects.isEmpty() && files.nodes().isEmpty() && files.unusable().isEmpty()) {
             throw Files.exists(named)
                     ? NoNode.inProjects(projects, files)
@@ -160,11 +157,22 @@ final class BuildSteps {
             throws InterruptedException, UnusableNodeException {
         Path root = project.root();
         String location = root.equals(setup.folder()) ? "" : "in " + shown(root) + ", ";
+        Project.Shell inRoot = new Project.Shell() {
+            @Override
+            public void run(String command) throws InterruptedException {
+                announcement.run(() -> shell(command, root).map(why -> location + why));
+            }
+
+            @Override
+            public void leaveOut(Path part, BuildFailedException failure) {
+                announcement.failures.put(part, failure);
+            }
+        };
         try {
-            return isSkipped
-                    ? project.lastBuilt()
-                    : project.build(command ->
-                            announcement.run(() -> shell(command, root).map(why -> location + why)));
+            return isSkipped ? project.lastBuilt() : project.build(inRoot);
+        } catch (BuildFailedException e) {
+            inRoot.leaveOut(root, e);
+            return List.of();
         } catch (IOException e) {
             throw new UnusableNodeException(
                     "a project whose files can't be read or written (" + e + ")",
@@ -181,14 +189,21 @@ final class BuildSteps {
 
     private void announce(String description, Step step) throws InterruptedException {
         Announcement announcement = new Announcement(description);
-        announcement.run(step);
-        announcement.end(Optional.empty());
+        try {
+            announcement.run(step);
+        } catch (BuildFailedException e) {
+            announcement.failures.put(setup.folder(), e);
+        }
+        announcement.end(false);
     }
 
     /** The events around some steps. A build that needs no step stays silent. */
     private final class Announcement {
         private final String description;
         private final long startNanos = System.nanoTime();
+        /** By the project, module or program that was not built. */
+        private final Map<Path, BuildFailedException> failures = new LinkedHashMap<>();
+
         private boolean hasBegun;
 
         Announcement(String description) {
@@ -203,26 +218,40 @@ final class BuildSteps {
             try {
                 Optional<String> why = step.run();
                 if (why.isPresent()) {
-                    end(why);
-                    throw new FailedException(why.get() + log.lastWords());
+                    throw new BuildFailedException(why.get(), log.lastWords(), log.excerpt());
                 }
             } catch (IOException e) {
                 throw ArchiveException.notWritten(log.file(), e);
             }
         }
 
-        void end(Optional<String> why) {
-            if (hasBegun) {
-                double tookSeconds = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos) / 1000.0;
-                List<String> output = why.isPresent() ? log.excerpt() : List.of();
-                events.accept(new RunEvent.BuildEnded(
-                        setup.node(),
-                        why.isEmpty(),
-                        tookSeconds,
-                        why.orElse(""),
-                        log.file().toString(),
-                        output));
+        /** Throws the first failure if nothing is left to test. */
+        void end(boolean hasOtherPrograms) {
+            if (hasBegun && failures.isEmpty()) {
+                sendEnd("", List.of(), false);
             }
+            // An error in shared code fails each program with the same output.
+            Set<List<String>> shown = new LinkedHashSet<>();
+            for (BuildFailedException failure : failures.values()) {
+                if (shown.add(failure.output())) {
+                    sendEnd(failure.explanation(), failure.output(), hasOtherPrograms);
+                }
+                if (!hasOtherPrograms) {
+                    throw failure;
+                }
+            }
+        }
+
+        private void sendEnd(String why, List<String> output, boolean isPartial) {
+            double tookSeconds = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos) / 1000.0;
+            events.accept(new RunEvent.BuildEnded(
+                    setup.node(),
+                    failures.isEmpty(),
+                    tookSeconds,
+                    why,
+                    log.file().toString(),
+                    output,
+                    isPartial));
         }
     }
 }

@@ -19,12 +19,14 @@ import java.util.stream.Collectors;
 /** Gives cells the programs of a directory that is built during their run, when the cells are already planned. */
 final class BuiltPrograms {
     private final Path named;
+    private final NodeFiles files;
     private final Map<String, List<Path>> byCell = new LinkedHashMap<>();
 
     /** A single program takes all cells, as a named executable does. */
     BuiltPrograms(Path named, NodeFiles files, List<Cell> cells) throws InterruptedException {
         this.named = named;
-        if (files.nodes().size() == 1) {
+        this.files = files;
+        if (files.nodes().size() == 1 && files.unbuilt().isEmpty()) {
             cells.forEach(cell -> byCell.put(cell.id(), files.nodes()));
             return;
         }
@@ -52,10 +54,16 @@ final class BuiltPrograms {
                             + names + ".");
         }
         Path program = programs.get(0);
+        Optional<String> problem = files.problem(program);
+        if (problem.isPresent()) {
+            return new NodeSpec.Missing(
+                    CellStatus.NOT_BUILT,
+                    "In " + setup.node() + ", ./" + setup.folder().relativize(program) + " " + problem.get() + ".");
+        }
         // A container sees only the node's directory, and the programs of a module are in the root of its project.
         NodeSetup home = program.startsWith(setup.folder())
                 ? setup
                 : setup.with(Projects.rootOf(program).orElse(named), Optional.empty());
-        return new NodeSpec.Command(program, command.arguments(), Optional.of(home)).running(program);
+        return files.command(new NodeSpec.Command(program, command.arguments(), Optional.of(home)), program);
     }
 }

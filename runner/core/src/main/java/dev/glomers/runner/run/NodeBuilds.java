@@ -13,6 +13,7 @@ import dev.glomers.runner.experiment.NodeSetup.NodeBuild;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.experiment.discovery.NoNode;
 import dev.glomers.runner.experiment.discovery.NodeFiles;
+import dev.glomers.runner.experiment.project.BuildFailedException;
 import dev.glomers.runner.experiment.project.Projects;
 import dev.glomers.runner.support.UnusableNodeException;
 import dev.glomers.runner.support.jvm.Jar;
@@ -137,7 +138,7 @@ public final class NodeBuilds implements AutoCloseable {
                     .values()) {
                 nodes.putAll(nodesOf(same, built, steps));
             }
-        } catch (BuildSteps.FailedException e) {
+        } catch (BuildFailedException e) {
             NodeSpec missing = notBuilt(setup.node() + " was not built: " + e.getMessage() + ". " + logHint(setup));
             cells.forEach(cell -> nodes.putIfAbsent(cell, missing));
         }

@@ -46,7 +46,7 @@ public sealed interface RunEvent {
 
     /**
      * The explanation says why the build failed, and {@code read} is the file with its output. After a failure,
-     * {@code output} has the lines to show.
+     * {@code output} has the lines to show. A failure is partial if other programs of the node can still be tested.
      */
     record BuildEnded(
             String node,
@@ -54,7 +54,8 @@ public sealed interface RunEvent {
             double durationS,
             String explanation,
             String read,
-            @JsonIgnore List<String> output)
+            @JsonIgnore List<String> output,
+            @JsonIgnore boolean isPartial)
             implements RunEvent {}
 
     record CellBegan(@JsonIgnore String shown, String cell, String folder, List<String> argv) implements RunEvent {}

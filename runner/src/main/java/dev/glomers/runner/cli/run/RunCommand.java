@@ -174,10 +174,21 @@ public final class RunCommand extends ArchiveCommand {
     private ReportCommand.CiOption ci = new ReportCommand.CiOption();
 
     private final QuickShrink shrink = new QuickShrink();
+    private boolean hasFailedBuild;
 
     @Override
     protected ExitCode run() {
-        return isDryRun ? DryRun.during(this::planAndRun) : planAndRun();
+        ExitCode code = isDryRun ? DryRun.during(this::planAndRun) : planAndRun();
+        if (code == ExitCode.MET && hasFailedBuild) {
+            throw new UserError(
+                    "No test failed, but a part of the node was not built. Repair that part, or name the other programs with --node.");
+        }
+        return code;
+    }
+
+    private void continueAfterFailedBuild(String message) {
+        hasFailedBuild = true;
+        message.lines().map(Terminal::printable).forEach(err()::println);
     }
 
     private ExitCode planAndRun() {
@@ -185,7 +196,7 @@ public final class RunCommand extends ArchiveCommand {
         UserError.require(!isFresh || !resume.isGiven(), "--fresh", "--resume beside it", "one of them, or none");
         ci.check();
         if (revision == null && !isDryRun) {
-            node.buildWith(newBuilds());
+            node.buildWith(newBuilds(this::continueAfterFailedBuild));
         }
 
         Experiment read =

@@ -52,16 +52,23 @@ public record NodeDirectory(String text, Path directory, NodeFiles files, Probes
     }
 
     /** The only program, or the best one for a workload. */
-    Path only(Optional<String> workload) {
+    NodeSpec.Command only(NodeSpec.Command named, Optional<String> workload) {
         requireNodes();
+        if (!files.unbuilt().isEmpty()) {
+            throw error("programs that were not built; repair them, or name the one to test", List.of());
+        }
         List<Path> best = files.nodes();
         if (best.size() > 1 && workload.isPresent()) {
             List<Challenge> asked = List.of(new Challenge("", workload.get(), List.of()));
-            best = choose(new Assignment(directory, files, asked, probes), asked)
-                    .getOrDefault(asked.get(0), List.of());
+            best =
+                    choose(new Assignment(directory, files, asked, probes), asked)
+                            .getOrDefault(asked.get(0), List.of())
+                            .stream()
+                            .filter(files.nodes()::contains)
+                            .toList();
         }
         if (best.size() == 1) {
-            return best.get(0);
+            return files.command(named, best.get(0));
         }
         String found = (best.isEmpty() ? "no program" : "several programs")
                 + workload.map(name -> " for " + name).orElse("");
@@ -88,6 +95,11 @@ public record NodeDirectory(String text, Path directory, NodeFiles files, Probes
                         ? ". A dry run starts none of them and goes by their names, so a real run may choose differently:"
                         : ". To see which workloads they support, Glomers may start each briefly:"));
         out.accept("  " + files.nodes().stream().map(this::relative).collect(Collectors.joining(", ")));
+        if (!files.interpreted().isEmpty()) {
+            out.accept("These scripts cannot start by themselves, so Glomers passes them to their interpreter: "
+                    + files.interpreted().keySet().stream().map(this::relative).collect(Collectors.joining(", "))
+                    + ".");
+        }
         notStarted().forEach(out);
         List<Challenge> challenges = Challenge.of(all);
         List<Challenge> asked = challenges.stream()
@@ -95,12 +107,6 @@ public record NodeDirectory(String text, Path directory, NodeFiles files, Probes
                 .toList();
         Assignment assignment = new Assignment(directory, files, challenges, probes);
         Map<Challenge, List<Path>> chosen = choose(assignment, asked);
-        List<String> unusable = assignment.unusableSolutions(chosen).stream()
-                .map(file -> relative(file) + ": " + files.unusable().get(file))
-                .toList();
-        if (!unusable.isEmpty()) {
-            throw error("a solution that cannot run; repair it, or leave out its challenges with --only", unusable);
-        }
         probes.timedOut().stream()
                 .filter(files.nodes()::contains)
                 .forEach(program -> out.accept("A probe of " + relative(program) + " did not end within "
@@ -112,13 +118,19 @@ public record NodeDirectory(String text, Path directory, NodeFiles files, Probes
         chosen.forEach((challenge, programs) -> {
             if (!programs.isEmpty()) {
                 NodeSpec node = programs.size() == 1 || DryRun.isActive()
-                        ? named.running(programs.get(0))
+                        ? nodeOf(named, programs.get(0))
                         : undecided(challenge, programs);
                 challenge.cells().forEach(cell -> byCell.put(cell.id(), node));
             }
         });
         print(chosen);
         return byCell;
+    }
+
+    private NodeSpec nodeOf(NodeSpec.Command named, Path program) {
+        return files.problem(program)
+                .<NodeSpec>map(why -> new NodeSpec.Missing(CellStatus.NOT_BUILT, shown(program) + " " + why + "."))
+                .orElseGet(() -> files.command(named, program));
     }
 
     private Map<Challenge, List<Path>> choose(Assignment assignment, List<Challenge> asked) {
@@ -212,7 +224,9 @@ public record NodeDirectory(String text, Path directory, NodeFiles files, Probes
     }
 
     private String relative(Path file) {
-        return file.startsWith(directory) ? directory.relativize(file).toString() : shown(file);
+        return file.startsWith(directory) && !file.equals(directory)
+                ? directory.relativize(file).toString()
+                : shown(file);
     }
 
     /** A path as the user can type it. */

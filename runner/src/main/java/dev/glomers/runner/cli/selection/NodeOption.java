@@ -111,7 +111,7 @@ public final class NodeOption {
         }
         NodeSpec.Command named = reader(text).read(text);
         return programsOf(text, named, line -> {})
-                .map(directory -> named.running(directory.only(workload)))
+                .map(directory -> directory.only(named, workload))
                 .orElseGet(() -> runnable(text, named));
     }
 
@@ -176,7 +176,7 @@ public final class NodeOption {
             found.putAll(directory.get().assign(named, wanted, experiment.cells()));
         } else {
             NodeSpec.Command node = directory.isPresent()
-                    ? named.running(directory.get().only(Optional.empty()))
+                    ? directory.get().only(named, Optional.empty())
                     : runnable(flag.text(), named);
             covered.forEach(cell -> found.put(cell.id(), node));
         }

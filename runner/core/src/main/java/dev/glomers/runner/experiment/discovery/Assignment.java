@@ -27,26 +27,30 @@ import java.util.Set;
  * @param all the challenges of the experiment, including those that do not run
  */
 public record Assignment(Path directory, NodeFiles files, List<Challenge> all, Probes probes) {
-    /** Returns the best programs for each challenge: none, one, or several that nothing tells apart. */
+    /**
+     * Returns the best programs for each challenge: none, one, or several that nothing tells apart.
+     * A single one may have a {@linkplain NodeFiles#problem problem}.
+     */
     public Map<Challenge, List<Path>> choose(List<Challenge> wanted) throws InterruptedException {
         // A program whose name fits beats all others, so the others only have to be asked if there is none.
-        probes.ask(questions(wanted, true));
+        probes.ask(questions(wanted, true), files);
         List<Challenge> open = wanted.stream()
                 .filter(challenge -> best(challenge).stream().noneMatch(program -> isNamedFor(program, challenge)))
                 .filter(challenge ->
                         partsOf(challenge).stream().allMatch(part -> best(part).isEmpty()))
                 .toList();
-        probes.ask(questions(open, false));
-        probes.ask(questions(wanted.stream().filter(this::goesToSecondary).toList(), false));
+        probes.ask(questions(open, false), files);
+        probes.ask(questions(wanted.stream().filter(this::goesToSecondary).toList(), false), files);
         Map<Challenge, List<Path>> chosen = new LinkedHashMap<>();
         wanted.forEach(challenge -> chosen.put(challenge, bestOfItOrItsParts(challenge)));
         for (Path program : files.nodes()) {
             boolean isUnused = chosen.values().stream().noneMatch(programs -> programs.contains(program));
             List<Challenge> likely = likelyChallenges(program, chosen);
-            if (isUnused && !likely.isEmpty() && probes.isBroken(program)) {
+            if (isUnused && !likely.isEmpty() && probes.isBroken(program, files)) {
                 likely.forEach(challenge -> chosen.put(challenge, List.of(program)));
             }
         }
+        assignUntestable(chosen);
         return chosen;
     }
 
@@ -54,12 +58,22 @@ public record Assignment(Path directory, NodeFiles files, List<Challenge> all, P
         return best(challenge).stream().anyMatch(files.secondary()::contains);
     }
 
-    /** The files that cannot be started, although they seem to be the solution of a challenge that has no program. */
-    public List<Path> unusableSolutions(Map<Challenge, List<Path>> chosen) {
-        return files.unusable().keySet().stream()
-                .filter(file -> likelyChallenges(file, chosen).stream()
-                        .anyMatch(challenge -> List.of().equals(chosen.get(challenge))))
-                .toList();
+    /** A solution that was not built or cannot start keeps its challenges, so that they fail and are not skipped. */
+    private void assignUntestable(Map<Challenge, List<Path>> chosen) {
+        for (Path part : files.unbuilt().keySet()) {
+            if (isNamed(part)) {
+                likelyChallenges(part, chosen).forEach(challenge -> chosen.put(challenge, List.of(part)));
+            }
+        }
+        for (Path file : files.unusable().keySet()) {
+            likelyChallenges(file, chosen).forEach(challenge -> chosen.replace(challenge, List.of(), List.of(file)));
+        }
+        // Without a telling name, it may be the solution of any challenge that has no other program.
+        files.unbuilt().keySet().stream()
+                .filter(part -> !isNamed(part))
+                .findFirst()
+                .ifPresent(part ->
+                        chosen.replaceAll((challenge, programs) -> programs.isEmpty() ? List.of(part) : programs));
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.glomers.runner.experiment.discovery;
 
 import dev.glomers.bench.process.program.ProgramFile;
+import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.experiment.project.Product;
 import dev.glomers.runner.experiment.project.Project;
 import dev.glomers.runner.experiment.project.Projects;
@@ -31,19 +32,55 @@ import java.util.function.Predicate;
  * @param unusable the files that look like nodes but can't run, each with the reason
  * @param passedOver the other executables, which are never started
  * @param libraries the files that a node imports. One of them may look like a node, and need not work by itself
- * @param secondary the nodes whose project declares another program as its main one
+ * @param secondary the nodes whose project declares another program as its main one, and the interpreted scripts beside
+ *     nodes that start by themselves
+ * @param interpreted the nodes that start only through their interpreter
+ * @param unbuilt the projects, modules and programs whose build failed, each with the reason
  */
 public record NodeFiles(
         List<Path> nodes,
         SortedMap<Path, String> unusable,
         List<Path> passedOver,
         Set<Path> libraries,
-        Set<Path> secondary) {
+        Set<Path> secondary,
+        SortedMap<Path, ScriptCommand> interpreted,
+        SortedMap<Path, String> unbuilt) {
     private static final int MAX_DEPTH = 7;
     private static final int MAX_FILES = 50_000;
 
     public static NodeFiles none() {
-        return new NodeFiles(new ArrayList<>(), new TreeMap<>(), new ArrayList<>(), new TreeSet<>(), new TreeSet<>());
+        return new NodeFiles(
+                new ArrayList<>(),
+                new TreeMap<>(),
+                new ArrayList<>(),
+                new TreeSet<>(),
+                new TreeSet<>(),
+                new TreeMap<>(),
+                new TreeMap<>());
+    }
+
+    /** The command that starts one of the nodes, with the arguments and the directory of the command that the user named. */
+    public NodeSpec.Command command(NodeSpec.Command named, Path program) {
+        ScriptCommand script = interpreted.get(program);
+        return script == null ? named.running(program) : script.inPlaceOf(named.running(program));
+    }
+
+    /** Why a path that was chosen for a challenge cannot be tested, to be read after its name. Empty for a node. */
+    public Optional<String> problem(Path chosen) {
+        return Optional.ofNullable(unbuilt.get(chosen))
+                .map(why -> "was not built: " + why)
+                .or(() -> Optional.ofNullable(unusable.get(chosen)).map(why -> "cannot run: " + why));
+    }
+
+    /** Any binary that Glomers has not just built may come from the part's earlier sources, so none of them is tested. */
+    public void addUnbuilt(Path part, String why) {
+        unbuilt.put(part, why);
+        nodes.removeIf(NodeFiles::isPrebuiltBinary);
+    }
+
+    private static boolean isPrebuiltBinary(Path file) {
+        return Projects.rootOf(file).isEmpty()
+                && new ProgramFile(file).interpreter().isEmpty();
     }
 
     /** Adds the programs that a project's build has made. They replace its other binaries, which may be out of date. */
@@ -52,8 +89,7 @@ public record NodeFiles(
                 products.stream().map(Product::name).map(project::file).toList();
         products.stream().filter(Product::isSecondary).forEach(product -> secondary.add(project.file(product.name())));
         Predicate<Path> isReplaced = file -> !programs.isEmpty()
-                && Projects.rootOf(file).isEmpty()
-                && new ProgramFile(file).interpreter().isEmpty()
+                && isPrebuiltBinary(file)
                 && (file.startsWith(project.root())
                         || programs.stream().anyMatch(program -> program.endsWith(name(file))));
         nodes.removeIf(isReplaced);
@@ -86,7 +122,23 @@ public record NodeFiles(
             Optional<String> problem = program.problem().or(program::foreign);
             problem.ifPresentOrElse(why -> found.unusable.put(file, why), () -> found.nodes.add(file));
         }
+        found.addInterpretedScripts();
         return found;
+    }
+
+    /** Beside nodes that start by themselves, such a script may be a draft, so it does not compete with them. */
+    private void addInterpretedScripts() {
+        for (Path file : unusable.keySet()) {
+            if (!libraries.contains(file) && new ProgramFile(file).interpreter().isPresent()) {
+                ScriptCommand.of(file).ifPresent(command -> interpreted.put(file, command));
+            }
+        }
+        if (!nodes.isEmpty()) {
+            secondary.addAll(interpreted.keySet());
+        }
+        unusable.keySet().removeAll(interpreted.keySet());
+        nodes.addAll(interpreted.keySet());
+        Collections.sort(nodes);
     }
 
     static List<Path> list(Path directory) {

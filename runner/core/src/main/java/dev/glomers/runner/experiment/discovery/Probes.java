@@ -11,6 +11,7 @@ import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.runner.experiment.NodeSpec;
 import java.lang.management.ManagementFactory;
 import java.lang.management.OperatingSystemMXBean;
 import java.nio.file.Path;
@@ -77,14 +78,15 @@ public final class Probes {
      * Runs the probes, several at a time. A program keeps the best answer that it ever gave: when an edit breaks a
      * watched node, its tests must fail, not disappear.
      */
-    void ask(Collection<Question> questions) throws InterruptedException {
+    void ask(Collection<Question> questions, NodeFiles files) throws InterruptedException {
         int threads = hasVirtualTime() ? Runtime.getRuntime().availableProcessors() : REAL_TIME_PROBES;
         ExecutorService pool = Executors.newFixedThreadPool(threads);
         try {
             List<Future<?>> running = new ArrayList<>();
             for (Question question : questions) {
                 if (answer(question) != Answer.ALL) {
-                    running.add(pool.submit(() -> answers.merge(question, withinLimit(question), Probes::better)));
+                    running.add(
+                            pool.submit(() -> answers.merge(question, withinLimit(question, files), Probes::better)));
                 }
             }
             for (Future<?> each : running) {
@@ -98,7 +100,7 @@ public final class Probes {
     }
 
     /** Whether the program answers none of Maelstrom's workloads, so that it is no solution of another one either. */
-    boolean isBroken(Path program) throws InterruptedException {
+    boolean isBroken(Path program, NodeFiles files) throws InterruptedException {
         List<Question> all = Workloads.names().stream()
                 .map(workload -> new Question(program, workload))
                 .toList();
@@ -106,7 +108,7 @@ public final class Probes {
             if (answersNone(all)
                     && !answers.containsKey(question)
                     && !timedOut().contains(program)) {
-                ask(List.of(question));
+                ask(List.of(question), files);
             }
         }
         return answersNone(all);
@@ -124,8 +126,8 @@ public final class Probes {
         return one.compareTo(other) > 0 ? one : other;
     }
 
-    private Answer withinLimit(Question question) throws InterruptedException, ExecutionException {
-        FutureTask<Answer> probe = new FutureTask<>(() -> probe(question));
+    private Answer withinLimit(Question question, NodeFiles files) throws InterruptedException, ExecutionException {
+        FutureTask<Answer> probe = new FutureTask<>(() -> probe(question, files));
         Thread thread = new Thread(probe, "probe");
         thread.setDaemon(true);
         thread.start();
@@ -152,8 +154,13 @@ public final class Probes {
         return Math.max(1, Math.min(MAX_SLOWDOWN, system.getSystemLoadAverage() / system.getAvailableProcessors()));
     }
 
-    private static Answer probe(Question question) {
-        Simulation test = Simulation.of(question.workload(), question.program())
+    private static Answer probe(Question question, NodeFiles files) {
+        NodeSpec.Command command =
+                files.command(new NodeSpec.Command(question.program(), List.of()), question.program());
+        Simulation test = Simulation.of(
+                        question.workload(),
+                        command.executable(),
+                        command.arguments().toArray(String[]::new))
                 .nodes(NODES)
                 .clientsPerNode(2)
                 .rate(RATE)

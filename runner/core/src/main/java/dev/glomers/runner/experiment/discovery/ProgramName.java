@@ -18,6 +18,9 @@ record ProgramName(String path) {
     private static final Pattern NUMBERED =
             Pattern.compile("(?<![0-9])0*([0-9]{1,3})(?:[-_./]?([a-f]{1,6})(?![a-z0-9]))?(?![0-9])");
 
+    /** The {@code 3b} of {@code Challenge3bBroadcast}. */
+    private static final Pattern ID_BEFORE_WORD = Pattern.compile("[0-9][a-fA-F](?=[A-Z][a-z])");
+
     /** The titles of 3d and 3e end in Part I and Part II, which solvers also write as {@code part-2} or {@code PartTwo}. */
     private static final Pattern PART = Pattern.compile("(?i)(efficient[a-z_ ,/-]*?)(?:(0?1|one)|0?2|two)(?![a-z0-9])");
 
@@ -37,7 +40,8 @@ record ProgramName(String path) {
 
     static ProgramName of(Path directory, Path program) {
         String path = directory.relativize(program).toString().replaceFirst("(?:\\ba\\.out|\\.[a-z]+)$", "");
-        return new ProgramName(PART.matcher(path).replaceAll(part -> part.group(2) == null ? "$1-ii" : "$1-i"));
+        String split = ID_BEFORE_WORD.matcher(path).replaceAll("$0-");
+        return new ProgramName(PART.matcher(split).replaceAll(part -> part.group(2) == null ? "$1-ii" : "$1-i"));
     }
 
     /** The words of a text in lower case: {@code UniqueIds_2} has unique and ids. */
@@ -105,7 +109,8 @@ record ProgramName(String path) {
                 return true;
             }
         }
-        return followsNumber;
+        // A package of Go or Java has no separators, as in broadcastb.
+        return followsNumber || words.contains(challenge.workload() + letters);
     }
 
     long titleWords(Challenge challenge) {

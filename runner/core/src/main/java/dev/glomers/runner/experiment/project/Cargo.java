@@ -118,9 +118,27 @@ final class Cargo implements BuildTool {
         }
         List<Product> products = new ArrayList<>();
         for (List<Target> targets : calls.values()) {
-            products.addAll(buildTargets(targets, project, shell));
+            products.addAll(buildWhatCompiles(targets, project, shell));
         }
         return products;
+    }
+
+    /** Cargo stops at the first broken program, so after a failure each one is built by itself. */
+    private static List<Product> buildWhatCompiles(List<Target> targets, Project project, Project.Shell shell)
+            throws IOException, InterruptedException {
+        try {
+            return buildTargets(targets, project, shell);
+        } catch (BuildFailedException e) {
+            if (targets.size() == 1) {
+                project.leaveOutProgram(shell, targets.get(0).name(), e);
+                return List.of();
+            }
+            List<Product> products = new ArrayList<>();
+            for (Target target : targets) {
+                products.addAll(buildWhatCompiles(List.of(target), project, shell));
+            }
+            return products;
+        }
     }
 
     /** An example, or a program that needs a feature, counts if it looks like a node or the crate has no ordinary program. */

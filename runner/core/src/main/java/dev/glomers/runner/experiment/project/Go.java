@@ -47,8 +47,12 @@ final class Go implements BuildTool {
                     List<String> words = new ArrayList<>(List.of("build", "-o", Project.PROGRAMS + "/" + main.name()));
                     main.sources()
                             .forEach(source -> words.add("./" + project.root().relativize(source)));
-                    shell.run(project.command(words));
-                    products.add(new Product(main.name(), false));
+                    try {
+                        shell.run(project.command(words));
+                        products.add(new Product(main.name(), false));
+                    } catch (BuildFailedException e) {
+                        project.leaveOutProgram(shell, main.name(), e);
+                    }
                 }
             }
         }

@@ -151,8 +151,8 @@ final class JvmProducts {
                 : MainClass.allIn(jar).stream().filter(own::contains).toList();
     }
 
-    /** {@code kafka.Main} for {@code org.example.kafka.Main}. */
+    /** {@code kafka.Main} for {@code org.example.kafka.Main}. In {@code kafka.a.Main}, both packages tell the challenge. */
     private static String shortName(MainClass main) {
-        return main.name().replaceFirst(".*\\.(?=[^.]+\\.[^.]+$)", "");
+        return main.name().replaceFirst("^(?:.*?\\.)??(?=[^.]+\\.(?:(?:part_?)?[a-e]\\.)?[^.]+$)", "");
     }
 }

@@ -7,6 +7,9 @@ import java.util.List;
 
 /** A tool that makes classes. */
 interface JvmTool extends BuildTool {
+    /** The modules that were built, and whether these are all of the project's. */
+    record Compiled(List<JvmModule> modules, boolean isComplete) {}
+
     /** The usual name of a module's output directory, by which a path is known to belong to a project. */
     String output();
 
@@ -14,15 +17,19 @@ interface JvmTool extends BuildTool {
     Path jars(Path module);
 
     /** Builds the project, unless the user's own command has, and returns what the tool says about it. */
-    List<JvmModule> compile(Project project, Project.Shell shell) throws IOException, InterruptedException;
+    Compiled compile(Project project, Project.Shell shell) throws IOException, InterruptedException;
 
     @Override
     default List<Product> build(Project project, Project.Shell shell)
             throws IOException, InterruptedException, UnusableNodeException {
         BuildStamp stamp = new BuildStamp(this, project);
-        if (!stamp.isCurrent()) {
-            stamp.save(compile(project, shell));
+        if (stamp.isCurrent()) {
+            return new JvmProducts(this, project, stamp.modules()).write();
         }
-        return new JvmProducts(this, project, stamp.modules()).write();
+        Compiled compiled = compile(project, shell);
+        if (compiled.isComplete()) {
+            stamp.save(compiled.modules());
+        }
+        return new JvmProducts(this, project, compiled.modules()).write();
     }
 }

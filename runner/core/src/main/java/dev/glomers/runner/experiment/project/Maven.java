@@ -1,15 +1,14 @@
 package dev.glomers.runner.experiment.project;
 
 import dev.glomers.bench.input.system.CommandReader;
-import dev.glomers.bench.process.os.HostCommands;
 import dev.glomers.bench.process.os.TemporaryDirectory;
-import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.support.jvm.Jdk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jsoup.Jsoup;
 import org.jsoup.parser.Parser;
 
@@ -58,7 +57,7 @@ final class Maven implements JvmTool {
     }
 
     @Override
-    public List<JvmModule> compile(Project project, Project.Shell shell) throws IOException, InterruptedException {
+    public Compiled compile(Project project, Project.Shell shell) throws IOException, InterruptedException {
         List<EffectivePom> poms = EffectivePom.allOf(project, shell);
         for (EffectivePom pom : poms) {
             Files.deleteIfExists(pom.classPathFile());
@@ -69,22 +68,23 @@ final class Maven implements JvmTool {
         // Without the phase compile, Maven would look for sibling modules in a repository.
         String phase =
                 project.isCompiled() ? "-Dmaven.main.skip -Dmaven.resources.skip compile" : "-DskipTests package";
-        shell.run(javaHome(poms, project) + project.launcher() + " -B -q " + phase
-                + " dependency:build-classpath -DincludeScope=runtime '-Dmdep.outputFile=${project.build.directory}/"
-                + EffectivePom.CLASS_PATH_FILE + "'");
-        return poms.stream().map(EffectivePom::module).toList();
+        int release = poms.stream().mapToInt(EffectivePom::release).max().orElse(0);
+        Optional<Jdk> jdk = Jdk.insteadOfDefault(release, poms.stream().anyMatch(EffectivePom::usesPreview));
+        try {
+            shell.run(project.javaHome(jdk) + project.launcher() + " -B -q --fail-at-end " + phase
+                    + " dependency:build-classpath -DincludeScope=runtime '-Dmdep.outputFile=${project.build.directory}/"
+                    + EffectivePom.CLASS_PATH_FILE + "'");
+            return new Compiled(modules(poms, pom -> true), true);
+        } catch (BuildFailedException e) {
+            // Writing the class path is the last goal of each module.
+            Predicate<EffectivePom> isBuilt = pom -> Files.exists(pom.classPathFile());
+            project.leaveOutModules(shell, modules(poms, isBuilt.negate()), e);
+            return new Compiled(modules(poms, isBuilt), false);
+        }
     }
 
-    /** Chooses another installed JDK for the build if the default one does not fit the project. */
-    private static String javaHome(List<EffectivePom> poms, Project project) {
-        if (project.environment().containsKey("JAVA_HOME")
-                || HostCommands.sharedDirectory().isPresent()) {
-            return "";
-        }
-        int release = poms.stream().mapToInt(EffectivePom::release).max().orElse(0);
-        return Jdk.insteadOfDefault(release, poms.stream().anyMatch(EffectivePom::usesPreview))
-                .map(jdk -> "JAVA_HOME=" + ShellWords.quoted(jdk.home()) + " ")
-                .orElse("");
+    private static List<JvmModule> modules(List<EffectivePom> poms, Predicate<EffectivePom> which) {
+        return poms.stream().filter(which).map(EffectivePom::module).toList();
     }
 
     /** Maven keeps the copies of deleted resources, and Kotlin's plugin keeps old classes. */

@@ -6,6 +6,7 @@ import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.support.SharedFiles;
 import dev.glomers.runner.support.UnusableNodeException;
+import dev.glomers.runner.support.jvm.Jdk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +36,11 @@ public record Project(BuildTool tool, Path root, Path named, boolean isCompiled,
     /** Runs the commands of a build in the project's root, and throws if one fails. */
     public interface Shell {
         void run(String command) throws IOException, InterruptedException;
+
+        /** Reports a module or a program that was not built. If this returns, the build continues without it. */
+        default void leaveOut(Path part, BuildFailedException failure) {
+            throw failure;
+        }
     }
 
     public Project with(Map<String, String> variables) {
@@ -90,6 +96,30 @@ public record Project(BuildTool tool, Path root, Path named, boolean isCompiled,
             Files.deleteIfExists(file(OWN_BUILD_MARK));
         }
         return products;
+    }
+
+    /** Continues a build without a program, and removes the executable of its earlier sources. */
+    void leaveOutProgram(Shell shell, String name, BuildFailedException failure) throws IOException {
+        Files.deleteIfExists(file(name));
+        shell.leaveOut(file(name), failure);
+    }
+
+    /** Continues a build without some modules. It ends if none is to blame, or if the user named only one part. */
+    void leaveOutModules(Shell shell, List<JvmModule> unbuilt, BuildFailedException failure) {
+        if (unbuilt.isEmpty() || !root.startsWith(named)) {
+            throw failure;
+        }
+        unbuilt.forEach(module -> shell.leaveOut(module.directory(), failure));
+    }
+
+    /** A prefix for commands that selects a JDK, unless the user has chosen one or the build runs on another machine. */
+    String javaHome(Optional<Jdk> jdk) {
+        if (environment.containsKey("JAVA_HOME")
+                || HostCommands.sharedDirectory().isPresent()) {
+            return "";
+        }
+        return jdk.map(chosen -> "JAVA_HOME=" + ShellWords.quoted(chosen.home()) + " ")
+                .orElse("");
     }
 
     /** What the last {@link #build} returned, for a location in which the tool can't run. */

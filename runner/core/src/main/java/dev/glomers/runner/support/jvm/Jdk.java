@@ -1,5 +1,6 @@
 package dev.glomers.runner.support.jvm;
 
+import dev.glomers.runner.archive.IfReadable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,37 +22,76 @@ import org.jsoup.parser.Parser;
 public record Jdk(Path home, int release) {
     private static final Pattern VERSION = Pattern.compile("(?m)^JAVA_VERSION=\"([0-9]{1,3})");
 
-    /** The oldest JDK that fits, among Maven's toolchains and those beside the default. Empty if the default will do. */
+    /** Where SDKMAN!, IntelliJ IDEA, Gradle, asdf, mise, Linux and macOS install JDKs. Relative to the user's home. */
+    private static final List<String> LOCATIONS = List.of(
+            ".sdkman/candidates/java",
+            ".jdks",
+            ".gradle/jdks",
+            ".asdf/installs/java",
+            ".local/share/mise/installs/java",
+            "Library/Java/JavaVirtualMachines",
+            "/usr/lib/jvm",
+            "/Library/Java/JavaVirtualMachines");
+
+    /** The oldest installed JDK that fits. Empty if the default will do. */
     public static Optional<Jdk> insteadOfDefault(int release, boolean usesPreview) {
-        Path toolchains = Path.of(System.getProperty("user.home"), ".m2", "toolchains.xml");
-        try {
-            Path usual = JavaCommand.executable().toRealPath().resolve("../..");
-            return insteadOf(usual.normalize(), toolchains, release, usesPreview);
-        } catch (IOException e) {
-            // The compiler or the JVM will say that it is too old.
-            return Optional.empty();
-        }
+        return insteadOf(defaultHome(), installed(), release, usesPreview);
     }
 
-    static Optional<Jdk> insteadOf(Path usual, Path toolchains, int release, boolean usesPreview) throws IOException {
+    /** The newest installed JDK up to a release. Empty if the default is not newer than that. */
+    public static Optional<Jdk> insteadOfNewerDefault(int maxRelease) {
+        return alternatives(defaultHome(), installed(), jdk -> jdk.release() <= maxRelease)
+                .max(Comparator.comparingInt(Jdk::release));
+    }
+
+    static Optional<Jdk> insteadOf(Path usual, List<Path> homes, int release, boolean usesPreview) {
         // The previews of a release exist only in that release.
         Predicate<Jdk> fits = jdk -> usesPreview ? jdk.release() == release : jdk.release() >= release;
+        return alternatives(usual, homes, fits).min(Comparator.comparingInt(Jdk::release));
+    }
+
+    private static Stream<Jdk> alternatives(Path usual, List<Path> homes, Predicate<Jdk> fits) {
         if (at(usual).filter(fits.negate()).isEmpty()) {
-            return Optional.empty();
-        }
-        List<Path> homes = new ArrayList<>();
-        if (Files.isRegularFile(toolchains)) {
-            Jsoup.parse(toolchains, null, "", Parser.xmlParser())
-                    .select("jdkHome")
-                    .forEach(home -> homes.add(Path.of(home.text())));
-        }
-        try (Stream<Path> siblings = Files.list(usual.resolveSibling(""))) {
-            homes.addAll(siblings.sorted().toList());
+            return Stream.empty();
         }
         return homes.stream()
-                .flatMap(home -> at(home).stream())
-                .filter(jdk -> fits.test(jdk) && Files.exists(jdk.java().resolveSibling("javac")))
-                .min(Comparator.comparingInt(Jdk::release));
+                .flatMap(home -> at(home).or(() -> at(home.resolve("Contents/Home"))).stream())
+                .filter(jdk -> fits.test(jdk) && Files.exists(jdk.java().resolveSibling("javac")));
+    }
+
+    private static Path defaultHome() {
+        Path java = JavaCommand.executable();
+        return IfReadable.<Path>get(java::toRealPath)
+                .orElse(java)
+                .resolve("../..")
+                .normalize();
+    }
+
+    private static List<Path> installed() {
+        Path user = Path.of(System.getProperty("user.home"));
+        Stream<Path> locations = Stream.concat(
+                Stream.of(defaultHome().resolveSibling("")), LOCATIONS.stream().map(user::resolve));
+        return homesIn(user.resolve(".m2/toolchains.xml"), locations.toList());
+    }
+
+    /** The directories that may be JDKs: those in Maven's file of toolchains, and the entries of some locations. */
+    static List<Path> homesIn(Path toolchains, List<Path> locations) {
+        List<Path> homes = new ArrayList<>();
+        IfReadable.get(() -> Jsoup.parse(toolchains, null, "", Parser.xmlParser())
+                        .select("jdkHome")
+                        .eachText())
+                .orElse(List.of())
+                .forEach(home -> homes.add(Path.of(home)));
+        for (Path location : locations) {
+            IfReadable.get(() -> entries(location)).ifPresent(homes::addAll);
+        }
+        return homes;
+    }
+
+    private static List<Path> entries(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.sorted().toList();
+        }
     }
 
     private static Optional<Jdk> at(Path home) {

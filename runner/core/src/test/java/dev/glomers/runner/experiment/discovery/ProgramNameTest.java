@@ -21,6 +21,12 @@ final class ProgramNameTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"pn_counter, true", "PnCounter, true", "g_counter, false", "counter, false"})
+    void aPnCounterIsOnlySimilarToTheGrowOnlyCounter(String path, boolean isSimilar) {
+        assertEquals(isSimilar, new ProgramName(path).isForSimilarWorkload(new Challenge("4", "g-counter", List.of())));
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "challenge-3d-broadcast/bin, 3d, ID",
         "challenge-3d-broadcast/bin, 3e, OTHER_CHALLENGE",
@@ -49,6 +55,9 @@ final class ProgramNameTest {
         "single_key_txn.js, 3a, NONE",
         "kafka_single_node.clj, 3a, NONE",
         "4_grow_only_counter.py, 4, WORKLOAD",
+        "Challenge3bBroadcast, 3b, ID",
+        "Challenge3Broadcast, 3b, WORKLOAD",
+        "cmd/broadcastb, 3b, ID",
         "main, 1, NONE"
     })
     void aPathSaysWhichChallengeItsProgramIsFor(String path, String id, ProgramName.Fit expected) {

@@ -2,11 +2,13 @@ package dev.glomers.runner.experiment.project;
 
 import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.support.jvm.JavaSamples;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,13 +36,77 @@ final class BuildToolsIT {
                 .toList();
     }
 
+    /** Breaks a source file, builds the project, and expects to lose only the part that has this file. */
+    private void assertOnlyBadIsLeftOut(String source, String part, String remaining) throws Exception {
+        samples.write(source, Files.readString(folder.resolve(source)) + " syntax error");
+        List<Path> leftOut = new ArrayList<>();
+        List<Product> products = Projects.at(folder).get(0).build(new Project.Shell() {
+            @Override
+            public void run(String command) throws IOException, InterruptedException {
+                BuildToolsIT.run(command, folder);
+            }
+
+            @Override
+            public void leaveOut(Path unbuilt, BuildFailedException failure) {
+                leftOut.add(unbuilt);
+            }
+        });
+        assertEquals(List.of(folder.resolve(part)), leftOut);
+        assertEquals(List.of(new Product(remaining, false)), products);
+        assertFalse(Files.exists(folder.resolve(".glomers/build.json")), "the next run must build again");
+    }
+
+    @Test
+    void aBrokenPackageOfGoCostsOnlyItsOwnProgram() throws Exception {
+        needs(Need.GO);
+        samples.write("go.mod", "module mine\n\ngo 1.18\n");
+        samples.write("bad/main.go", GO_MAIN);
+        samples.write("good/main.go", GO_MAIN);
+        Path stale = samples.write(".glomers/bad", "");
+        assertOnlyBadIsLeftOut("bad/main.go", ".glomers/bad", "good");
+        assertFalse(Files.exists(stale));
+    }
+
+    @Test
+    @Tag("long")
+    void aBrokenBinaryOfCargoCostsOnlyItsOwnProgram() throws Exception {
+        needs(Need.program("cargo"));
+        samples.write("Cargo.toml", "[package]\nname = 'mine'\nversion = '0.1.0'\n");
+        samples.write("src/bin/bad.rs", "fn main() {}");
+        samples.write("src/bin/good.rs", "fn main() {}");
+        assertOnlyBadIsLeftOut("src/bin/bad.rs", ".glomers/bad", "good");
+    }
+
+    @Test
+    @Tag("long")
+    void aBrokenModuleOfGradleCostsOnlyItsOwnProgram() throws Exception {
+        needs(Need.program("gradle"));
+        samples.write("settings.gradle", "include 'bad', 'good'\n");
+        samples.write("gradle.properties", "org.gradle.configuration-cache=true\n");
+        for (String module : List.of("bad", "good")) {
+            samples.write(module + "/build.gradle", "plugins { id 'java' }\n");
+            samples.write(module + "/src/main/java/Node.java", JavaSamples.mainClass("Node", ""));
+        }
+        assertOnlyBadIsLeftOut("bad/src/main/java/Node.java", "bad", "good-Node");
+    }
+
+    @Test
+    void aBrokenModuleOfMavenCostsOnlyItsOwnProgram() throws Exception {
+        needs(Need.program("mvn"));
+        samples.mavenProject();
+        samples.write("core/src/main/java/Good.java", JavaSamples.mainClass("Good", ""));
+        assertOnlyBadIsLeftOut("app/src/main/java/Node.java", "app", "core-Good");
+    }
+
     private static String run(String command, Path directory) throws IOException, InterruptedException {
         Process process = new ProcessBuilder("/bin/sh", "-c", command)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, process.waitFor(), command + "\n" + output);
+        if (process.waitFor() != 0) {
+            throw new BuildFailedException(command, "\n" + output, List.of());
+        }
         return output;
     }
 

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Isolated("changes user.home")
 final class ProjectsTest {
     private final Path folder;
     private final JavaSamples samples;
@@ -159,6 +161,61 @@ final class ProjectsTest {
         project().build(gradle("\"jar\": [], \"javaOptions\": [\"-Dcode=7\"]"));
 
         assertEquals(7, exitCodeOfNode());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "<compilerArgs><arg>--enable-preview</arg></compilerArgs>, true",
+        "<enablePreview>true</enablePreview>, true",
+        "<enablePreview>false</enablePreview>, false"
+    })
+    void aPomWithPreviewsIsBuiltWithExactlyItsJdk(String setting, boolean isExact) throws Exception {
+        samples.write("pom.xml", "");
+        String compiler =
+                "<plugins><plugin><artifactId>maven-compiler-plugin</artifactId><configuration><release>14</release>"
+                        + setting + "</configuration></plugin></plugins>";
+        List<String> commands = new ArrayList<>();
+
+        buildWithJdk(14, maven(compiler, commands::add));
+
+        assertEquals(isExact, commands.get(0).contains(".jdks/14"), commands::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6.9.4, true", "9.1.0, false"})
+    void anOldWrapperOfGradleGetsAnOlderJdk(String version, boolean isOlder) throws Exception {
+        for (String file : List.of("build.gradle", "gradlew", "gradle/wrapper/gradle-wrapper.jar")) {
+            samples.write(file, "");
+        }
+        samples.write("gradle/wrapper/gradle-wrapper.properties", "distributionUrl=gradle-" + version + "-bin.zip");
+        List<String> commands = new ArrayList<>();
+
+        buildWithJdk(16, commands::add);
+
+        assertEquals(isOlder, commands.get(0).startsWith("JAVA_HOME="), commands::toString);
+    }
+
+    private void buildWithJdk(int release, Project.Shell shell) throws Exception {
+        samples.write(".jdks/" + release + "/release", "JAVA_VERSION=\"" + release + "\"");
+        samples.write(".jdks/" + release + "/bin/javac", "");
+        String home = System.setProperty("user.home", folder.toString());
+        try {
+            project().build(shell);
+        } finally {
+            System.setProperty("user.home", home);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"org.example.kafka, kafka.Main", "org.example.kafka.b, kafka.b.Main", "kafka.part_b, kafka.part_b.Main"
+    })
+    void aProgramKeepsThePackagesThatTellItsChallenge(String itsPackage, String name) throws Exception {
+        samples.write("pom.xml", "");
+        String source = "package " + itsPackage + "; " + JavaSamples.mainClass("Main", "");
+
+        assertEquals(
+                List.of(new Product(name, false)),
+                project().build(maven("", command -> samples.compile("target/classes", "Main", source))));
     }
 
     private int exitCodeOfNode() throws IOException, InterruptedException {

@@ -18,18 +18,16 @@ final class JdkTest {
             samples.write(home + "/bin/javac", "");
         }
         Path toolchains = samples.write("toolchains.xml", "<jdkHome>" + folder.resolve("own/21") + "</jdkHome>");
+        List<Path> homes = Jdk.homesIn(toolchains, List.of(folder.resolve("jvm"), folder.resolve("missing")));
         Path usual = folder.resolve("jvm/17");
 
-        assertEquals(Optional.empty(), Jdk.insteadOf(usual, toolchains, 17, false));
-        assertEquals(
-                Optional.of(21), Jdk.insteadOf(usual, toolchains, 20, false).map(Jdk::release));
-        assertEquals(
-                Optional.of(25), Jdk.insteadOf(usual, toolchains, 22, false).map(Jdk::release));
+        assertEquals(Optional.empty(), Jdk.insteadOf(usual, homes, 17, false));
+        assertEquals(Optional.of(21), Jdk.insteadOf(usual, homes, 20, false).map(Jdk::release));
+        assertEquals(Optional.of(25), Jdk.insteadOf(usual, homes, 22, false).map(Jdk::release));
 
         Path newest = folder.resolve("jvm/25");
-        assertEquals(Optional.empty(), Jdk.insteadOf(newest, toolchains, 21, false));
-        assertEquals(
-                Optional.of(21), Jdk.insteadOf(newest, toolchains, 21, true).map(Jdk::release));
-        assertEquals(Optional.empty(), Jdk.insteadOf(usual, toolchains, 20, true));
+        assertEquals(Optional.empty(), Jdk.insteadOf(newest, homes, 21, false));
+        assertEquals(Optional.of(21), Jdk.insteadOf(newest, homes, 21, true).map(Jdk::release));
+        assertEquals(Optional.empty(), Jdk.insteadOf(usual, homes, 20, true));
     }
 }

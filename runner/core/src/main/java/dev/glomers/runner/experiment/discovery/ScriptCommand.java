@@ -1,0 +1,55 @@
+package dev.glomers.runner.experiment.discovery;
+
+import dev.glomers.bench.process.program.SearchPath;
+import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.support.InterpreterCommand;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Runs a script that cannot start by itself. A zip file or a commit from Windows loses the permission to execute, and a
+ * first line such as {@code #!/opt/homebrew/bin/python3} fits only its author's machine.
+ *
+ * @param options the words that follow the interpreter in the script's first line
+ */
+public record ScriptCommand(Path interpreter, List<String> options) {
+    /** Empty unless the first line names a well-known interpreter that this machine has. */
+    static Optional<ScriptCommand> of(Path script) {
+        List<String> words = Stream.of(firstLine(script).split("^#!\\s*|\\s+"))
+                .dropWhile(word -> word.isEmpty() || word.endsWith("/env") || word.equals("-S"))
+                .toList();
+        if (words.isEmpty() || !InterpreterCommand.isInterpreter(InterpreterCommand.nameInImage(words.get(0)))) {
+            return Optional.empty();
+        }
+        String named = words.get(0);
+        Optional<Path> asNamed = named.contains("/")
+                ? Optional.of(script.resolveSibling(named)).filter(Files::isExecutable)
+                : SearchPath.ours().find(named);
+        return asNamed.or(() -> SearchPath.ours().find(InterpreterCommand.nameInImage(named)))
+                .map(interpreter -> new ScriptCommand(interpreter, words.subList(1, words.size())));
+    }
+
+    private static String firstLine(Path script) {
+        try (BufferedReader reader = Files.newBufferedReader(script, StandardCharsets.ISO_8859_1)) {
+            return Optional.ofNullable(reader.readLine())
+                    .filter(line -> line.matches("#![ -~\t]*"))
+                    .orElse("");
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    /** @param direct the command that would start the script by itself */
+    NodeSpec.Command inPlaceOf(NodeSpec.Command direct) {
+        List<String> arguments = Stream.of(options, List.of(direct.executable().toString()), direct.arguments())
+                .flatMap(List::stream)
+                .toList();
+        return new NodeSpec.Command(interpreter, arguments, direct.workplace());
+    }
+}
