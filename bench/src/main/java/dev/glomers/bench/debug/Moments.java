@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the moment that a user names. docs/hunt.md lists the forms. */
+/** Finds the moment that a user names. At the debugger's prompt, {@code help goto} explains the forms. */
 public record Moments(Reference reference) {
     /** The name of the moment just before the test goes wrong. */
     public static final String FAILURE = "failure";

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks what docs/hunt.md promises about mistakes, changed programs, Delve and Ctrl-C. */
+/** Checks how the debugger handles mistakes, changed programs, Delve and Ctrl-C. */
 @Tag("long")
 @Timeout(600)
 final class DebugCommandIT {

@@ -2,14 +2,12 @@ package dev.glomers.runner.cli.debug;
 
 import dev.glomers.bench.debug.DebugException;
 import dev.glomers.bench.debug.Investigation;
-import dev.glomers.bench.debug.Moments;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.cli.common.Terminal;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Carries out the commands that only look at the stopped system, and prints their results. */
@@ -31,7 +29,7 @@ record Inspections(Investigation investigation, Terminal terminal) {
                 case STACKS -> printStacks(arguments.stream().map(InNode::parse).findFirst());
                 case CORE -> writeCore(InNode.parse(arguments.get(0)), Path.of(arguments.get(1)));
                 case COPY -> copy(InNode.parse(arguments.get(0)), Path.of(arguments.get(1)));
-                case HELP -> printHelp();
+                case HELP -> PromptHelp.print(arguments, terminal);
                 default ->
                     throw new DebugException(call.command().word() + " is not possible while a debugger is attached.");
             }
@@ -81,12 +79,5 @@ record Inspections(Investigation investigation, Terminal terminal) {
                 where.node(), Optional.of(where.part()).filter(path -> !path.isEmpty()), destination);
         terminal.text("Copied " + Plural.of(files, "file") + " of " + where.node() + " at " + investigation.now()
                 + " to " + destination + ".");
-    }
-
-    private void printHelp() {
-        for (PromptCommand command : PromptCommand.values()) {
-            terminal.println(String.format(Locale.ROOT, "%-33s %s", command.usage(), command.description()));
-        }
-        terminal.text("A moment is " + Moments.FORMS + ".");
     }
 }

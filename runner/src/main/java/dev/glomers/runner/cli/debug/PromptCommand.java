@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 public enum PromptCommand {
     STATUS("", 0, 0, Effect.LOOKS, "Show the time, and the processes of each node."),
     GOTO("MOMENT", 1, Integer.MAX_VALUE, Effect.MOVES, "Go to a later or an earlier moment."),
-    REPLAY("", 0, 0, Effect.MOVES, "Return to the latest such moment, which undoes what commands have changed."),
+    REPLAY("", 0, 0, Effect.MOVES, "Return to the moment of the last goto or --at, and undo all changes."),
     STACKS("[NODE[:PROCESS]]", 0, 1, Effect.LOOKS, "Show the stacks of all threads, in the language of the program."),
     GDB("NODE[:PROCESS] [ARGUMENT...]", 1, Integer.MAX_VALUE, Effect.MOVES, "Attach gdb."),
     DLV("NODE[:PROCESS] [ARGUMENT...]", 1, Integer.MAX_VALUE, Effect.MOVES, "Attach Delve, the debugger for Go."),
@@ -25,7 +25,7 @@ public enum PromptCommand {
             Integer.MAX_VALUE,
             Effect.MOVES,
             "Talk to sh or another program in the node, which changes the run."),
-    HELP("", 0, 0, Effect.LOOKS, "List these commands."),
+    HELP("[COMMAND]", 0, 1, Effect.LOOKS, "List the commands, or explain one of them."),
     QUIT("", 0, 0, Effect.MOVES, "Run the test to its end, compare its history, and exit.");
 
     private enum Effect {
@@ -57,17 +57,21 @@ public enum PromptCommand {
         }
         List<String> words = ShellWords.split(line)
                 .orElseThrow(() -> new DebugException("Found a quote that does not end, in: " + line));
-        List<String> names = Stream.of(values()).map(PromptCommand::word).toList();
-        if (words.isEmpty() || !names.contains(words.get(0))) {
-            throw new DebugException(
-                    "Found the command \"" + line.strip() + "\"; expected one of " + String.join(", ", names) + ".");
-        }
-        PromptCommand command = values()[names.indexOf(words.get(0))];
+        PromptCommand command = named(words.isEmpty() ? line.strip() : words.get(0));
         List<String> given = words.subList(1, words.size());
         if (given.size() < command.minArguments || given.size() > command.maxArguments) {
             throw new DebugException("Found \"" + line.strip() + "\"; expected: " + command.usage());
         }
         return Optional.of(new Call(command, given));
+    }
+
+    static PromptCommand named(String word) {
+        List<String> names = Stream.of(values()).map(PromptCommand::word).toList();
+        if (!names.contains(word)) {
+            throw new DebugException(
+                    "Found the command \"" + word + "\"; expected one of " + String.join(", ", names) + ".");
+        }
+        return values()[names.indexOf(word)];
     }
 
     String word() {
