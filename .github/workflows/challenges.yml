@@ -1,22 +1,22 @@
-# A whole job for other repositories to call: checks them out, builds their node, runs the challenges. See docs/ci.md.
+# A reusable workflow that checks out the calling repository, builds its node, and runs the challenges. See docs/ci.md.
 name: challenges
 on:
   workflow_call:
     inputs:
       build:
-        description: The commands that build your node. Without them, it is in your repository.
+        description: The commands that build your node. Leave them out if your repository contains the executable.
         type: string
         default: ""
       node:
-        description: "Your node, an executable; or one for each challenge, a line each: 3=bin/broadcast"
+        description: The executable of your node, or one line for each challenge, such as 3=bin/broadcast.
         type: string
         required: true
       only:
-        description: The challenges to run, with blanks between them, such as 1 2 3a. Without it, all that have a node.
+        description: The challenges to run, separated by spaces, such as 1 2 3a. By default, all that have a node.
         type: string
         default: ""
       engine:
-        description: simulator is built in; docker is the real Maelstrom, whose image is built first.
+        description: Either simulator or maelstrom. For maelstrom, the job first builds a Docker image.
         type: string
         default: simulator
       results:

@@ -1,6 +1,6 @@
 # Runs an experiment on GitHub Actions. Each job of the matrix runs a shard, and the last job merges them. It fails if a test
 # missed its expectations. Copy this file to .github/workflows/ of your repository, and replace OWNER with the owner of the
-# Glomers repository that you use.
+# Glomers repository that you use. Replace COMMIT with the full hash of one of its commits, so that all jobs run the same version.
 #
 # If a shard fails, "Re-run failed jobs" continues it.
 name: experiment
@@ -27,7 +27,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/checkout@v7
-        with: {repository: OWNER/glomers, path: glomers}
+        with: {repository: OWNER/glomers, ref: COMMIT, path: glomers}
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 21, cache: maven}
       - id: previous
@@ -64,7 +64,7 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v7
-        with: {repository: OWNER/glomers, path: glomers}
+        with: {repository: OWNER/glomers, ref: COMMIT, path: glomers}
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 21, cache: maven}
       - uses: actions/download-artifact@v8

@@ -1,15 +1,15 @@
-# Your node through the Gossip Glomers challenges, as a step of your own job: docs/ci.md.
+# Runs your node through the Gossip Glomers challenges, as a step of your own job. See docs/ci.md.
 name: Gossip Glomers challenges
 description: Runs your node through the challenges, and fails if one is not passed.
 inputs:
   node:
-    description: "Your node, an executable that is built already; or one for each challenge, a line each: 3=bin/broadcast"
+    description: The executable of your node, or one line for each challenge, such as 3=bin/broadcast.
     required: true
   only:
-    description: The challenges to run, with blanks between them, such as 1 2 3a. Without it, all that have a node.
+    description: The challenges to run, separated by spaces, such as 1 2 3a. By default, all that have a node.
     default: ""
   engine:
-    description: simulator is built in; maelstrom is the real Maelstrom, whose image is built first.
+    description: Either simulator or maelstrom. For maelstrom, the job first builds a Docker image.
     default: simulator
   results:
     description: The directory for the reports, summary.md and junit.xml. It is kept as an artifact of this name.

@@ -28,8 +28,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
- * Holds docs/ci.md and what it refers to in .github: plays their scripts with a launcher that only notes what it is
- * given, and has the real command line read that.
+ * Tests docs/ci.md, the workflows in docs/examples/ci, and what they use in .github. Their scripts run with a launcher
+ * that only records its arguments, which the real command line then parses.
  */
 final class ContinuousIntegrationIT {
     private static final Path DOCUMENT = Path.of("../docs/ci.md");
@@ -66,6 +66,10 @@ final class ContinuousIntegrationIT {
 
     private static JsonNode yaml(String text) {
         return new YAMLMapper().readTree(text);
+    }
+
+    private static JsonNode example(String name) throws IOException {
+        return yaml(Files.readString(DOCUMENT.resolveSibling("examples/ci").resolve(name)));
     }
 
     private static List<String> blocks(String language) throws IOException {
@@ -131,7 +135,7 @@ final class ContinuousIntegrationIT {
         }
 
         List<CommandLine.ParseResult> given = given();
-        assertEquals(3, given.size());
+        assertEquals(4, given.size());
         assertRunsTheChallenges(given.get(0), "./my-node");
     }
 
@@ -141,7 +145,7 @@ final class ContinuousIntegrationIT {
         script("bin/docker", "echo \"$1\" >> " + docker + "; [ \"$1\" != save ] || touch \"$3\"");
         script("bin/sudo", "exit 0");
         Files.createDirectory(folder.resolve("regressions"));
-        JsonNode job = yaml(blocks("yaml").get(2)).at("/jobs/system");
+        JsonNode job = example("system.yml").at("/jobs/system");
         Map<String, String> environment = Map.of(
                 "HOME", folder.toString(), "IMAGES", job.at("/env/IMAGES").asString());
 
@@ -254,15 +258,16 @@ final class ContinuousIntegrationIT {
     void whoeverUsesThemGivesInputsThatTheyHaveAndAllThatTheyNeed() throws IOException {
         JsonNode action = yaml(Files.readString(ACTION)).path("inputs");
         JsonNode workflow = yaml(Files.readString(WORKFLOW));
-        JsonNode wholeJob = yaml(blocks("yaml").get(0)).at("/jobs/challenges");
-        JsonNode ownJob = yaml(blocks("yaml").get(1));
+        JsonNode wholeJob = example("challenges.yml").at("/jobs/challenges");
+        JsonNode ownJob = example("challenges-steps.yml");
 
         assertEquals(
-                "OWNER/glomers/.github/workflows/challenges.yml@main",
+                "OWNER/glomers/.github/workflows/challenges.yml@COMMIT",
                 wholeJob.path("uses").asString());
         assertFits(wholeJob.path("with"), workflow.at("/on/workflow_call/inputs"));
         assertFits(step(workflow, "$/.github/actions/challenges").path("with"), action);
-        assertFits(step(ownJob, "OWNER/glomers/.github/actions/challenges@main").path("with"), action);
+        assertFits(
+                step(ownJob, "OWNER/glomers/.github/actions/challenges@COMMIT").path("with"), action);
     }
 
     private static JsonNode step(JsonNode workflow, String uses) {

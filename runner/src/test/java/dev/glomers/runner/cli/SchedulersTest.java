@@ -220,7 +220,7 @@ final class SchedulersTest {
     @Test
     void allActionsRunOnNode24AndInOneVersionEach() throws IOException {
         Map<String, Integer> versions = new TreeMap<>();
-        for (Path root : List.of(Path.of("../.github"), FOLDER, Path.of("../docs/ci.md"))) {
+        for (Path root : List.of(Path.of("../.github"), FOLDER, Path.of("../docs/examples/ci"))) {
             try (Stream<Path> files = Files.walk(root)) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     Matcher action = ACTION.matcher(Files.readString(file));

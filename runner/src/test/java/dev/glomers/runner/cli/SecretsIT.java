@@ -84,10 +84,10 @@ final class SecretsIT {
         return project;
     }
 
-    /** Applies the patterns of the guide's artifact in their order, as GitHub does. */
+    /** Applies the patterns of the example workflow's artifact in their order, as GitHub does. */
     private static Set<String> uploaded(TestProject project) throws IOException {
-        Matcher step = Pattern.compile("(?s)upload-artifact.*?path: \\|\n(.*?)```")
-                .matcher(Files.readString(Path.of("../docs/ci.md")));
+        Matcher step = Pattern.compile("(?s)upload-artifact.*?path: \\|\n(.*)")
+                .matcher(Files.readString(Path.of("../docs/examples/ci/system.yml")));
         assertTrue(step.find());
         Set<String> files = new TreeSet<>();
         for (String pattern : step.group(1).lines().map(String::strip).toList()) {
