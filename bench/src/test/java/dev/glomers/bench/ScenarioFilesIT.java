@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Scenarios as a user plays and writes them, and the examples of docs/hunt.md. */
+/** Scenarios as a user plays and writes them, and the examples of docs/faults.md. */
 class ScenarioFilesIT {
     private static final Path EXAMPLES = Path.of("../docs/scenarios").toAbsolutePath();
 
@@ -97,7 +97,7 @@ class ScenarioFilesIT {
 
     @Test
     void theManualShowsTheFirstExampleAsItIs() throws IOException {
-        String manual = Files.readString(EXAMPLES.resolveSibling("hunt.md"));
+        String manual = Files.readString(EXAMPLES.resolveSibling("faults.md"));
         assertTrue(manual.contains("```txt\n" + Files.readString(EXAMPLES.resolve("stale-read.txt")) + "```\n"));
     }
 

@@ -31,17 +31,24 @@ final class DebugGuideIT {
     private Path directory = Path.of("");
 
     @Test
+    void aHuntFindsAndShrinksTheBugOfAGoNode() throws Exception {
+        follow("hunt.md#start-a-hunt");
+    }
+
+    @Test
     void aFailureOfAGoNodeIsShrunkDebuggedKeptAndFixed() throws Exception {
-        needs(Need.VIRTUAL_TIME);
-        for (String program : List.of("go", "gdb")) {
-            needs(Need.program(program));
-        }
+        needs(Need.program("gdb"));
+        follow("hunt.md#debug-a-failure");
+    }
+
+    private void follow(String section) throws Exception {
+        needs(Need.VIRTUAL_TIME, Need.program("go"));
         Shell shell = new Shell(directory);
         for (String file : List.of("ids.go", "ids.yaml")) {
             Files.copy(EXAMPLE.resolve(file), shell.directory().resolve(file));
         }
 
-        for (Tutorial.Step step : Tutorial.read("hunt.md", "").steps()) {
+        for (Tutorial.Step step : Tutorial.read(section, "").steps()) {
             if (step instanceof Tutorial.Edit edit) {
                 edit.applyIn(shell.directory());
             } else if (step instanceof Tutorial.Command command) {
