@@ -57,17 +57,20 @@ function asGitHubShowsIt(md) {
   }
 }
 
-/** The manual's table of contents: each section of docs/README.md, with the pages that it lists. */
-function sidebar() {
-  const sections = read('docs/README.md').split(/^## /m).slice(1)
-  return sections.map((section) => ({
-    text: section.split('\n')[0],
-    collapsed: false,
-    items: [...section.matchAll(/^- \[([^\]]+)\]\(([^)]+)\)/gm)].map(([, text, link]) => ({
-      text,
-      link: `/${join('docs', link).replace('README.md', '').replace('.md', '')}`,
-    })),
-  }))
+/** Each section of a directory's README.md that lists pages. The directory help exists only while docs/site/build runs. */
+function sidebar(directory) {
+  const index = `${directory}/README.md`
+  const sections = existsSync(join(project, index)) ? read(index).split(/^## /m).slice(1) : []
+  return sections
+    .map((section) => ({
+      text: section.split('\n')[0],
+      collapsed: false,
+      items: [...section.matchAll(/^- \[([^\]]+)\]\(([^)]+)\)/gm)].map(([, text, link]) => ({
+        text,
+        link: `/${join(directory, link).replace('README.md', '').replace('.md', '')}`,
+      })),
+    }))
+    .filter(({ items }) => items.length > 0)
 }
 
 export default {
@@ -92,7 +95,7 @@ export default {
       { text: 'Reports', link: '/results/' },
       { text: 'Release notes', link: '/CHANGELOG' },
     ],
-    sidebar: sidebar(),
+    sidebar: ['docs', 'help'].flatMap(sidebar),
     outline: [2, 3],
     search: { provider: 'local' },
     socialLinks: [{ icon: 'github', link: repository }],

@@ -189,6 +189,15 @@ final class SiteIT {
     }
 
     @Test
+    void theSidebarLeadsToTheEntriesOfHelp() {
+        String faults = address("help/faults.html").toString();
+        Page manual =
+                Objects.requireNonNull(PAGES.get(address("docs/index.html").toString()));
+        assertTrue(manual.links().contains(faults), manual.links()::toString);
+        assertTrue(leadsSomewhere(faults + "#partition-one-way"));
+    }
+
+    @Test
     void sequencesAreDrawn() throws InterruptedException, IOException {
         browser.system("dark").open(address("node/examples/broadcast.html"), 1280);
         browser.await(
