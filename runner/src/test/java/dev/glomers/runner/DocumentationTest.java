@@ -2,6 +2,11 @@ package dev.glomers.runner;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.glomers.runner.cli.Printed;
+import dev.glomers.runner.cli.help.Catalog;
+import dev.glomers.runner.cli.help.HelpEntry;
+import dev.glomers.runner.cli.help.Markup;
+import dev.glomers.runner.cli.help.Topic;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -22,6 +28,10 @@ final class DocumentationTest {
     private static final Pattern CODE = Pattern.compile("(?ms)^( *)```.*?^ *```|`[^`\n]+`");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.*)$");
+    private static final Pattern CITED_PAGE = Pattern.compile("(docs/[\\w/-]+\\.md(?:#[\\w-]+)?)");
+
+    /** A name in capitals is a placeholder. */
+    private static final Pattern CITED_ENTRY = Pattern.compile("`glomers\\s+help\\s+([a-zG][a-z\\d._-]*)`");
 
     /** A link to a file of the project, as it stands in a page. */
     private record Link(Path page, String address) {
@@ -95,6 +105,64 @@ final class DocumentationTest {
                 .filter(link -> !link.leadsSomewhere())
                 .toList();
         assertEquals(List.of(), dead);
+    }
+
+    @Test
+    void everyLinkInAnEntryNamesItsPageAndLeadsSomewhere() {
+        List<String> dead = new ArrayList<>();
+        for (HelpEntry entry : Catalog.load().entries()) {
+            Markup.links(entry.markdown()).stream()
+                    .filter(address -> !address.contains("://"))
+                    .filter(address -> address.startsWith("#")
+                            || !new Link(PROJECT.resolve("docs/README.md"), address).leadsSomewhere())
+                    .forEach(address -> dead.add(entry.qualifiedName() + ": " + address));
+        }
+        assertEquals(List.of(), dead);
+    }
+
+    @Test
+    void everyPageAndHeadingThatTheSourcesCiteExists() throws IOException {
+        assertEquals(
+                List.of(),
+                unknownIn(
+                        sources(),
+                        CITED_PAGE,
+                        address -> new Link(PROJECT.resolve("README.md"), address).leadsSomewhere()));
+    }
+
+    @Test
+    void everyEntryThatPagesAndSourcesCiteExists() throws IOException {
+        List<Path> files = pages();
+        files.addAll(sources());
+        Catalog catalog = Catalog.load();
+        Predicate<String> exists = name -> Topic.named(name).isPresent()
+                || !catalog.named(name).isEmpty()
+                || Printed.by("help", name).exitCode() == 0;
+
+        assertEquals(List.of(), unknownIn(files, CITED_ENTRY, exists));
+    }
+
+    private static List<String> unknownIn(List<Path> files, Pattern citation, Predicate<String> exists) {
+        return files.stream()
+                .flatMap(file -> citation.matcher(read(file))
+                        .results()
+                        .map(match -> match.group(1))
+                        .distinct()
+                        .filter(exists.negate())
+                        .map(cited -> file.getFileName() + ": " + cited))
+                .toList();
+    }
+
+    private static List<Path> sources() throws IOException {
+        List<Path> sources = new ArrayList<>();
+        for (String module : MainSources.MODULES) {
+            try (Stream<Path> files = Files.walk(PROJECT.resolve(module + "/src/main"))) {
+                files.filter(file -> file.toString().matches(".*\\.(java|jte|txt|yaml|json|sql|py|cjs)"))
+                        .sorted()
+                        .forEach(sources::add);
+            }
+        }
+        return sources;
     }
 
     @Test

@@ -7,9 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.runner.cli.help.Catalog;
 import dev.glomers.runner.cli.help.EntryText;
 import dev.glomers.runner.cli.help.Topic;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -85,6 +89,40 @@ final class HelpCommandTest {
                 Stream.concat(entries, lists)
                         .filter(line -> line.length() > 80 || line.contains("](") || line.contains("```"))
                         .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            rate: 5                                                | map.experiment
+            repeats: many                                          | repeats
+            options: {rat: 5}                                      | options
+            options: {rate: fast}                                  | rate
+            cases: [{name: a, options: {nemesis: kil}}]            | faults
+            expectations: {msg-per-op: < 5}                        | metrics
+            services: {redis: {command: [sh], ready: {prot: 80}}}  | ready
+            """)
+    void aMistakeInAnExperimentPointsToAnEntry(String line, String name, @TempDir Path directory) throws IOException {
+        String node = line.startsWith("services") ? "" : "node: echo\n";
+        Path file = Files.writeString(directory.resolve("x.yaml"), line + "\nquestion: Why?\nworkload: echo\n" + node);
+
+        assertContains(Printed.by("run", file.toString(), "--dry-run").err(), "`glomers help " + name + "`");
+        assertFalse(help(name).isBlank());
+    }
+
+    @Test
+    void aWrongFlagAndAnAnomalyPointToTheirEntries(@TempDir Path directory) throws IOException {
+        String history =
+                Files.writeString(directory.resolve("history.edn"), """
+                {:type :invoke, :f :dequeue, :value nil, :process 0}
+                {:type :ok, :f :dequeue, :value 7, :process 0}
+                """).toString();
+
+        assertContains(Printed.by("check", history, "--checker", "queue").out(), "`glomers help unexpected-value`");
+        assertContains(Printed.by("check", history, "--checker", "qeue").err(), "`glomers help checks`");
+        assertContains(
+                Printed.by("test", "echo", "--program", "echo", "--nemesis", "kil")
+                        .err(),
+                "`glomers help faults`");
     }
 
     private static String help(String name) {

@@ -10,6 +10,9 @@ import dev.glomers.bench.support.WordWrap;
  * @param fix what to do; may be empty
  */
 public record Problem(String file, Location at, String key, String found, String expected, String fix) {
+    /** What was {@link #found} if the last part of the path is not allowed there. */
+    public static final String UNKNOWN_KEY = "an unknown key";
+
     /** The width of the lines below the first, which fit into a terminal of 80 columns. */
     private static final int WIDTH = 78;
 

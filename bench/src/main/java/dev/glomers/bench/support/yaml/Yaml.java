@@ -118,7 +118,7 @@ public sealed interface Yaml {
         }
 
         public void refuseKey(Collection<String> known, String fix) {
-            refuse("an unknown key", "one of " + String.join(", ", known), fix);
+            refuse(Problem.UNKNOWN_KEY, "one of " + String.join(", ", known), fix);
         }
 
         /** Reports what is wrong with the whole that begins here, beside what is wrong with its first key. */

@@ -292,8 +292,9 @@ public final class CompareCommand extends ArchiveCommand {
         return metrics.stream()
                 .map(String::strip)
                 .map(name -> Metric.of(name)
-                        .orElseThrow(() -> new UserError("--metric: found \"" + name + "\"\n    expected one of "
-                                + String.join(", ", known) + "\n    " + Nearest.hint(name, known))))
+                        .orElseThrow(() -> new UserError(
+                                "--metric: found \"" + name + "\"\n    expected one of " + String.join(", ", known)
+                                        + "\n    " + Nearest.hint(name, known) + "\nSee `glomers help metrics`.")))
                 .distinct()
                 .toList();
     }

@@ -38,7 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
 
                 Queries use the dialect of SQLite. The view `runs` has a row for each run of an experiment. The view
                 `cells` has a row for each test of a run. See
-                docs/results.md#sql-tables.
+                `glomers help runs` and `glomers help cells`.
                 """, footer = """
                 glomers query "select strategy, round(avg(msgs_per_op), 2) as msgs from cells
                     where experiment = 'broadcast' and status = 'valid' group by strategy"
@@ -126,7 +126,7 @@ public final class QueryCommand extends ArchiveCommand {
             throw e.isBadQuery()
                     ? new UserError(
                             "SQL: " + e.getMessage()
-                                    + "\n    expected a select over runs or cells; docs/results.md#sql-tables lists their columns")
+                                    + "\n    expected a select over runs or cells; `glomers help runs` and `glomers help cells` list their columns")
                     : UserError.ofMachine(archive.folder() + ": " + e.getMessage());
         } finally {
             result.end();

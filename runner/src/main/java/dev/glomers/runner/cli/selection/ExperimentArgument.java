@@ -11,6 +11,7 @@ import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
+import dev.glomers.runner.cli.help.HelpPointer;
 import dev.glomers.runner.engine.EmbeddedEngine;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Experiment;
@@ -214,6 +215,7 @@ public final class ExperimentArgument {
 
     private static UserError error(List<Problem> problems) {
         String count = problems.size() == 1 ? "" : "\n" + problems.size() + " problems; nothing was run.";
-        return new UserError(problems.stream().map(Problem::toString).collect(Collectors.joining("\n")) + count);
+        String message = problems.stream().map(Problem::toString).collect(Collectors.joining("\n")) + count;
+        return new UserError(HelpPointer.below(message, HelpPointer.forExperiment(problems)));
     }
 }

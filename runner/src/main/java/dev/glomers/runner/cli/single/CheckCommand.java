@@ -17,6 +17,7 @@ import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.cli.common.ArchiveCommand;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.Terminal;
+import dev.glomers.runner.cli.help.HelpPointer;
 import dev.glomers.runner.cli.selection.CellSelection;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
 import dev.glomers.runner.support.UserError;
@@ -95,7 +96,9 @@ public final class CheckCommand extends ArchiveCommand {
             report = HistoryCheck.run(
                     history, request, Optional.ofNullable(out), Path.of("").toAbsolutePath());
         } catch (InvalidCheckException e) {
-            throw new UserError(String.valueOf(e.getMessage()));
+            throw new UserError(HelpPointer.below(
+                    String.valueOf(e.getMessage()),
+                    e.wrongValue().flatMap(wrong -> HelpPointer.forFlag(wrong.flag()))));
         } catch (IOException e) {
             throw UserError.ofMachine("--out " + out + ": the results can't be written: " + e.getMessage());
         } catch (RuntimeException | Error e) {

@@ -18,6 +18,7 @@ import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.cli.common.ShutdownGuard;
 import dev.glomers.runner.cli.common.Terminal;
+import dev.glomers.runner.cli.help.HelpPointer;
 import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.support.UnusableNodeException;
 import dev.glomers.runner.support.UserError;
@@ -109,7 +110,8 @@ abstract class SingleTestCommand extends ArchiveCommand {
             loaded.test().notes().forEach(new VerdictScreen(terminal())::warning);
             return run(loaded);
         } catch (InvalidTestException e) {
-            throw new UserError(inOurWords(e));
+            throw new UserError(HelpPointer.below(
+                    inOurWords(e), e.wrongValue().flatMap(wrong -> HelpPointer.forFlag(wrong.flag()))));
         } catch (ScenarioException e) {
             throw new UserError(String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {

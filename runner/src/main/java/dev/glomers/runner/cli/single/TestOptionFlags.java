@@ -3,6 +3,7 @@ package dev.glomers.runner.cli.single;
 import dev.glomers.bench.input.OptionFlags;
 import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.TestOption;
+import dev.glomers.runner.cli.help.HelpPointer;
 import dev.glomers.runner.support.UserError;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +33,8 @@ final class TestOptionFlags {
 
     private static UserError error(TestOption option, TestOption.Mistake mistake) {
         String fix = mistake.fix().isEmpty() ? "" : mistake.fix() + "\n    ";
-        return new UserError("--" + option.label() + ": found \"" + mistake.found() + "\"; " + fix + "expected "
-                + mistake.expected());
+        String message = "--" + option.label() + ": found \"" + mistake.found() + "\"; " + fix + "expected "
+                + mistake.expected();
+        return new UserError(HelpPointer.below(message, HelpPointer.forFlag(option.label())));
     }
 }

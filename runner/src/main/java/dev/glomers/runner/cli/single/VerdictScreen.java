@@ -8,6 +8,7 @@ import dev.glomers.checkers.Validity;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
+import dev.glomers.runner.cli.help.HelpPointer;
 import dev.glomers.runner.report.command.NextStep;
 import java.util.List;
 
@@ -68,6 +69,7 @@ record VerdictScreen(Terminal terminal) implements Screen {
             paragraph(kind + count + ": " + first.kind().description() + "\n" + shown.add(first.explanation()));
             ProvingOps.lines(first).forEach(terminal::detail);
         });
+        HelpPointer.forAnomalies(anomalies).ifPresent(this::paragraph);
     }
 
     void next(NextStep step) {

@@ -73,7 +73,7 @@ final class FailureNamesTest {
             crahsed in app: *    | did you mean crashed?
             crashed in apps: *   | after "in": app
             misses ops           | misses ops > 10
-            xyzzy*               | lists the kinds
+            xyzzy*               | glomers help anomalies
             """)
     void aMistakeComesWithItsLikelyFix(String name, String fix) throws IOException {
         Mistake mistake = names("unique-ids").check(name).orElseThrow();

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** The names that the failures of some cells can have. It finds mistakes in the kinds and signatures that users write. */
 public final class FailureNames {
-    private static final String LIST = "docs/checks.md lists the kinds";
+    private static final String LIST = "`glomers help anomalies` lists the names";
     private static final int MAX_SUGGESTIONS = 4;
 
     /** The subject of these signatures is a role. */
