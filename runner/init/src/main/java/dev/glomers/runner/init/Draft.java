@@ -50,6 +50,7 @@ final class Draft {
     /** The name of the request from which each twin or variant was made. */
     private final Map<String, String> originals = new LinkedHashMap<>();
 
+    private final Map<String, VariantKind> variantKinds = new LinkedHashMap<>();
     private final Map<String, Request> twins = new LinkedHashMap<>();
     /** The writes that are paired, and the reads that are compared. */
     private final Set<String> tested = new LinkedHashSet<>();
@@ -111,6 +112,17 @@ final class Draft {
             users.recordStep(variant, users.userOf(changed, this).orElseThrow());
         }
         return variant;
+    }
+
+    /** Adds a variant that the generated workload explains in a comment. */
+    Request addVariant(Request changed, String name, VariantKind kind) {
+        Request variant = addVariant(changed, name);
+        variantKinds.put(variant.name(), kind);
+        return variant;
+    }
+
+    Optional<VariantKind> variantKindOf(Request request) {
+        return Optional.ofNullable(variantKinds.get(request.name()));
     }
 
     /** Replaces the request that has the same name and the same variables. */

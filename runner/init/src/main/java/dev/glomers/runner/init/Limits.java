@@ -29,11 +29,14 @@ record Limits(Target target, Reads reads, Request write, Reads.Effect effect) {
         Quantities quantities = new Quantities(target, write, effect);
         if (fitting == 1) {
             draft().recordGuarded(write);
-        } else if (quantities.largest().flatMap(largest -> add(largest, "all")).isEmpty()) {
+        } else if (quantities
+                .largest()
+                .flatMap(largest -> add(largest, "all", VariantKind.LARGEST_QUANTITY))
+                .isEmpty()) {
             if (fitting <= MAX_COUNTED) {
                 addLast(fitting, repetitions);
             } else {
-                quantities.withScarceSetUp().ifPresent(scarce -> add(scarce, "last"));
+                quantities.withScarceSetUp().ifPresent(scarce -> add(scarce, "last", VariantKind.LAST_THAT_FITS));
             }
         }
         // A limit for each user or parent can hide one that they share: a member borrows a book once, and it has two
@@ -43,7 +46,7 @@ record Limits(Target target, Reads reads, Request write, Reads.Effect effect) {
             approachWithOtherParents();
         } else if (hasOtherUsers() && isPlainAction()) {
             // The repetition of a like succeeds and counts once, so only two users race for its counter.
-            add(byOtherUser(1), "by-other-user");
+            add(byOtherUser(1), "by-other-user", VariantKind.OTHER_USER);
         }
     }
 
@@ -75,7 +78,7 @@ record Limits(Target target, Reads reads, Request write, Reads.Effect effect) {
             isContested = round.send(series.apply(1)).isOk();
         }
         if (isContested) {
-            add(series.apply(1), "by-other-user").ifPresent(added -> approachBy(series));
+            add(series.apply(1), "by-other-user", VariantKind.OTHER_USER).ifPresent(added -> approachBy(series));
         }
     }
 
@@ -127,16 +130,16 @@ record Limits(Target target, Reads reads, Request write, Reads.Effect effect) {
             earlier.add(draft().addVariant(series.apply(number), write.name()).name());
         }
         Request last = series.apply(fitting - 1).following(earlier);
-        add(last, "last");
+        add(last, "last", VariantKind.LAST_THAT_FITS);
         // The check gives a rival its own copy of a parent, but a copy of a session has the same user.
         if (!target.senderOf(last).equals(target.senderOf(write))) {
-            add(series.apply(fitting).following(earlier), "last");
+            add(series.apply(fitting).following(earlier), "last", VariantKind.LAST_THAT_FITS);
         }
     }
 
     /** Returns the variant if it works in a new round, and so has entered the workload. */
-    private Optional<Request> add(Request variant, String suffix) {
-        Request added = draft().addVariant(variant, variant.name() + "-" + suffix);
+    private Optional<Request> add(Request variant, String suffix, VariantKind kind) {
+        Request added = draft().addVariant(variant, variant.name() + "-" + suffix, kind);
         draft().recordGuarded(added);
         Response response = reads.observe(added, draft().newRound()).response();
         if (!effect.isSeen() && response.isLike(effect.response())) {

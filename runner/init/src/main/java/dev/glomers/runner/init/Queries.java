@@ -65,7 +65,8 @@ record Queries(Target target, Writes writes, Reads reads) {
         List<Request> sequences =
                 target.isConsumer(request) ? new Prerequisites(target, writes).afterOthers(request) : List.of();
         for (Request each : sequences.stream().limit(MAX_WITNESSES).toList()) {
-            Request variant = target.draft().addVariant(each, each.name() + "-" + Prerequisites.suffixOf(each));
+            Request variant = target.draft()
+                    .addVariant(each, each.name() + "-" + Prerequisites.suffixOf(each), VariantKind.AFTER_OTHER_WRITE);
             if (reads.observe(variant, target.draft().newRound()).isSeen()) {
                 return Optional.of(variant);
             }

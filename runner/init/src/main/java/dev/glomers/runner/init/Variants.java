@@ -78,13 +78,15 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
     private void addEffectiveForm(Request write) {
         Request opposite = withOppositeFlags(write);
         if (!opposite.equals(write)) {
-            keepFirst(1, Stream.of(Map.entry("switched", opposite))).forEach(writes::prefer);
+            keepFirst(VariantKind.INVERTED_BOOLEANS, 1, Stream.of(Map.entry("switched", opposite)))
+                    .forEach(writes::prefer);
         }
         if (!draft().tests(write.operation()) && target.isConsumer(write)) {
-            keepFirst(1, withOtherValues(write));
+            keepFirst(VariantKind.OTHER_VALUE, 1, withOtherValues(write));
         }
         if (!draft().tests(write.operation())) {
             keepFirst(
+                    VariantKind.AFTER_OTHER_WRITE,
                     1,
                     new Prerequisites(target, writes)
                             .afterOthers(write).stream().map(each -> Map.entry(Prerequisites.suffixOf(each), each)));
@@ -110,6 +112,7 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
         for (Request item : draft().sourcesOf(write.path())) {
             boolean isDeleted = item.operation().noun().equals(write.operation().noun());
             keepFirst(
+                    VariantKind.LINKED_ITEM,
                     1,
                     draft().workload().stream()
                             .filter(each -> isDeleted && hasFurtherReference(each, item))
@@ -131,6 +134,7 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
                 absentFields(write).filter(field -> field.schema().is("array")).toList();
         List<Field> testedAsReferences = write.isUpdate() ? List.of() : inputs.findReferring(lists);
         keepFirst(
+                VariantKind.OPTIONAL_LIST,
                 1,
                 lists.stream()
                         .filter(field -> !testedAsReferences.contains(field))
@@ -194,8 +198,10 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
             if (call.isRecorded() && !inputs.isGiven(body)) {
                 Request other = withValuesOf(write, inputs.withGuess(write, new Field(body.pointer(), call, true)));
                 List<String> news = features(other).stream().filter(seen::add).toList();
-                for (Request variant :
-                        keepFirst(1, news.stream().limit(1).map(word -> Map.entry("with-" + word, other)))) {
+                for (Request variant : keepFirst(
+                        VariantKind.OTHER_RECORDED_CALL,
+                        1,
+                        news.stream().limit(1).map(word -> Map.entry("with-" + word, other)))) {
                     Round round = draft().newRound();
                     tryDoubleClick(variant, round.send(variant), round);
                 }
@@ -228,6 +234,7 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
     private void addUpdateOfExisting(Request write) {
         if (Templates.isUnique(write.path())) {
             keepFirst(
+                    VariantKind.EXISTING_ITEM,
                     1,
                     writes.pathOf(write.operation()).stream()
                             .filter(path -> !path.equals(write.path()))
@@ -253,6 +260,7 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
                 .toList();
         List<Field> referring = inputs.findReferring(others);
         keepFirst(
+                VariantKind.OTHER_FIELD,
                 MAX_KEPT_FIELDS,
                 others.stream()
                         .filter(field -> referring.contains(field) || !hadIdInSetUp(field, write))
@@ -280,7 +288,7 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
                 .limit(MAX_TRIED_FIELDS)
                 .flatMap(field -> new IdProducers(target, writes)
                         .withReference(write, field).stream().map(each -> Map.entry("with-" + field.name(), each)));
-        for (Request variant : keepFirst(MAX_KEPT_FIELDS, variants)) {
+        for (Request variant : keepFirst(VariantKind.OPTIONAL_REFERENCE, MAX_KEPT_FIELDS, variants)) {
             Round round = draft().newRound();
             new Limits(target, reads, variant, reads.observe(variant, round)).approach(round);
         }
@@ -294,7 +302,10 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
             return;
         }
         if (!used.send(write).isOk()) {
-            keepFirst(1, Stream.of(Map.entry("in-other-tab", draft().redirected(write, copies))));
+            keepFirst(
+                    VariantKind.SECOND_FORM,
+                    1,
+                    Stream.of(Map.entry("in-other-tab", draft().redirected(write, copies))));
         }
     }
 
@@ -302,7 +313,7 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
     private void addOverlap(Request write) {
         Request earlier = write.withInput(Texts.withEarlierStart(write.input()));
         if (!earlier.equals(write)) {
-            keepFirst(1, Stream.of(Map.entry("earlier", earlier)));
+            keepFirst(VariantKind.OVERLAPPING_PERIOD, 1, Stream.of(Map.entry("earlier", earlier)));
         }
     }
 
@@ -315,7 +326,10 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
                 for (Request funding : draft().ownersOf(write.after())) {
                     swap.put(funding.name(), draft().twin(draft().redirected(funding, swap), 1));
                 }
-                keepFirst(1, Stream.of(Map.entry("back", draft().redirected(write, swap))));
+                keepFirst(
+                        VariantKind.SWAPPED_RESOURCES,
+                        1,
+                        Stream.of(Map.entry("back", draft().redirected(write, swap))));
             });
         }
     }
@@ -328,7 +342,7 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
     }
 
     /** @param variants each with the words that its name gets */
-    private List<Request> keepFirst(int count, Stream<Map.Entry<String, Request>> variants) {
+    private List<Request> keepFirst(VariantKind kind, int count, Stream<Map.Entry<String, Request>> variants) {
         List<Request> kept = new ArrayList<>();
         for (Iterator<Map.Entry<String, Request>> rest = variants.iterator(); kept.size() < count && rest.hasNext(); ) {
             Map.Entry<String, Request> next = rest.next();
@@ -336,7 +350,7 @@ record Variants(Target target, Writes writes, Reads reads, LockOuts lockOuts) {
                 continue;
             }
             Request variant =
-                    draft().addVariant(next.getValue(), next.getValue().name() + "-" + next.getKey());
+                    draft().addVariant(next.getValue(), next.getValue().name() + "-" + next.getKey(), kind);
             Round round = draft().newRound();
             if (draft().setUpOf(variant).stream().allMatch(Request::isRead)) {
                 // A constant changes what all rounds share only in the first of them.

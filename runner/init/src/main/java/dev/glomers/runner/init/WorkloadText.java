@@ -36,8 +36,10 @@ final class WorkloadText {
             if (!lines.isEmpty()) {
                 lines.add("");
             }
-            paragraph.forEach(
-                    request -> lines.addAll(YamlText.entry(YamlText.scalar(request.name()) + ":", keys(request))));
+            for (Request request : paragraph) {
+                draft.variantKindOf(request).ifPresent(kind -> lines.add("# " + kind.comment));
+                lines.addAll(YamlText.entry(YamlText.scalar(request.name()) + ":", keys(request)));
+            }
         }
         List<String> keys = new ArrayList<>(List.of(
                 "check: serial  # Two concurrent writes must end as one of their serial orders does.", "requests:"));

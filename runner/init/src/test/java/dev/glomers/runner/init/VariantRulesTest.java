@@ -39,7 +39,7 @@ class VariantRulesTest {
                                 "A period gets an overlapping one",
                                 NOTES,
                                 "POST /stays {note_id: integer, start_date: string, end_date: string}; GET /stays")
-                        .writes("stay-earlier:", "2040-01-01"),
+                        .writes("overlaps with the usual one. stay-earlier:", "2040-01-01"),
                 new Rule(
                                 "A write without an effect gets the opposite flags",
                                 NOTES,
@@ -67,7 +67,7 @@ class VariantRulesTest {
                         .writes("take-note-last: {weight: 2, after: [take-note, take-note-2]"),
                 stock("A long series has no last request", 70, "").omits("-last", "weight: 2"),
                 stock("A quantity takes all that is left", 70, " {count: integer}")
-                        .writes("take-note-all:", "count: 70"),
+                        .writes("one such request fits, but two do not. take-note-all:", "count: 70"),
                 new Rule("A negative quantity may do so", NOTES, "POST /notes/{id}/adjust {count: integer}")
                         .before("POST /notes", call -> call.body.put("left", 70))
                         .on(".*/adjust", call -> take(call, -call.number("count", 1)))
