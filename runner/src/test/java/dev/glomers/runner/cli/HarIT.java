@@ -72,8 +72,7 @@ final class HarIT {
     @Test
     void testsThatTheGuidesHookRecordsCompleteTheDescription() throws IOException, InterruptedException {
         needs(Need.NODE_JS, Need.NAMESPACES);
-        String guide = Files.readString(Path.of("../docs/application.md"));
-        Files.writeString(directory.resolve("record.cjs"), guide.replaceFirst("(?s).*```js\n(.*?)```.*", "$1"));
+        Files.copy(Path.of("../docs/examples/record.cjs"), directory.resolve("record.cjs"));
         Path clinic = RECORDED.resolve("clinic.cjs");
         Process tests = new ProcessBuilder("node", "--require", "./record.cjs", clinic.toString(), "test")
                 .directory(directory.toFile())

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows each half of the tutorial about the shop. The README and the reference of {@code serial} quote the race of the first
- * half. Histories depend on the contents of the images, so ids, times and the numbers of the second half are not compared.
+ * Follows each half of the tutorial about the shop. Histories depend on the contents of the images, so ids,
+ * times and the numbers of the second half are not compared.
  */
 @NeedsDocker
 @Timeout(1800)
@@ -45,27 +45,22 @@ final class ComposeTutorialIT {
     }
 
     @Test
-    void initAndAHuntFindTheRaceThatThePagesQuoteAndTheFixEndsIt(@TempDir Path directory) throws Exception {
-        assertEquals(Files.readString(SHOP.resolve("compose.yaml")), block(TUTORIAL, "x-shop:"));
+    void initAndAHuntFindTheRaceThatThePageQuotesAndTheFixEndsIt(@TempDir Path directory) throws Exception {
         Shell shell = new Shell(directory);
 
         List<String> outputs = follow("find-a-race", shell);
 
         assertEquals(3, outputs.size());
-        assertExcerpt(block(TUTORIAL, "Wrote experiment.yaml"), outputs.get(0));
-        assertExcerpt(
-                block(TUTORIAL, "check: serial"),
-                Files.readString(shell.directory().resolve("experiment.yaml")));
-        for (String page : List.of(TUTORIAL, "README.md", "docs/init.md")) {
-            assertExcerpt(block(page, "A then B"), outputs.get(1));
-        }
+        assertExcerpt(block("Wrote experiment.yaml"), outputs.get(0));
+        assertExcerpt(block("check: serial"), Files.readString(shell.directory().resolve("experiment.yaml")));
+        assertExcerpt(block("A then B"), outputs.get(1));
         assertTrue(outputs.get(2).contains("✓ valid"), outputs.get(2));
     }
 
     @Test
     @Tag("release")
     void theShopBreaksItsPromisesUntilItsBugsAreFixed(@TempDir Path directory) throws Exception {
-        assertExcerpt(block(TUTORIAL, "mocks:"), Files.readString(SHOP.resolve("shop.yaml")));
+        assertExcerpt(block("mocks:"), Files.readString(SHOP.resolve("shop.yaml")));
 
         List<String> outputs = follow("check-promises-under-faults", new Shell(directory));
 
@@ -91,14 +86,14 @@ final class ComposeTutorialIT {
         return outputs;
     }
 
-    /** The first fenced block of a page that contains this text. */
-    private static String block(String page, String text) throws IOException {
-        return BLOCK.matcher(Files.readString(Command.project().resolve(page)))
+    /** The first fenced block of the page that contains this text. */
+    private static String block(String text) throws IOException {
+        return BLOCK.matcher(Files.readString(Command.project().resolve(TUTORIAL)))
                 .results()
                 .map(found -> found.group(1))
                 .filter(content -> content.contains(text))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError(page + " has no block with " + text));
+                .orElseThrow(() -> new AssertionError(TUTORIAL + " has no block with " + text));
     }
 
     /** Requires that the whole text has each line of the excerpt, in the same order. */
@@ -106,7 +101,7 @@ final class ComposeTutorialIT {
         List<String> rest = comparableLines(whole);
         for (String line : comparableLines(excerpt)) {
             int position = rest.indexOf(line);
-            assertTrue(position >= 0, () -> "A page quotes \"" + line + "\", which is missing from:\n" + whole);
+            assertTrue(position >= 0, () -> "The page quotes \"" + line + "\", which is missing from:\n" + whole);
             rest = rest.subList(position + 1, rest.size());
         }
     }

@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.manual.Walkthrough.Mode;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,9 +26,15 @@ final class SystemGuidesIT {
     void anHttpServiceLosesAWriteUntilItWaitsForAMajority() throws Exception {
         needs(Need.NAMESPACES, Need.PYTHON);
         Shell shell = new Shell(directory);
+        for (String file : List.of("kv.py", "kv.yaml")) {
+            Files.copy(
+                    Path.of("../docs/examples/kv", file),
+                    shell.directory().resolve(file),
+                    StandardCopyOption.COPY_ATTRIBUTES);
+        }
 
         Walkthrough.follow(
-                Tutorial.read("application.md", "python"), shell.directory(), shell, Mode.requested());
+                Tutorial.read("examples/kv/README.md", "python"), shell.directory(), shell, Mode.requested());
     }
 
     @Test
@@ -39,7 +48,8 @@ final class SystemGuidesIT {
             return result;
         };
 
-        Walkthrough.follow(Tutorial.read("server.md", "python"), shell.directory(), recording, Mode.COMPARE);
+        Walkthrough.follow(
+                Tutorial.read("server.md#write-an-adapter", "python"), shell.directory(), recording, Mode.COMPARE);
 
         assertTrue(Pattern.compile("(?m)^  ✗ .*everysec ").matcher(output).find(), output::toString);
         assertTrue(Pattern.compile("✗ 1 of 2 tests meet").matcher(output).find(), output::toString);

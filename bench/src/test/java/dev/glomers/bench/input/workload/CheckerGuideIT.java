@@ -18,9 +18,9 @@ import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compiles and runs the checker of docs/application.md. */
+/** Compiles and runs the checker of docs/workload-file.md. */
 final class CheckerGuideIT {
-    private static final Path MANUAL = Path.of("../docs/application.md");
+    private static final Path MANUAL = Path.of("../docs/workload-file.md");
 
     @TempDir
     private Path folder = Path.of("");
@@ -28,12 +28,12 @@ final class CheckerGuideIT {
     /** Does what the page says, with the class path of this test instead of the jar. */
     @Test
     void theCheckInJavaCompilesAndItsOwnSentenceComesFirst() throws IOException {
-        Matcher example = Pattern.compile("(?s)```java\n(.*?)```.*?```sh\n(javac .*?)\n(jar .*?)\n```")
-                .matcher(Files.readString(MANUAL));
+        Matcher example =
+                Pattern.compile("(?s)```sh\n(javac .*?)\n(jar .*?)\n```").matcher(Files.readString(MANUAL));
         assertTrue(example.find());
-        Files.writeString(folder.resolve("SoldOnce.java"), example.group(1));
-        run(example.group(2).replace("~/.local/lib/glomers/lib/glomers.jar", System.getProperty("java.class.path")));
-        run(example.group(3));
+        Files.copy(MANUAL.resolveSibling("examples/checkers/SoldOnce.java"), folder.resolve("SoldOnce.java"));
+        run(example.group(1).replace("~/.local/lib/glomers/lib/glomers.jar", System.getProperty("java.class.path")));
+        run(example.group(2));
         Files.writeString(folder.resolve("tickets.yaml"), """
                 workload:
                   requests:

@@ -302,7 +302,7 @@ final class DefinitionTest {
         assertTrue(outcome.history().clientOps().anyMatch(op -> op.type() == OpType.FAIL));
     }
 
-    /** The example of docs/application.md, in a jar. */
+    /** The example of docs/workload-file.md, in a jar. */
     public static final class Tickets implements Function<WorkloadOptions, Workload> {
         @Override
         public Workload apply(WorkloadOptions options) {
