@@ -1,13 +1,12 @@
-# The manual's description of each built-in workload. BuiltInWorkloadsPageIT generates
-# docs/node-protocol.md from this file. It runs each workload against the example node in "node", and
-# takes the sample requests and responses from that test.
+# The description of each built-in workload, which `glomers help` prints. EntryExamplesIT runs each workload against
+# the example node in "node", and takes the sample requests and responses from that test.
 
 broadcast:
   summary: Every node eventually has every message that any node has acknowledged.
   text:
     - This is the workload of challenges 3a to 3e. The test ends with a final read by each client.
   requests:
-    topology: Each node gets this request before the first op. It suggests neighbours, which the node may ignore.
+    topology: Each node gets this request before the first operation. It suggests neighbours, which the node may ignore.
     broadcast: The node accepts a new, unique integer, and passes it on to the other nodes.
     read: The node returns all messages that it has, in any order.
   checks: [broadcast]
@@ -27,7 +26,7 @@ echo:
 g-counter:
   summary: The replicas of a grow-only counter converge on the right sum.
   text:
-    - This is the workload of challenge 4. Reads may be stale, except for the final read by each client.
+    - This is the workload of challenge 4. Reads may be stale during the test, but the final reads must be up to date.
   requests:
     add: The node adds an integer from 0 to 4.
     read: The node returns the sum.
@@ -38,7 +37,7 @@ g-counter:
 g-set:
   summary: The replicas of a grow-only set converge, and lose no element.
   text:
-    - Reads may be stale, except for the final read by each client.
+    - Reads may be stale during the test, but the final reads must be up to date.
   requests:
     add: The node adds a new, unique integer to the set.
     read: The node returns all elements, in any order.
@@ -50,7 +49,7 @@ kafka:
   summary: Append-only logs keep their messages in one order, and consumers see all of them.
   text:
     - >-
-      This is the workload of challenges 5a to 5c. Each key is one log. From time to time, a client takes on other keys
+      This is the workload of challenges 5a to 5c. Each key is one log. From time to time, a client switches to other keys
       or simulates a crash. At the end, each client polls all logs from the beginning, for up to ten seconds.
   requests:
     send: The node appends a message to a log, and returns the message's offset. Offsets must grow, but may have gaps.
@@ -62,7 +61,7 @@ kafka:
       messages.
     list_committed_offsets: >-
       The node returns the committed offsets, and may omit keys that have none. A client sends this request when it
-      takes on keys.
+      switches to other keys.
   checks: [kafka]
   options: [key-count, max-writes-per-key, strict]
   node: kafka
@@ -71,12 +70,12 @@ lin-kv:
   summary: Each key of a key-value map is a linearizable register.
   text:
     - >-
-      Each key is used by twice as many clients as there are nodes, so `concurrency` must be a multiple of `2n`, and a
-      test can have at most ten nodes. Values are integers from 0 to 4. A request times out after one second, or after
-      ten times the `latency` if that is longer.
+      Each key is used by twice as many clients as there are nodes, so `concurrency` must be a multiple of `2n`, such
+      as 6 or 12 for three nodes. A test can have at most ten nodes. Values are integers from 0 to 4. A request times
+      out after one second, or after ten times the `latency` if that is longer.
     - >-
-      As on Maelstrom, only the clients of the first key send reads, and a read that finds no value is accepted even
-      after an acknowledged write. The option `strict` rejects such a read.
+      As on Maelstrom, only the clients of the first key send reads. Maelstrom also accepts a read that finds no value
+      after an acknowledged write, and so does the simulator. Set the option `strict` to reject such a read.
   requests:
     read: The node returns the key's value, or error 20 if the key does not exist.
     write: The node sets the key's value.
@@ -91,7 +90,7 @@ lin-kv:
 pn-counter:
   summary: The replicas of a counter that can also decrease converge on the right sum.
   text:
-    - Reads may be stale, except for the final read by each client.
+    - Reads may be stale during the test, but the final reads must be up to date.
   requests:
     add: The node adds an integer from -5 to 4.
     read: The node returns the sum.
@@ -146,7 +145,7 @@ bank:
   text:
     - There are five accounts, which start with 20 each. No balance may become negative.
   requests:
-    open: Each node gets this request before the first op. The cluster must create the accounts only once.
+    open: Each node gets this request before the first operation. The cluster must create the accounts only once.
     transfer: >-
       The node moves an amount from one account to another, or returns error 22 if the balance is too low. Both accounts
       can be the same.
@@ -159,7 +158,7 @@ fifo-queue:
   summary: A queue delivers each value exactly once, in order.
   text:
     - >-
-      The requests are those of [`queue`](#queue), and the check also examines the order. The example node `queue` keeps
+      The requests are those of the workload `queue`, and the check also examines the order. The example node `queue` keeps
       its values in order, so it passes both workloads.
   requests:
     enqueue: The node adds a unique value to the end of the queue.
@@ -193,9 +192,9 @@ lock:
 log:
   summary: A log only grows, and a repeated request adds only one entry.
   text:
-    - A client sends each `log` request twice, the second time to another node. The history calls this op `append`.
+    - A client sends each `log` request twice, the second time to another node. The history calls this operation `append`.
   requests:
-    log: The node appends the entry unless the log already has it, and returns the entry's position.
+    log: The node appends the entry and returns its position. For a repeated entry, it only returns the position.
     read: The node returns all entries in order.
   checks: [append-only, idempotent]
   options: []
@@ -204,7 +203,7 @@ log:
 lww-map:
   summary: The replicas of a last-write-wins map converge.
   text:
-    - The map has five keys. Reads may be stale, except for the final read by each client.
+    - The map has five keys. Reads may be stale during the test, but the final reads must be up to date.
   requests:
     write: The node sets a key to a unique value.
     read: The node returns all keys with their values.
@@ -227,7 +226,7 @@ names:
 or-set:
   summary: The replicas of an observed-remove set converge, and adds win over concurrent removals.
   text:
-    - The elements are integers from 0 to 19. Reads may be stale, except for the final read by each client.
+    - The elements are integers from 0 to 19. Reads may be stale during the test, but the final reads must be up to date.
   requests:
     add: The node adds an element.
     remove: The node cancels all adds of the element that it has seen.
@@ -239,7 +238,7 @@ or-set:
 queue:
   summary: A queue delivers each value exactly once, in any order.
   text:
-    - To check the order as well, use [`fifo-queue`](#fifo-queue).
+    - To check the order as well, use the workload `fifo-queue`.
   requests:
     enqueue: The node adds a unique value to the queue.
     dequeue: The node removes and returns a value, or returns error 20 if the queue is empty.

@@ -1,9 +1,31 @@
+-- `glomers help` prints the comment directly above each view.
+-- SQLite keeps the order of cross joins: it scans the tests once, and finds their runs by the keys.
 drop view if exists cells;
 drop view if exists runs;
--- SQLite keeps the order of cross joins: it scans the cells once, and finds their runs by the keys.
+-- A row for each planned test of each run.
+--
+-- - `experiment`, `run_id`, `run_started`, `engine`, `harness` and `git_commit` describe the run, as in the table `runs`.
+-- - `cell` is the id of the test, and `name` is the name of its case.
+-- - `status` says how the test ended, and `maelstrom_verdict` is Maelstrom's own verdict, if Maelstrom ran the test.
+-- - `grade` is `met`, `missed`, `disturbed` or `none`. The column `missed` lists the expectations that the test missed.
+-- - Each parameter has a column, in lower case and with underscores, such as `node_count`. If the name is taken, it
+--   gets a prefix, as in `param_seed`. A time is a number in the unit of its option, so write `latency = 100`. You can
+--   also write `latency = '100ms'`.
+-- - Each metric has a column, such as `stable_latency_max`. It is null if the test did not measure the metric.
+-- - `seed`, `exit_code`, `started`, `duration_s`, `explanation` and `warnings` are the same as in `cells.csv`, but
+--   texts are cut off after 2,000 characters.
 create view cells as select run.experiment, run.run_id, run.started as run_started, run.engine, run.harness,
     run.git_commit, cell.cell, cell.name, cell.status, cell.grade, cell.missed$parameters$metrics, cell.seed,
     cell.exit_code, cell.started, cell.duration_s, cell.explanation, cell.warnings, cell.maelstrom_verdict
     from cell cross join run on run.run = cell.key;
+-- A row for each run.
+--
+-- - `experiment`, `run_id`, `folder` and `question` identify the run, and `seed` is its seed.
+-- - `engine` is `docker`, `local`, `imported`, or `embedded` for the simulator. `harness` has the version, such as
+--   `maelstrom 0.2.4`.
+-- - `git_commit` names the commit. `git_dirty` is 1 if there were uncommitted changes, and otherwise 0.
+-- - `started` and `ended` are ISO 8601 times in UTC, which SQLite's date functions accept. `ended` is null if the run
+--   was interrupted. `duration_s` is in seconds.
+-- - `cells` counts all tests. `met` and `missed` count the tests with these grades, and `not_run` those that did not run.
 create view runs as select experiment, run_id, folder, question, engine, harness, git_commit, git_dirty, seed, started,
     ended, duration_s, cells, met, missed, not_run from run;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.checkers.text.WordTable;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
@@ -387,15 +388,15 @@ final class ArchiveIndexIT {
     }
 
     @Test
-    void everyColumnStandsInTheDocument() throws IOException {
+    void everyColumnIsDescribed() throws IOException {
         run("trial", SampleCells.cell("a"));
         String metrics = Stream.of(Metric.values())
                 .map(metric -> "`" + metric.label().replaceAll("[-.]", "_") + "`")
                 .collect(Collectors.joining());
-        String document = Files.readString(Path.of("../../docs/results.md")) + metrics;
+        String document = WordTable.text(IndexWriter.class, "views.sql") + metrics;
         for (String view : List.of("runs", "cells")) {
             for (List<@Nullable Object> column : ask("select name from pragma_table_info('" + view + "')")) {
-                assertTrue(document.contains("`" + column.get(0) + "`"), "docs/results.md lacks " + column);
+                assertTrue(document.contains("`" + column.get(0) + "`"), "The comments of views.sql lack " + column);
             }
         }
         assertNotEquals(0, IndexWriter.version());
