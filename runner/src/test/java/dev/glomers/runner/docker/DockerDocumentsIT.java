@@ -71,7 +71,7 @@ final class DockerDocumentsIT {
         List<DocumentedCommands> blocks = DocumentedCommands.all().stream()
                 .filter(block -> block.whyNotRun()
                         .map(DocumentedCommands.NEEDS_DOCKER::equals)
-                        .orElse(block.location().startsWith("docs/experiments.md:")))
+                        .orElse(false))
                 .toList();
         assertFalse(blocks.isEmpty());
         return blocks.stream().map(block -> dynamicTest(block.location(), () -> run(block.script())));

@@ -116,9 +116,7 @@ final class PlanSchemaTest {
 
     @Test
     void theDocumentsExampleCanBeLoadedAndIsStoredInTheSameFormat(@TempDir Path directory) throws IOException {
-        String example = Files.readString(Path.of("../../docs/results.md"))
-                .split("```json\n", -1)[1]
-                .split("```", -1)[0];
+        String example = Files.readString(Path.of("../../docs/examples/plan.json"));
         assertEquals(List.of(), errors(example));
         Files.writeString(directory.resolve("example.json"), example);
         Files.writeString(directory.resolve("shop.yaml"), """
