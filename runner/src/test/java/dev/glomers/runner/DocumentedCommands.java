@@ -23,8 +23,7 @@ public record DocumentedCommands(String location, Optional<String> whyNotRun, St
 
     private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
     /** Tests of their own do what these say. */
-    private static final Set<String> HELD_ELSEWHERE =
-            Set.of("docs/ci.md", "docs/hunt.md", "docs/tutorials");
+    private static final Set<String> HELD_ELSEWHERE = Set.of("docs/ci.md", "docs/hunt.md", "docs/examples/gossip.md");
 
     private static final String NOT_RUN = "(?:<!-- not run: (\\S[^>]*) -->\n+)?";
     private static final Pattern FENCED = Pattern.compile("(?ms)^ *" + NOT_RUN + "^( *)```sh\n(.*?)^ *```$");
