@@ -2,6 +2,7 @@ package dev.glomers.runner.cli;
 
 import dev.glomers.bench.cli.common.HelpText;
 import dev.glomers.bench.support.Enumeration;
+import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.cli.help.Catalog;
@@ -17,12 +18,13 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "help", description = """
                 Describe a command, key, option, check, fault, metric or anomaly.
 
-                NAME can also be a built-in workload, a model, a status or a warning. If a name has several meanings,
+                NAME can also be a flag, a built-in workload, a model, a status or a warning. If a name has several meanings,
                 you see them all, and a qualified name such as `service.ready` selects one.
 
                 These names print a list: all (the commands), keys, options, checks, models, faults, workloads,
@@ -38,7 +40,7 @@ final class HelpCommand extends GlomersCommand {
     @Parameters(paramLabel = "NAME", description = "The name to look up, in upper or lower case.")
     private List<String> words = new ArrayList<>();
 
-    /** Lets users look up a test option as they type it: {@code glomers help --node-count}. */
+    /** Lets users look up a flag as they type it: {@code glomers help --node-count}. */
     @Override
     public void addOptions(CommandSpec command) {
         command.parser().unmatchedOptionsArePositionalParams(true);
@@ -63,10 +65,37 @@ final class HelpCommand extends GlomersCommand {
         if (text.isPresent()) {
             return text.get() + EntryText.ofOtherMeanings(meanings);
         }
+        String flag = name.startsWith("-") ? name : "--" + name.toLowerCase(Locale.ROOT);
+        boolean isTestOption =
+                meanings.stream().anyMatch(entry -> entry.section().topic() == Topic.OPTIONS);
+        List<OptionSpec> flags = isTestOption ? List.of() : flags(flag);
+        if (!flags.isEmpty() && (meanings.isEmpty() || name.equals(flag))) {
+            return describe(flags);
+        }
         if (meanings.isEmpty()) {
             throw unknown(name, catalog);
         }
-        return EntryText.ofMeanings(meanings);
+        return EntryText.ofMeanings(meanings)
+                + (flags.isEmpty() ? "" : "\n`glomers help " + flag + "` describes the flag of this name.");
+    }
+
+    /** The flag with this name in each command that has one. */
+    private List<OptionSpec> flags(String name) {
+        return Main.commandLine(out(), err()).getSubcommands().values().stream()
+                .flatMap(command -> HelpText.flags(command.getCommandSpec()).stream())
+                .filter(flag -> List.of(flag.names()).contains(name))
+                .toList();
+    }
+
+    private static String describe(List<OptionSpec> flags) {
+        List<String> texts = new ArrayList<>();
+        CellGroup.by(flags, flag -> String.join(" ", flag.description())).forEach((description, alike) -> {
+            List<String> commands =
+                    alike.stream().map(flag -> flag.command().name()).toList();
+            String title = HelpText.label(alike.get(0)) + " (flag of " + Enumeration.and(commands) + ")";
+            texts.add(HelpText.wrap("", title) + "\n" + HelpText.wrap("  ", description));
+        });
+        return String.join("\n", texts);
     }
 
     /** The help of a command such as {@code run} or {@code baseline set}. */
@@ -85,22 +114,11 @@ final class HelpCommand extends GlomersCommand {
         return command.map(CommandLine::getUsageMessage);
     }
 
-    private UserError unknown(String name, Catalog catalog) {
-        String flag = name.startsWith("-") ? name : "--" + name;
-        List<String> owners = Main.commandLine(out(), err()).getSubcommands().values().stream()
-                .filter(command -> command.getCommandSpec().optionsMap().containsKey(flag))
-                .map(CommandLine::getCommandName)
-                .toList();
+    private static UserError unknown(String name, Catalog catalog) {
         List<String> near = catalog.near(name, Overview.names());
         List<String> lists = Stream.of(Topic.values()).map(Topic::label).toList();
 
         StringBuilder message = new StringBuilder("glomers help: found no entry named \"" + name + "\"\n");
-        if (!owners.isEmpty()) {
-            message.append(HelpText.wrap(
-                    "    ",
-                    flag + " is a flag of " + Enumeration.and(owners) + ". `glomers help " + owners.get(0)
-                            + "` describes it."));
-        }
         if (!near.isEmpty()) {
             message.append(HelpText.wrap("    Related names: ", Enumeration.some(near, MAX_SUGGESTIONS)));
         }

@@ -48,6 +48,13 @@ final class HelpCommandTest {
     }
 
     @Test
+    void aFlagIsNotMistakenForTheKeyOfTheSameName() {
+        assertContains(help("--seed"), "(flag of run");
+        assertFalse(help("--seed").contains("(key of"));
+        assertContains(help("seed"), "(key of a known failure)", "`glomers help --seed`");
+    }
+
+    @Test
     void aKeyWithAMapNamesTheKeysOfThatMap() {
         assertContains(help("services"), "`glomers help map.service`", "`stop-grace-period`");
         assertContains(help("map.service"), "\n  - `stop-grace-period`: ");
@@ -65,7 +72,6 @@ final class HelpCommandTest {
     @CsvSource({
         "partiton, Related names: partition",
         "options.rate, Related names: rate",
-        "--jobs, is a flag of run",
         "zzzz, 'Lists of names: all, keys'"
     })
     void anUnknownNameGetsAdvice(String name, String advice) {

@@ -5,6 +5,7 @@ import static dev.glomers.runner.cli.help.Markup.paragraph;
 
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.runner.cli.debug.PromptCommand;
+import dev.glomers.runner.cli.debug.PromptHelp;
 import dev.glomers.runner.cli.help.HelpEntry.Section;
 import java.util.Collection;
 import java.util.Comparator;
@@ -40,7 +41,9 @@ public record Catalog(List<HelpEntry> entries) {
     }
 
     private static HelpEntry ofDebugger(PromptCommand command) {
-        return DEBUGGER.entry(Names.of(command), paragraph(command.description()) + block("txt", command.usage()));
+        String details = String.join("\n\n", PromptHelp.details(command));
+        return DEBUGGER.entry(
+                Names.of(command), paragraph(command.description()) + block("txt", command.usage()) + details);
     }
 
     Map<Section, List<HelpEntry>> sections(Topic topic) {

@@ -1,6 +1,5 @@
 package dev.glomers.runner.cli.help;
 
-import static dev.glomers.runner.cli.help.Markup.codes;
 import static dev.glomers.runner.cli.help.Markup.item;
 import static dev.glomers.runner.cli.help.Markup.paragraph;
 
@@ -30,9 +29,8 @@ public final class ResultEntries {
     private static final Section TABLES = new Section(Topic.SQL, "sql", "table of glomers query", "SQL tables");
     private static final Section EXIT_CODES = new Section(Topic.EXIT_CODES, "exit-code", "exit code", "Exit codes");
 
-    /** The comment above a view, its name and its columns. */
-    private static final Pattern VIEW =
-            Pattern.compile("(?m)((?:^--.*\n)*)^create view (\\w+) as select\\s([^;]*?)\\sfrom ");
+    /** The comment above a view, and its name. */
+    private static final Pattern VIEW = Pattern.compile("(?m)((?:^--.*\n)*)^create view (\\w+)");
 
     private ResultEntries() {}
 
@@ -74,12 +72,6 @@ public final class ResultEntries {
 
     private static HelpEntry ofView(MatchResult view) {
         String comment = view.group(1).replaceAll("(?m)^-- *", "").replaceAll("(?<=.)\n(?=[^-\n])", " ");
-        // The comment explains the placeholders for the columns of parameters and metrics.
-        List<String> columns = Stream.of(
-                        view.group(3).replaceAll("--.*|\\$\\w+", "").split(","))
-                .map(column -> column.strip().replaceFirst("(?s).*[\\s.]", ""))
-                .toList();
-        return TABLES.entry(
-                view.group(2), paragraph(comment) + "The table always has the columns " + codes(columns) + ".");
+        return TABLES.entry(view.group(2), comment);
     }
 }
