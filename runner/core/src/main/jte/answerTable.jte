@@ -29,4 +29,4 @@
 </table>
 </div>
 @endfor
-<p class="quiet">${table.note()}</p>
+<p class="quiet">${table.noteWithBold()}</p>

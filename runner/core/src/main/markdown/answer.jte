@@ -16,4 +16,4 @@ ${sentence}
 @endfor
 
 
-${table.note()}
+${table.noteWithBold()}

@@ -17,6 +17,12 @@ public record AnswerTable(String title, List<String> headings, List<String> subh
     /** So many numbers fit side by side on a phone. */
     private static final int MAX_COLUMNS = 6;
 
+    /** The note for reports, which set the best figures in bold. */
+    public String noteWithBold() {
+        boolean hasBest = rows.stream().flatMap(row -> row.entries().stream()).anyMatch(Entry::isBest);
+        return hasBest ? note + " A figure in bold is clearly the best." : note;
+    }
+
     /**
      * @param block the conditions of this row and the following ones; empty if they are those of the row above
      * @param entries one for each subheading of the first heading, then of the second, and so on
